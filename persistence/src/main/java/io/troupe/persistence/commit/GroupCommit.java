@@ -127,6 +127,13 @@ public final class GroupCommit {
     }
   }
 
+  /** Returns about how much of the queue's bounds the changes take: 1 for all of them. */
+  public double shareOf(Puts puts) {
+    return Math.max(
+        (double) puts.bytes() / settings.maxQueuedBytes(),
+        (double) puts.size() / settings.maxQueuedEvents());
+  }
+
   /** Returns whether a write has failed: no other one will succeed. */
   public boolean hasFailed() {
     return failure != null;

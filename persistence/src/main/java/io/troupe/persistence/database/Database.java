@@ -3,7 +3,6 @@ package io.troupe.persistence.database;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,13 +74,8 @@ public final class Database implements AutoCloseable {
 
   private byte @Nullable [] get(DB open, byte[] key) {
     try (RecentEntries.View now = recent.view()) {
-      for (Cursor.Source source : now.sources()) {
-        source.seek(key);
-        if (Arrays.equals(source.key(), key)) {
-          return source.value();
-        }
-      }
-      return open.get(key, readOptions());
+      Cursor.Source newest = now.find(key);
+      return newest == null ? open.get(key, readOptions()) : newest.value();
     }
   }
 
@@ -130,18 +124,40 @@ public final class Database implements AutoCloseable {
     boolean visit(byte[] key, int flags);
   }
 
-  /** The same as {@link #scan}, but recent values are not read. */
-  public void scanFlags(byte[] from, FlagsVisitor visitor) {
-    iterate(
-        cursor -> {
-          cursor.seek(from);
-          Map.Entry<byte[], Integer> next = cursor.nextFlagged();
-          while (next != null && visitor.visit(next.getKey(), next.getValue())) {
-            requireOpen();
-            next = cursor.nextFlagged();
-          }
-          return true;
-        });
+  /**
+   * Scans keys that were each written once and in their order, as the events of a stream are.
+   * Recent values are not read. If the first key is recent, so are all that follow it, and LevelDB
+   * is not asked: keys behind the run may be missed then.
+   */
+  public void scanFlagsOfRun(byte[] from, FlagsVisitor visitor) {
+    if (!using(open -> scanFlagsIfRecent(from, visitor))) {
+      iterate(
+          cursor -> {
+            scanFlags(cursor, from, visitor);
+            return true;
+          });
+    }
+  }
+
+  /** Returns whether the key is recent; nothing is visited if it is not. */
+  private boolean scanFlagsIfRecent(byte[] from, FlagsVisitor visitor) {
+    try (RecentEntries.View now = recent.view()) {
+      Cursor.Source newest = now.find(from);
+      boolean isRecent = newest != null && newest.flags() != Cursor.DELETED;
+      if (isRecent) {
+        scanFlags(new Cursor(now.sources(), this), from, visitor);
+      }
+      return isRecent;
+    }
+  }
+
+  private void scanFlags(Cursor cursor, byte[] from, FlagsVisitor visitor) {
+    cursor.seek(from);
+    Map.Entry<byte[], Integer> next = cursor.nextFlagged();
+    while (next != null && visitor.visit(next.getKey(), next.getValue())) {
+      requireOpen();
+      next = cursor.nextFlagged();
+    }
   }
 
   /** Runs the body with a cursor, which the body must not keep. */

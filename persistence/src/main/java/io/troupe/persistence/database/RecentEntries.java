@@ -2,9 +2,11 @@ package io.troupe.persistence.database;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest entries of a journal, which only its log has. They go to LevelDB when the file of the
@@ -104,6 +106,17 @@ public final class RecentEntries {
       List<Cursor.Source> sources = new ArrayList<>(newestFirst.size() + 1);
       newestFirst.forEach(part -> sources.add(part.entries(last)));
       return sources;
+    }
+
+    /** Returns a source that stands at the newest entry of a key, or null if there is none. */
+    Cursor.@Nullable Source find(byte[] key) {
+      for (Cursor.Source source : sources()) {
+        source.seek(key);
+        if (Arrays.equals(source.key(), key)) {
+          return source;
+        }
+      }
+      return null;
     }
 
     @Override

@@ -6,28 +6,36 @@ import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.Puts;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.concurrent.Await;
-import scala.concurrent.Future;
 import scala.concurrent.duration.Duration;
 
 /**
- * Frees the space of deleted events in the background. It deletes a bounded number of keys with
- * each commit, and waits for that commit before it deletes more. What a stop interrupts goes on at
- * the next start.
+ * Frees the space of deleted events in the background. What a stop interrupts goes on at the next
+ * start.
+ *
+ * <p>It must keep up with many busy streams, or LevelDB gets their events before they are purged.
+ * So it does not wait for each commit, but only when it has taken a small share of the queue.
  */
 final class DeletedEventsPurge {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventsPurge.class);
   private static final int CHUNK_KEYS = 256;
+  private static final double MOST_OF_QUEUE = 0.02;
 
   private final Database database;
   private final GroupCommit commits;
   private final BackgroundThread thread = new BackgroundThread("troupe-journal-purge");
 
+  /** The number up to which each stream is to be purged. A round is due while there is any. */
+  private final Map<Long, Long> waiting = new LinkedHashMap<>();
+
+  private double shareOfQueue;
   private volatile boolean closed;
 
   DeletedEventsPurge(Database database, GroupCommit commits) {
@@ -42,14 +50,21 @@ final class DeletedEventsPurge {
 
   /** Purges a stream up to and including a sequence number. */
   void submit(long stream, long deletedTo) {
+    synchronized (waiting) {
+      boolean isDue = !waiting.isEmpty();
+      waiting.merge(stream, deletedTo, Math::max);
+      if (isDue) {
+        return;
+      }
+    }
     try {
-      thread.execute(() -> purge(stream, deletedTo));
+      thread.execute(this::purgeWaiting);
     } catch (RejectedExecutionException e) {
       LOG.debug("The events of stream {} are purged after the next start", stream);
     }
   }
 
-  /** Finishes the current commit, leaves the rest to the next start, and waits for the thread. */
+  /** Leaves what is not queued to the next start, and waits for the thread. */
   void close() {
     closed = true;
     thread.close();
@@ -72,19 +87,31 @@ final class DeletedEventsPurge {
                 }));
   }
 
-  private void purge(long stream, long deletedTo) {
+  /** Purges all streams that wait now. */
+  private void purgeWaiting() {
+    Map<Long, Long> round;
+    synchronized (waiting) {
+      round = new LinkedHashMap<>(waiting);
+      waiting.clear();
+    }
     unlessStopped(
         () -> {
-          await(commits.pending()); // what is deleted may not be readable yet
-          Chunk chunk = chunk(stream, purgedTo(stream) + 1, deletedTo);
-          while (!closed && chunk.deletes().size() > 0) {
-            commit(chunk.deletes());
-            chunk = chunk(stream, chunk.next(), deletedTo);
-          }
-          if (!closed) {
-            commit(new Puts().putNumbers(Keys.purged(stream), deletedTo));
-          }
+          awaitCommits(); // what is deleted, and how far the last round came, may not be readable
+          round.forEach((stream, deletedTo) -> unlessStopped(() -> purge(stream, deletedTo)));
         });
+  }
+
+  /** Commits are durable in their order, so the last one says that all are. */
+  private void purge(long stream, long deletedTo) {
+    long next = purgedTo(stream) + 1;
+    while (!closed && next <= deletedTo) {
+      Chunk chunk = chunk(stream, next, deletedTo);
+      next = chunk.deletes().size() < CHUNK_KEYS ? deletedTo + 1 : chunk.next();
+      if (next > deletedTo) {
+        chunk.deletes().putNumbers(Keys.purged(stream), deletedTo);
+      }
+      commit(chunk.deletes());
+    }
   }
 
   private long purgedTo(long stream) {
@@ -101,7 +128,7 @@ final class DeletedEventsPurge {
   private Chunk chunk(long stream, long from, long deletedTo) {
     Puts deletes = new Puts();
     long[] next = {from};
-    database.scanFlags(
+    database.scanFlagsOfRun(
         Keys.event(stream, from),
         (key, flags) -> {
           if (!Keys.isEventOf(stream, key) || Keys.sequenceNrOf(key) > deletedTo) {
@@ -112,7 +139,7 @@ final class DeletedEventsPurge {
           if (EventRecord.isTagged(flags)) {
             deleteTags(key, deletes);
           }
-          return deletes.size() < CHUNK_KEYS;
+          return deletes.size() < CHUNK_KEYS && next[0] <= deletedTo;
         });
     return new Chunk(deletes, next[0]);
   }
@@ -126,23 +153,31 @@ final class DeletedEventsPurge {
   private void commit(Puts puts) {
     while (!closed) {
       try {
-        await(commits.append(puts));
+        commits.append(puts);
+        shareOfQueue += commits.shareOf(puts);
+        if (shareOfQueue >= MOST_OF_QUEUE) {
+          awaitCommits();
+        }
         return;
       } catch (JournalException.Overloaded e) {
-        await(commits.pending());
+        awaitCommits();
       }
     }
   }
 
-  private static void await(Future<Boolean> done) {
+  private void awaitCommits() {
+    shareOfQueue = 0;
     try {
-      Await.result(done, Duration.Inf());
+      Await.result(commits.pending(), Duration.Inf());
     } catch (InterruptedException | TimeoutException e) {
       throw new IllegalStateException("nobody interrupts this thread", e);
     }
   }
 
-  private static void unlessStopped(Runnable work) {
+  private void unlessStopped(Runnable work) {
+    if (closed) {
+      return;
+    }
     try {
       work.run();
     } catch (JournalException.Unavailable e) {

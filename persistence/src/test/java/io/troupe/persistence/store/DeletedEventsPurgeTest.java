@@ -3,14 +3,19 @@ package io.troupe.persistence.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.commit.Workload;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.database.Database;
+import io.troupe.persistence.database.Puts;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +24,43 @@ import scala.concurrent.duration.Duration;
 
 class DeletedEventsPurgeTest {
   @TempDir Path journal;
+
+  /** With the larger events, LevelDB has the beginning of each stream, and the log its end. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2_000})
+  @Timeout(60)
+  void of_many_streams_exactly_the_deleted_events_are_purged(int eventBytes) throws Exception {
+    List<Integer> deletedTo = List.of(1, 255, 256, 257, 512, 600);
+    try (StoreDirectory files = StoreDirectory.open(Workload.settings(journal, true))) {
+      Database database = files.database();
+      GroupCommit commits = files.newGroupCommit();
+      DeletedEventsPurge purge = new DeletedEventsPurge(database, commits);
+      commits.start();
+      try {
+        for (int number = 1; number <= 600; number++) {
+          for (int stream : deletedTo) {
+            commits.append(new Puts().putText(Keys.event(stream, number), "x".repeat(eventBytes)));
+          }
+        }
+
+        deletedTo.forEach(stream -> purge.submit(stream, stream));
+
+        for (int stream : deletedTo) {
+          while (database.number(Keys.purged(stream), 0) != stream) {
+            Await.result(
+                commits.append(new Puts().putNumbers(Keys.NEXT_OFFSET, 1)), Duration.Inf());
+          }
+          assertThat(
+                  IntStream.rangeClosed(1, 600)
+                      .filter(number -> database.get(Keys.event(stream, number)) == null))
+              .containsExactlyElementsOf(IntStream.rangeClosed(1, stream).boxed().toList());
+        }
+      } finally {
+        purge.close();
+        commits.close();
+      }
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
