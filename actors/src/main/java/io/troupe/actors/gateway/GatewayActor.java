@@ -173,8 +173,11 @@ public final class GatewayActor extends AbstractBehavior<Object> {
 
   /** Runs on the connection's thread: a beat counts at once, however much the gateway has to do. */
   private void receiveDirect(Envelope envelope, ActorRef<Object> self) {
-    sender(envelope).ifPresent(peer -> onBeat(peer, envelope));
-    self.tell(envelope);
+    Optional<Outbound> known = sender(envelope);
+    known.ifPresent(peer -> onBeat(peer, envelope));
+    if (known.isEmpty() || !envelope.items().isEmpty()) {
+      self.tell(envelope);
+    }
   }
 
   private Behavior<Object> onEnvelope(Envelope envelope) {

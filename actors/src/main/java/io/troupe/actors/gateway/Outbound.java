@@ -36,7 +36,7 @@ final class Outbound {
   private int bytes;
   private final Support support;
   private final Reachability reachability;
-  private long heardNanos;
+  private volatile long heardNanos;
   private int greetingsInVain;
 
   /**
@@ -69,6 +69,7 @@ final class Outbound {
   }
 
   void onBeat(Beat beat, long nowNanos) {
+    heardNanos = nowNanos;
     support.onBeat(beat, nowNanos);
   }
 

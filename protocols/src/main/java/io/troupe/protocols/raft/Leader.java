@@ -165,7 +165,7 @@ final class Leader implements RaftRole {
   /** Falls silent once all who can be reached have agreed to rest. */
   private void noteRest(long nowNanos) {
     if (replication.isResting()) {
-      heartbeatDueNanos = nowNanos + context.settings.restIntervalNanos();
+      heartbeatDueNanos = context.settings.nextBeatAtRestNanos(nowNanos);
     }
   }
 

@@ -37,6 +37,7 @@ public record RaftSettings(
     long maxLogBytes) {
 
   private static final int REST_INTERVALS = 200;
+  private static final int REST_SLOTS = 10;
 
   public RaftSettings {
     positive("heartbeat interval", heartbeatIntervalNanos);
@@ -110,6 +111,16 @@ public record RaftSettings(
    */
   long restIntervalNanos() {
     return REST_INTERVALS * heartbeatIntervalNanos;
+  }
+
+  /**
+   * Returns when a leader at rest makes itself heard next, within a rest interval. The leaders of a
+   * node share a few moments for that, so that their messages travel together and wake its threads
+   * once.
+   */
+  long nextBeatAtRestNanos(long nowNanos) {
+    long latest = nowNanos + restIntervalNanos();
+    return latest - Math.floorMod(latest, restIntervalNanos() / REST_SLOTS);
   }
 
   /** Returns about how many bytes of log there are while no follower needs more. */

@@ -66,6 +66,22 @@ class RestRulesTest {
   }
 
   @Test
+  void leaders_that_came_to_rest_at_about_the_same_time_wake_together() {
+    ReplicaFixture early = leaderAtRest();
+    ReplicaFixture late = leaderAtRest();
+    late.pass(70);
+
+    for (ReplicaFixture leader : List.of(early, late)) {
+      leader.on(new PeerReachable(B));
+      messagesWithin(leader, 20 * HEARTBEAT_MS, B, C);
+    }
+
+    assertThat(late.replica.wakeAtNanos())
+        .isEqualTo(early.replica.wakeAtNanos())
+        .isGreaterThan(late.nowNanos() + LONG_MS * MS);
+  }
+
+  @Test
   void a_leader_whose_followers_nodes_are_not_known_to_live_is_not_silent() {
     ReplicaFixture leader = ReplicaFixture.servingLeader(log(1));
 
