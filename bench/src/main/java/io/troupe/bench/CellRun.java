@@ -77,7 +77,7 @@ final class CellRun {
   /** Lets a load settle, measures it, and ends it. */
   MeasuredRun measure(Load load, Map<String, String> settings) throws InterruptedException {
     Meter meter = load.begin();
-    pause(warmupSeconds / 2); // the JVM compiles again what it had compiled for the warm-up
+    Settling.underLoad(warmupSeconds / 2);
     ResourceUse before = ResourceUse.now();
     commitSizes.restart();
     meter.restart();

@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
           + " and",
       "a PostgreSQL server that is not replicated. Both sync every event. Needs Debian's package"
           + " postgresql.",
-      "The store \"memory\" is one node that stores nothing: the price of the entities alone."
+      "The store \"nothing\" is one node that forgets all events: the price of the entities alone.",
+      "\"postgresql-3\" and \"nothing-3\" are three nodes of Cluster Sharding instead of one."
     })
 final class EventsBenchmark implements Callable<Integer> {
   @Option(names = "--stores", split = ",", description = "Who takes part.")
@@ -38,7 +39,7 @@ final class EventsBenchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    List<String> known = List.of(StoredEvents.POSTGRESQL, StoredEvents.TROUPE, StoredEvents.MEMORY);
+    List<String> known = StoredEvents.names();
     if (!known.containsAll(stores)) {
       throw Session.wrong(spec, "--stores", stores, "must be some of " + known);
     } else if (entities.stream().anyMatch(count -> count < 1)) {
@@ -65,6 +66,7 @@ final class EventsBenchmark implements Callable<Integer> {
                         Figure.P50_MILLIS,
                         Figure.P99_MILLIS,
                         Figure.CPU_MICROS,
+                        Figure.COMPILING_PERCENT,
                         Figure.OTHERS_PERCENT,
                         Figure.VERIFIED),
                     List.of(new Results.Ratio(Figure.RATE, StoredEvents.POSTGRESQL)))));

@@ -22,6 +22,8 @@ enum Figure {
   BATCH("entries per sync", "%.1f"),
   /** CPU time that other processes took meanwhile: 0 means that the machine was quiet. */
   OTHERS_PERCENT("% CPU of others", "%.0f"),
+  /** The time in which the JVM compiled: much of it means that the code was not warm. */
+  COMPILING_PERCENT("% compiling", "%.0f"),
   /** Requests that were refused, or of which nobody knows. */
   TROUBLED("refused or unknown", "%,.0f"),
   /** The time until all groups had a leader. */
@@ -30,6 +32,8 @@ enum Figure {
   IDLE_PERCENT("% of a core idle", "%.1f"),
   /** Live objects on the Java heap of all nodes. */
   USED_MEBIBYTES("heap MiB", "%,.0f"),
+  /** The same after the load. */
+  LOADED_MEBIBYTES("heap MiB after load", "%,.0f"),
   /** The time until one node had handed over all that it led, and had ended. */
   STOP_SECONDS("stop s", "%.1f"),
   /** Groups led by the node that leads most. */

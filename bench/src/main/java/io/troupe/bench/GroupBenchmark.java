@@ -42,6 +42,7 @@ final class GroupBenchmark implements Callable<Integer> {
           Figure.CPU_MICROS,
           Figure.HEAP_BYTES,
           Figure.THREADS,
+          Figure.COMPILING_PERCENT,
           Figure.OTHERS_PERCENT,
           Figure.TROUBLED,
           Figure.VERIFIED);

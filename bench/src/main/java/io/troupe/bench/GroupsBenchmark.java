@@ -34,8 +34,10 @@ final class GroupsBenchmark implements Callable<Integer> {
           Figure.P99_MILLIS,
           Figure.CPU_MICROS,
           Figure.TROUBLED,
+          Figure.LOADED_MEBIBYTES,
           Figure.STOP_SECONDS,
           Figure.MOST_LED,
+          Figure.COMPILING_PERCENT,
           Figure.OTHERS_PERCENT);
 
   @Option(names = "--groups", split = ",", description = "How many.")
@@ -43,6 +45,9 @@ final class GroupsBenchmark implements Callable<Integer> {
 
   @Option(names = "--outstanding", description = "Writes under way at a time, over all groups.")
   private int outstanding = 1024;
+
+  @Option(names = "--value", description = "Bytes of each write, a multiple of 8.")
+  private int valueBytes = 128;
 
   @Mixin private Session session = new Session(10, 30, 1);
 
@@ -52,17 +57,22 @@ final class GroupsBenchmark implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (outstanding < 1 || groups.stream().anyMatch(count -> count < 1)) {
       throw Session.wrong(spec, "--groups, --outstanding", groups, "must be at least 1");
+    } else if (valueBytes < 16 || valueBytes % 8 != 0) {
+      throw Session.wrong(spec, "--value", valueBytes, "must be a multiple of 8, and at least 16");
     }
     return session.run(
         spec,
         new Session.Plan<>(
             "Three nodes in one JVM over loopback; the groups were idle for the measured time, then"
-                + " written to, 128 B each, for as long. No acknowledged write was missing.",
+                + " written to, "
+                + valueBytes
+                + " B each, for as long. No acknowledged write was missing.",
             groups.stream().map(count -> new GroupsCell(count, outstanding)).toList(),
             List.of(TroupeGroup.NAME),
             turn ->
                 List.of(
                     "groups-cell",
+                    "--value=" + valueBytes,
                     "--groups=" + turn.cell().groups(),
                     "--outstanding=" + turn.cell().outstanding()),
             results -> results.table(cell -> true, GroupsCell.COLUMNS, FIGURES, List.of())));

@@ -2,7 +2,7 @@ package io.troupe.bench;
 
 import java.util.List;
 
-/** So many groups, on which so many writes of 128 bytes are under way. */
+/** So many groups, on which so many writes are under way. */
 record GroupsCell(int groups, int outstanding) implements Results.Load {
   static final List<String> COLUMNS = List.of("groups", "outstanding");
 

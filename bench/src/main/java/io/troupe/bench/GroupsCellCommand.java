@@ -14,9 +14,13 @@ import picocli.CommandLine.Option;
 @Command(name = "groups-cell", hidden = true, description = "One run; started by 'groups'.")
 final class GroupsCellCommand implements Callable<Integer> {
   /** Groups come to rest, and the compiler to an end. */
-  private static final double SETTLE_SECONDS = 10;
+  private static final double SETTLE_SECONDS = 15;
 
-  private static final int VALUE_BYTES = 128;
+  /** A full collection stops all three nodes, and their groups wake after it. */
+  private static final double AFTER_COLLECTION_SECONDS = 2;
+
+  @Option(names = "--value", required = true)
+  private int valueBytes;
 
   @Option(names = "--groups", required = true)
   private int groups;
@@ -37,15 +41,17 @@ final class GroupsCellCommand implements Callable<Integer> {
             new ManyGroups(ClusterSpec.onFreePorts(run.measuredDirectory()), groups);
         LoadDriver driver = new LoadDriver(system)) {
       double startSeconds = secondsSince(began);
-      pause(SETTLE_SECONDS);
-      System.gc();
-      long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+      long heap = liveMebibytes();
+      Settling.atRest(SETTLE_SECONDS);
       ResourceUse before = ResourceUse.now();
       pause(run.seconds());
       ResourceUse idle = ResourceUse.now().minus(before);
+      system.findLeaders();
       Measured measured =
-          driver.run(new Cell(VALUE_BYTES, outstanding), run.warmupSeconds(), run.seconds());
+          driver.run(new Cell(valueBytes, outstanding), run.warmupSeconds(), run.seconds());
       driver.reasons().forEach(why -> System.err.println("a write did not succeed: " + why));
+      long loadedHeap = liveMebibytes();
+      pause(AFTER_COLLECTION_SECONDS);
       system.findLeaders();
       requireNone(system.missing());
       long stopping = System.nanoTime();
@@ -58,13 +64,19 @@ final class GroupsCellCommand implements Callable<Integer> {
               system.settings())
           .with(Figure.START_SECONDS, startSeconds)
           .with(Figure.IDLE_PERCENT, 100.0 * idle.cpuNanos() / idle.wallNanos())
-          .with(Figure.USED_MEBIBYTES, heap >> 20)
+          .with(Figure.USED_MEBIBYTES, heap)
+          .with(Figure.LOADED_MEBIBYTES, loadedHeap)
           .with(Figure.MOST_LED, system.mostLed())
           .with(Figure.STOP_SECONDS, stopSeconds)
           .with(
               Figure.TROUBLED,
               driver.written().refused().size() + driver.written().unknown().size());
     }
+  }
+
+  private static long liveMebibytes() {
+    System.gc();
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
   }
 
   private static void requireNone(long missing) {

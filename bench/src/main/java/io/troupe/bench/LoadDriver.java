@@ -45,7 +45,7 @@ final class LoadDriver implements AutoCloseable {
   Measured run(Cell load, double settleSeconds, double seconds) throws InterruptedException {
     Loop loop = new Loop(load);
     loop.start();
-    pause(settleSeconds);
+    Settling.underLoad(settleSeconds);
 
     ResourceUse before = ResourceUse.now();
     Histogram measured = newHistogram();

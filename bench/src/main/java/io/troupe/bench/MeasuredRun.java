@@ -38,6 +38,7 @@ record MeasuredRun(Map<Figure, Double> figures, String settings) {
     figures.put(Figure.HEAP_BYTES, used.allocatedBytes() / (double) events);
     figures.put(Figure.THREADS, (double) used.threads());
     figures.put(Figure.OTHERS_PERCENT, used.shareOfOthers() * 100);
+    figures.put(Figure.COMPILING_PERCENT, used.shareOfCompiler() * 100);
     return new MeasuredRun(
         figures,
         settings.entrySet().stream()

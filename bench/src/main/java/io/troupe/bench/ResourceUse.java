@@ -18,12 +18,18 @@ import java.util.stream.Stream;
  * @param cpuNanos of all threads, native ones and the collector's included
  * @param machineNanos of CPU time that all processes of this machine used, and that its host took
  *     away; 0 where the system does not tell
+ * @param compilerMillis elapsed while the JVM compiled, summed over its compilers
  * @param allocatedBytes by the Java threads alive at the time of reading; a thread that ended in
  *     between is missing
  * @param threads alive at the time of reading; not a difference
  */
 record ResourceUse(
-    long wallNanos, long cpuNanos, long machineNanos, long allocatedBytes, int threads) {
+    long wallNanos,
+    long cpuNanos,
+    long machineNanos,
+    long compilerMillis,
+    long allocatedBytes,
+    int threads) {
 
   private static final Path MACHINE_TIMES = Path.of("/proc/stat");
   private static final long NANOS_PER_TICK = 10_000_000;
@@ -38,6 +44,7 @@ record ResourceUse(
         System.nanoTime(),
         system.getProcessCpuTime(),
         machineNanosNow(),
+        ManagementFactory.getCompilationMXBean().getTotalCompilationTime(),
         allocated,
         threads.getThreadCount());
   }
@@ -47,6 +54,7 @@ record ResourceUse(
         wallNanos - earlier.wallNanos,
         cpuNanos - earlier.cpuNanos,
         machineNanos - earlier.machineNanos,
+        compilerMillis - earlier.compilerMillis,
         allocatedBytes - earlier.allocatedBytes,
         threads);
   }
@@ -55,6 +63,11 @@ record ResourceUse(
   double shareOfOthers() {
     double cores = Runtime.getRuntime().availableProcessors();
     return Math.max(0, (machineNanos - cpuNanos) / (wallNanos * cores));
+  }
+
+  /** Returns the share of the time in which the JVM compiled. */
+  double shareOfCompiler() {
+    return compilerMillis * 1e6 / wallNanos;
   }
 
   private static long machineNanosNow() {

@@ -25,7 +25,7 @@ final class Session {
 
   @Option(
       names = "--warmup",
-      description = "Seconds of load before each measurement; two cores need 20 to compile.")
+      description = "Seconds of load before each measurement; more while the JVM compiles.")
   private double warmupSeconds;
 
   @Option(names = "--rounds", description = "Runs of each in each cell; medians count.")

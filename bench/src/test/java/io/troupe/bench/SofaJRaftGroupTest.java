@@ -37,6 +37,7 @@ class SofaJRaftGroupTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Systems.named("zookeeper"))
         .withMessage(
-            "no system named 'zookeeper' in this build; --systems takes [sofajraft, troupe]");
+            "no system named 'zookeeper' in this build; --systems takes [jgroups-raft, sofajraft,"
+                + " troupe]");
   }
 }

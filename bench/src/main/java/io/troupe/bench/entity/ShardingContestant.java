@@ -21,13 +21,15 @@ enum ShardingContestant {
     }
   },
 
-  /**
-   * Each node has a journal in its own memory, so that no database's time is counted; events do not
-   * survive their node.
-   */
+  /** The journal keeps nothing, so that no database's time is counted. */
   PEKKO(
       """
-      pekko.persistence.journal.plugin = pekko.persistence.journal.inmem
+      pekko.persistence.journal.plugin = forgetful
+      forgetful {
+        class = io.troupe.bench.entity.ForgetfulJournal
+        plugin-dispatcher = pekko.actor.default-dispatcher
+        write-response-global-order = off
+      }
       pekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
       """) {
     @Override

@@ -17,19 +17,27 @@ import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
 
 /**
  * Entities that store one event after the other: on three nodes of Troupe, which keep each event on
- * all of them; on one node of Pekko's Cluster Sharding with a database; or on one without any
- * storage, which shows what the entities themselves cost.
+ * all of them; on Pekko's Cluster Sharding with a database; or there without any storage, which
+ * shows what the entities themselves cost.
  */
 public final class StoredEvents implements AutoCloseable {
   public static final String TROUPE = "troupe";
   public static final String POSTGRESQL = "postgresql";
-  public static final String MEMORY = "memory";
 
-  private static final Map<String, ShardingContestant> CONTESTANTS =
+  private record Store(ShardingContestant contestant, int nodes) {}
+
+  private static final Map<String, Store> STORES =
       Map.of(
-          TROUPE, ShardingContestant.TROUPE,
-          POSTGRESQL, ShardingContestant.DATABASE,
-          MEMORY, ShardingContestant.PEKKO);
+          TROUPE,
+          new Store(ShardingContestant.TROUPE, 3),
+          POSTGRESQL,
+          new Store(ShardingContestant.DATABASE, 1),
+          "postgresql-3",
+          new Store(ShardingContestant.DATABASE, 3),
+          "nothing",
+          new Store(ShardingContestant.PEKKO, 1),
+          "nothing-3",
+          new Store(ShardingContestant.PEKKO, 3));
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -40,27 +48,34 @@ public final class StoredEvents implements AutoCloseable {
   /**
    * Starts the nodes, and the database if need be.
    *
-   * @param name {@link #TROUPE}, {@link #POSTGRESQL} or {@link #MEMORY}
+   * @param name one of {@link #names}
    */
   public StoredEvents(String name, Path directory) {
-    this.contestant = Objects.requireNonNull(CONTESTANTS.get(name), name);
+    Store store = Objects.requireNonNull(STORES.get(name), name);
+    this.contestant = store.contestant();
     try {
-      start(directory);
+      start(store.nodes(), directory);
     } catch (RuntimeException failed) {
       close();
       throw failed;
     }
   }
 
-  private void start(Path directory) {
+  /** Returns the names of all stores. */
+  public static List<String> names() {
+    return STORES.keySet().stream().sorted().toList();
+  }
+
+  private void start(int count, Path directory) {
     boolean hasDatabase = contestant == ShardingContestant.DATABASE;
-    Config more = ConfigFactory.empty();
+    Config more = ConfigFactory.parseString("pekko.cluster.min-nr-of-members = " + count);
     if (hasDatabase) {
       PostgresServer server = new PostgresServer();
       others.add(server);
-      more = ConfigFactory.parseString("slick.db.url = \"" + server.url() + "\"");
+      more =
+          ConfigFactory.parseString("slick.db.url = \"" + server.url() + "\"").withFallback(more);
     }
-    List<Integer> ports = FreePorts.take(contestant == ShardingContestant.TROUPE ? 3 : 1);
+    List<Integer> ports = FreePorts.take(count);
     for (int port : ports) {
       nodes.add(EntityNode.start(contestant, port, ports, directory, more));
     }
