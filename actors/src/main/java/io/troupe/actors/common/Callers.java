@@ -55,6 +55,7 @@ public final class Callers<T extends Awaited, O> {
 
   private final String id;
   private final Bounds bounds;
+  private final RequestBudget budget;
   private final Outcomes<O> outcomes;
   private final LongSupplier nanoTime;
   private final AtomicInteger requests = new AtomicInteger();
@@ -67,11 +68,14 @@ public final class Callers<T extends Awaited, O> {
 
   /**
    * @param id for people, as {@code group accounts}
+   * @param budget of the whole node
    * @param nanoTime a monotonic clock
    */
-  public Callers(String id, Bounds bounds, Outcomes<O> outcomes, LongSupplier nanoTime) {
+  public Callers(
+      String id, Bounds bounds, RequestBudget budget, Outcomes<O> outcomes, LongSupplier nanoTime) {
     this.id = id;
     this.bounds = bounds;
+    this.budget = budget;
     this.outcomes = outcomes;
     this.nanoTime = nanoTime;
   }
@@ -95,12 +99,20 @@ public final class Callers<T extends Awaited, O> {
   public Optional<Caller<O>> admit(int size, Consumer<O> done) {
     int requestsNow = requests.incrementAndGet();
     long bytesNow = bytes.addAndGet(size);
-    if (requestsNow <= bounds.maxRequests() && bytesNow <= bounds.maxBytes()) {
+    boolean isInBounds = requestsNow <= bounds.maxRequests() && bytesNow <= bounds.maxBytes();
+    if (isInBounds && budget.take(size, requestsNow - 1, bytesNow - size)) {
       Caller<O> caller = new Caller<>(id, outcomes, size, nanoTime.getAsLong(), done, this::leave);
       waiting.add(caller);
       return Optional.of(caller);
     }
     makeRoom(size);
+    if (isInBounds) {
+      return refused(
+          done,
+          Reason.OVERLOADED,
+          "the requests that wait on this node have used up their share of"
+              + " troupe.budget.request-bytes");
+    }
     String limit = "the limit of this node is %d requests or %d bytes at once";
     return refused(
         done, Reason.OVERLOADED, limit.formatted(bounds.maxRequests(), bounds.maxBytes()));
@@ -116,6 +128,7 @@ public final class Callers<T extends Awaited, O> {
     boolean waited = waiting.remove(caller);
     if (waited) {
       makeRoom(caller.sizeBytes());
+      budget.giveBack(caller.sizeBytes());
     }
     return waited;
   }

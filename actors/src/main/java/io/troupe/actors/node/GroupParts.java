@@ -6,7 +6,9 @@ import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.replica.GuestActor;
+import io.troupe.actors.replica.JournalQueue;
 import io.troupe.actors.replica.LeadershipUsers;
+import io.troupe.actors.replica.LogBudget;
 import io.troupe.actors.replica.LogMemory;
 import io.troupe.actors.replica.Refills;
 import io.troupe.actors.replica.ReplicaActor;
@@ -26,7 +28,7 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * Makes a node's part in a group: a replica, or an actor that calls the replicas of other nodes.
- * All replicas of the node share the memory for their logs.
+ * All replicas of the node share the memory for their logs, and its budgets.
  */
 final class GroupParts {
   /** The logs of all replicas take at most this part of the heap. */
@@ -40,6 +42,8 @@ final class GroupParts {
 
   private final TroupeSettings settings;
   private final Surroundings surroundings;
+  private final LogBudget logBudget;
+  private final JournalQueue journalQueue;
   private final Refills refills = new Refills();
   private final LogMemory logMemory =
       new LogMemory(Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS);
@@ -47,6 +51,9 @@ final class GroupParts {
   GroupParts(TroupeSettings settings, Surroundings surroundings) {
     this.settings = settings;
     this.surroundings = surroundings;
+    BudgetSettings budget = settings.budget();
+    this.logBudget = new LogBudget(budget.logBytes());
+    this.journalQueue = new JournalQueue(budget.journalBytes(), budget.journalEvents());
   }
 
   Part replica(
@@ -68,6 +75,8 @@ final class GroupParts {
                 users,
                 refills,
                 logMemory,
+                logBudget,
+                journalQueue,
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 gateway,
                 keeper));

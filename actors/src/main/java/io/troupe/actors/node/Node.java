@@ -11,6 +11,7 @@ import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.KeeperActor;
+import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.replica.GroupHandle;
 import io.troupe.actors.replica.ReplicaSettings;
@@ -58,6 +59,7 @@ public final class Node {
   private final Map<NodeId, String> addresses = new ConcurrentHashMap<>();
   private final List<Callers<?, ?>> callers = new CopyOnWriteArrayList<>();
   private final GroupParts parts;
+  private final RequestBudget requests;
   private @Nullable RunningNode running;
 
   /**
@@ -69,6 +71,7 @@ public final class Node {
     this.surroundings =
         others.map(setup -> setup.of(system)).orElseGet(() -> new ThisMachine(system));
     this.settings = TroupeSettings.from(system.settings().config(), surroundings.address());
+    this.requests = new RequestBudget(settings.budget().requestBytes());
     this.parts = new GroupParts(settings, surroundings);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.nodeId().ifPresent(self -> run(self, settings.dataDir(), /* isGuest= */ false));
@@ -95,7 +98,7 @@ public final class Node {
       throw new IllegalStateException("this node runs already, as " + running.self());
     }
     NodeStart start = new NodeStart(system, surroundings, settings, direct, addresses);
-    running = start.run(self, dataDir, isGuest, this::careFor);
+    running = start.run(self, dataDir, isGuest, requests, this::careFor);
     system
         .scheduler()
         .scheduleWithFixedDelay(
@@ -317,7 +320,7 @@ public final class Node {
       ReplicatedGroup<C, Q, R> group,
       ReplicaSettings replicaSettings,
       GroupParts.Part part) {
-    GroupHandle<C, Q, R> handle = new GroupHandle<>(group, replicaSettings, surroundings);
+    GroupHandle<C, Q, R> handle = new GroupHandle<>(group, replicaSettings, requests, surroundings);
     groups.put(group.id(), handle);
     careFor(handle.callers());
     begin(node, handle, part);

@@ -2,6 +2,7 @@ package io.troupe.actors.node;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.common.Callers;
+import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.direct.DirectPort;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.GatewayActor;
@@ -65,7 +66,12 @@ final class NodeStart {
    * @param careFor gets callers of whom the actors may not answer all
    * @throws TroupeConfigurationException if the directory cannot be used
    */
-  RunningNode run(NodeId self, Path dataDir, boolean isGuest, Consumer<Callers<?, ?>> careFor) {
+  RunningNode run(
+      NodeId self,
+      Path dataDir,
+      boolean isGuest,
+      RequestBudget requests,
+      Consumer<Callers<?, ?>> careFor) {
     warnOfReconnection();
     DataDirectory directory = openDataDirectory(self, dataDir);
     // Before the system counts as terminated: whoever waits for that may start the node anew.
@@ -102,7 +108,8 @@ final class NodeStart {
         system.systemActorOf(NodeActor.create(gateway), "troupe", Props.empty());
     NodeJournal journal = new NodeJournal(settings, directory);
     onEnd(system, journal::close);
-    PaxosStart paxos = new PaxosStart(self, settings, journal, surroundings, actor, careFor);
+    PaxosStart paxos =
+        new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
     return new RunningNode(self, isGuest, directory, journal, actor, paxos, support);
   }
 

@@ -14,6 +14,7 @@ import io.troupe.actors.common.Awaited;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.KeeperActor;
+import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.paxos.AcceptorActor;
@@ -55,6 +56,7 @@ final class PaxosStart {
   private final NodeJournal journal;
   private final Surroundings surroundings;
   private final ActorRef<NodeCommand> node;
+  private final RequestBudget requests;
   private final Consumer<Callers<?, ?>> onCallers;
   private final Set<Addressee> started = new HashSet<>();
 
@@ -67,12 +69,14 @@ final class PaxosStart {
       NodeJournal journal,
       Surroundings surroundings,
       ActorRef<NodeCommand> node,
+      RequestBudget requests,
       Consumer<Callers<?, ?>> onCallers) {
     this.self = self;
     this.settings = settings;
     this.journal = journal;
     this.surroundings = surroundings;
     this.node = node;
+    this.requests = requests;
     this.onCallers = onCallers;
   }
 
@@ -125,7 +129,11 @@ final class PaxosStart {
       this.plugin = journal.plugin();
       this.callers =
           new Callers<>(
-              id.toString(), settings.paxos().callers(), outcomes, surroundings::nanoTime);
+              id.toString(),
+              settings.paxos().callers(),
+              requests,
+              outcomes,
+              surroundings::nanoTime);
       started.add(id);
       onCallers.accept(callers);
     }

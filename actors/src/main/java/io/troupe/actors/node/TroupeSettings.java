@@ -45,6 +45,7 @@ record TroupeSettings(
     int maxEnvelopeBytes,
     boolean watchConnections,
     Optional<DirectSettings> direct,
+    BudgetSettings budget,
     ReplicaSettings replica,
     PaxosSettings paxos) {
   private static final String ANNOUNCE = "announce-leaders";
@@ -86,6 +87,7 @@ record TroupeSettings(
         messageBytes(system, "troupe.gateway.max-envelope-bytes"),
         system.getBoolean("troupe.gateway.watch-connections"),
         DirectSettings.read(system, self),
+        BudgetSettings.read(system),
         replicaSettings(system, /* announceLeaders= */ true, Optional.empty(), Set.of()),
         PaxosSettings.read(system));
   }

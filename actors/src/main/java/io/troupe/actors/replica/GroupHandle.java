@@ -9,6 +9,7 @@ import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.KeeperActor;
+import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Bytes;
@@ -46,12 +47,19 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   private Leadership leadership = new Leadership(0, Optional.empty());
 
   public GroupHandle(
-      ReplicatedGroup<C, Q, R> group, ReplicaSettings settings, Surroundings surroundings) {
+      ReplicatedGroup<C, Q, R> group,
+      ReplicaSettings settings,
+      RequestBudget budget,
+      Surroundings surroundings) {
     this.group = group;
     this.surroundings = surroundings;
     this.callers =
         new Callers<>(
-            "group " + group.id(), settings.callers(), new Outcomes<>(), surroundings::nanoTime);
+            "group " + group.id(),
+            settings.callers(),
+            budget,
+            new Outcomes<>(),
+            surroundings::nanoTime);
   }
 
   /** Returns what the group consists of. */

@@ -257,6 +257,7 @@ final class LeaderBehavior extends ReplicaBehavior implements ReplicaOutputs.ToL
         && replica.role() == RoleKind.LEADER
         && mayPropose()
         && isWorthAFrame(batches.element())
+        && replica.quorumKeepsUp()
         && replica.machineKeepsUp()) {
       CommandBatch batch = batches.remove();
       lastCommands = batch.count();

@@ -24,16 +24,19 @@ import org.apache.pekko.persistence.RecoveryCompleted;
 public final class LogActor {
   private final String persistenceId;
   private final JournalPlugin plugin;
+  private final JournalQueue queue;
   private final LogOverflow overflow;
   private final ActorRef<ReplicaCommand> replica;
 
   private LogActor(
       String persistenceId,
       JournalPlugin plugin,
+      JournalQueue queue,
       LogOverflow overflow,
       ActorRef<ReplicaCommand> replica) {
     this.persistenceId = persistenceId;
     this.plugin = plugin;
+    this.queue = queue;
     this.overflow = overflow;
     this.replica = replica;
   }
@@ -46,9 +49,10 @@ public final class LogActor {
   static Props props(
       String persistenceId,
       JournalPlugin plugin,
+      JournalQueue queue,
       LogOverflow overflow,
       ActorRef<ReplicaCommand> replica) {
-    LogActor log = new LogActor(persistenceId, plugin, overflow, replica);
+    LogActor log = new LogActor(persistenceId, plugin, queue, overflow, replica);
     return Props.create(Persistent.class, () -> log.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
@@ -56,6 +60,12 @@ public final class LogActor {
   /** Inner, because Pekko asks for its ids and configuration while it is being constructed. */
   private final class Persistent extends JournallingActor {
     private final ArrayDeque<Stored> frames = new ArrayDeque<>();
+    private final JournalQueue.Writer writer =
+        queue.join(() -> getSelf().tell(new Turn(), getSelf()));
+
+    /** The writes that wait for the journal; the replica bounds them. The first is in the queue. */
+    private final ArrayDeque<LogCommand.Append> held = new ArrayDeque<>();
+
     private PersistentState recovering = new PersistentState();
 
     @Override
@@ -91,7 +101,27 @@ public final class LogActor {
 
     @Override
     protected void onMessage(Object message) {
-      append((LogCommand.Append) message);
+      if (message instanceof Turn) {
+        append(held.remove());
+        appendHeld();
+      } else {
+        held.add((LogCommand.Append) message);
+        if (held.size() == 1) {
+          appendHeld();
+        }
+      }
+    }
+
+    private void appendHeld() {
+      while (!held.isEmpty() && writer.begin(bytesOf(held.element()))) {
+        append(held.remove());
+      }
+    }
+
+    @Override
+    public void postStop() throws Exception {
+      writer.leave();
+      super.postStop();
     }
 
     private void append(LogCommand.Append command) {
@@ -102,6 +132,7 @@ public final class LogActor {
           event -> {
             place(event, lastSequenceNr());
             if (event == last) {
+              writer.end(bytesOf(command));
               replica.tell(new ReplicaCommand.LogPersisted(command.write()));
             }
           });
@@ -139,6 +170,18 @@ public final class LogActor {
       replica.tell(new ReplicaCommand.Failed(what, cause, isFinal));
     }
   }
+
+  private static long bytesOf(LogCommand.Append command) {
+    long bytes = 0;
+    for (LogEvent event : command.events()) {
+      bytes += JournalQueue.EVENT_BYTES;
+      bytes += event instanceof FrameAppended appended ? appended.frame().sizeBytes() : 0;
+    }
+    return bytes;
+  }
+
+  /** The journal has room for the first write that waits. */
+  private record Turn() {}
 
   private record Stored(long firstIndex, long lastIndex, long sequenceNr) {}
 }

@@ -24,6 +24,11 @@ final class PendingFrames {
     return frames.size();
   }
 
+  /** Returns how long the oldest of them has waited, or 0 if there is none. */
+  long ageNanos(long nowNanos) {
+    return frames.isEmpty() ? 0 : nowNanos - frames.element().addedNanos;
+  }
+
   /**
    * Returns how much longer the newest committed frame took than the quickest. Nodes that are far
    * from each other do not count, so this is the time that frames wait for each other.

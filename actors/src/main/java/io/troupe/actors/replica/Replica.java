@@ -53,6 +53,7 @@ final class Replica {
       ActorRef<GatewayCommand> gateway,
       ActorRef<LogCommand> log,
       LogOverflow overflow,
+      LogBudget.Share logShare,
       Executor blocking,
       ActorRef<MachineCommand> machine,
       MachineBacklog backlog,
@@ -221,6 +222,10 @@ final class Replica {
         forwarding.onLost(lost.node());
         search.lost(lost.node());
       }
+    } else if (input instanceof RaftInput.SnapshotTaken taken) {
+      setup.logShare().snapshotHas(taken.writtenBytes());
+    } else if (input instanceof RaftInput.SnapshotChunkStored stored && stored.complete()) {
+      setup.logShare().snapshotHas(stored.file().lengthBytes());
     }
     step(input);
   }
@@ -310,6 +315,7 @@ final class Replica {
     forwarding.stop();
     outputs.endRefill();
     setup.overflow().end();
+    setup.logShare().leave();
   }
 
   /** Has those who wait for a leader learn of it, or that there is none. */
@@ -367,8 +373,16 @@ final class Replica {
 
   /** Whether more work for the state machine would be done soon. */
   boolean machineKeepsUp() {
-    long patience = setup.settings().requestTimeoutNanos() / 10;
-    return setup.backlog().ageNanos(now()) < patience;
+    return isSoon(setup.backlog().ageNanos(now()));
+  }
+
+  /** Returns whether another frame would be committed soon. */
+  boolean quorumKeepsUp() {
+    return isSoon(pendingFrames.ageNanos(now()));
+  }
+
+  private boolean isSoon(long nanos) {
+    return nanos < setup.settings().requestTimeoutNanos() / 10;
   }
 
   void giveToMachine(MachineCommand work) {

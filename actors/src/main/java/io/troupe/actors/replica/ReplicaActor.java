@@ -12,6 +12,7 @@ import io.troupe.actors.wire.Addressee;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
@@ -49,6 +50,8 @@ public final class ReplicaActor {
       LeadershipUsers users,
       Refills refills,
       LogMemory logMemory,
+      LogBudget logBudget,
+      JournalQueue journalQueue,
       Promises promises,
       ActorRef<GatewayCommand> gateway,
       ActorRef<KeeperCommand> keeper) {
@@ -109,7 +112,10 @@ public final class ReplicaActor {
     return Behaviors.receive(ReplicaCommand.class)
         .onMessage(
             ReplicaCommand.SnapshotsOpened.class,
-            opened -> stash.unstashAll(recovering(context, stash, setup, parts, true)))
+            opened -> {
+              parts.logShare().snapshotHas(opened.newestBytes());
+              return stash.unstashAll(recovering(context, stash, setup, parts, true));
+            })
         .onMessage(
             ReplicaCommand.LogRecovered.class,
             recovered -> {
@@ -207,7 +213,10 @@ public final class ReplicaActor {
     ActorRef<LogCommand> log =
         Adapter.toTyped(
             Adapter.actorOf(
-                context, LogActor.props(persistenceId, setup.journal(), overflow, self), "log"));
+                context,
+                LogActor.props(
+                    persistenceId, setup.journal(), setup.journalQueue(), overflow, self),
+                "log"));
     ActorRef<SnapshotCommand> snapshots =
         context.spawn(
             SnapshotActor.create(
@@ -230,6 +239,12 @@ public final class ReplicaActor {
     context.watchWith(log, stopped("the log"));
     context.watchWith(snapshots, stopped("the keeper of snapshots"));
     context.watchWith(machine, stopped("the state machine's host"));
+    LogBudget.Share share =
+        setup
+            .logBudget()
+            .join(
+                setup.group().isOnDisk(),
+                kept -> self.tell(new ReplicaCommand.Happened(new RaftInput.ShortenLog(kept))));
     Codec<Object> queries = setup.group().queries();
     return new Replica.Setup(
         setup.group().id(),
@@ -241,6 +256,7 @@ public final class ReplicaActor {
         setup.gateway(),
         log,
         overflow,
+        share,
         context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()),
         machine,
         backlog,

@@ -76,7 +76,7 @@ public sealed interface ReplicaCommand extends Awaited
       implements ReplicaCommand {}
 
   /** The directory of snapshots exists, by which this node knows that it has a replica. */
-  record SnapshotsOpened() implements ReplicaCommand {}
+  record SnapshotsOpened(long newestBytes) implements ReplicaCommand {}
 
   /** The journal was read back. */
   record LogRecovered(PersistentState state) implements ReplicaCommand {}

@@ -125,6 +125,7 @@ final class ReplicaOutputs implements Output.Handler {
     }
     setup.log().tell(new LogCommand.Append(output.write(), output.events()));
     setup.overflow().grown(raft.log(), appendedBytes, setup.blocking());
+    setup.logShare().update(raft.log().sizeBytes(), raft.log().frames().size());
   }
 
   private void frees(long write, LogPosition snapshot, LogPosition start) {

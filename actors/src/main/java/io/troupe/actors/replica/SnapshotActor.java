@@ -68,7 +68,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     super(context);
     this.setup = setup;
     this.files = new SnapshotFiles(setup.directory());
-    setup.replica().tell(new ReplicaCommand.SnapshotsOpened());
+    setup.replica().tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes()));
   }
 
   static Behavior<SnapshotCommand> create(Setup setup) {

@@ -94,6 +94,12 @@ final class SnapshotFiles {
     return in;
   }
 
+  /** Returns the size of the newest snapshot, or 0 if there is none. */
+  long newestBytes() throws IOException {
+    List<Path> all = list().stream().filter(file -> parse(file).isPresent()).toList();
+    return all.isEmpty() ? 0 : Files.size(all.get(all.size() - 1));
+  }
+
   /** Deletes the snapshots before {@code index}. */
   void deleteBefore(long index) throws IOException {
     for (Path file : list()) {

@@ -26,7 +26,11 @@ class CallersTest {
   private final TestInbox<Asked> actor = TestInbox.create();
   private final Callers<Asked, String> callers =
       new Callers<>(
-          "group seats", new Callers.Bounds(2, 100, 60, "max-bytes", 5), new Texts(), () -> now);
+          "group seats",
+          new Callers.Bounds(2, 100, 60, "max-bytes", 5),
+          new RequestBudget(1 << 20),
+          new Texts(),
+          () -> now);
 
   @Test
   void what_is_asked_before_the_actor_has_started_reaches_it_first() {
@@ -48,6 +52,54 @@ class CallersTest {
     String why = "group seats is stopped on this node";
     assertThat(givenUp).containsExactly("early: " + why, "late: " + why);
     assertThat(names()).containsExactly("again");
+  }
+
+  @Test
+  void groups_that_ask_for_all_get_equal_parts_of_the_budget_and_leave_one_free() {
+    RequestBudget budget = new RequestBudget(40L * RequestBudget.REQUEST_BYTES);
+    List<Callers<Asked, String>> greedy = List.of(within(budget), within(budget), within(budget));
+
+    for (int i = 0; i < 100; i++) {
+      greedy.forEach(group -> group.admit(0, answers::add));
+    }
+
+    assertThat(greedy).map(Callers::requests).containsExactly(10, 10, 10);
+    assertThat(answers).hasSize(270).allMatch(it -> it.contains("troupe.budget.request-bytes"));
+    assertThat(within(budget).admit(0, answers::add)).isPresent();
+  }
+
+  @Test
+  void requests_that_end_give_their_part_of_the_budget_back() {
+    RequestBudget budget = new RequestBudget(40L * (RequestBudget.REQUEST_BYTES + 50));
+
+    for (int life = 0; life < 3; life++) {
+      Callers<Asked, String> group = within(budget);
+      for (int i = 0; i < 100; i++) {
+        group.admit(50, answers::add);
+      }
+
+      assertThat(group.requests()).isEqualTo(20);
+      group.end("closed");
+    }
+  }
+
+  @Test
+  void a_group_is_served_whatever_others_hold() {
+    RequestBudget budget = new RequestBudget(RequestBudget.REQUEST_BYTES);
+    within(budget).admit(0, answers::add);
+    Callers<Asked, String> other = within(budget);
+
+    assertThat(other.admit(50, answers::add)).isPresent();
+    assertThat(other.admit(50, answers::add)).isEmpty();
+  }
+
+  private Callers<Asked, String> within(RequestBudget budget) {
+    return new Callers<>(
+        "group",
+        new Callers.Bounds(1_000, 1 << 20, 60, "max-bytes", 5),
+        budget,
+        new Texts(),
+        () -> now);
   }
 
   @Test

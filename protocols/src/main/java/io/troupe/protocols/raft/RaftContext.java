@@ -63,6 +63,9 @@ final class RaftContext {
   private long snapshotBytes;
   private long wantedAfterNanos = Long.MIN_VALUE;
 
+  /** The node has no room for the entries up to here. They go as soon as they can. */
+  private long unwantedIndex;
+
   RaftContext(
       RaftSettings settings,
       NodeId self,
@@ -281,16 +284,47 @@ final class RaftContext {
     if (position.index() <= log().snapshot().index()) {
       return;
     }
-    bytesSinceSnapshot = 0;
-    for (var frame : log().between(position.index(), commitIndex)) {
-      bytesSinceSnapshot += frame.sizeBytes();
+    bytesSinceSnapshot = log().bytesBetween(position.index(), commitIndex);
+    compact(position, needed);
+    askForSnapshot();
+  }
+
+  /**
+   * Compacts the log now if the last snapshot covers all that is to go, and else after the next.
+   *
+   * @param needed as for {@link #snapshotTaken}
+   */
+  void shortenLog(long keptBytes, Optional<LogPosition> needed) {
+    unwantedIndex = log().retain(log().last(), keptBytes).index();
+    if (hasUnwantedFrames()) {
+      compact(log().snapshot(), needed);
     }
+    askForSnapshot();
+  }
+
+  /** Returns whether frames are kept that the node has no room for, and the snapshot covers. */
+  boolean hasUnwantedFrames() {
+    return log().start().index() < unwantedIndex && unwantedIndex <= log().snapshot().index();
+  }
+
+  /** Drops these frames, unless a follower still needs one. */
+  void dropUnwantedFrames(Optional<LogPosition> needed) {
+    if (needed.isEmpty() || needed.get().index() >= unwantedIndex) {
+      compact(log().snapshot(), needed);
+    }
+  }
+
+  /** Drops the frames that the snapshot at {@code position} covers, but for some of the newest. */
+  private void compact(LogPosition position, Optional<LogPosition> needed) {
     boolean isEnd = membership.at(position.index()).isDestroyed();
-    LogPosition usual = isEnd ? position : log().retain(position, settings.retainedBytes());
+    LogPosition usual = isEnd ? position : usualStart(position);
     LogPosition start = needed.filter(each -> !isEnd && isWorthKeeping(each, usual)).orElse(usual);
     long split = log().splitOffAt();
     if (start.index() < split && split <= position.index()) {
       start = log().before(split + 1);
+    }
+    if (position.equals(log().snapshot()) && start.equals(log().start())) {
+      return;
     }
     persist(
         new LogCompacted(
@@ -301,7 +335,13 @@ final class RaftContext {
             state.vote(),
             state.incarnation(),
             state.logName()));
-    askForSnapshot();
+  }
+
+  /** Returns where the log begins behind a snapshot if no follower needs more. */
+  private LogPosition usualStart(LogPosition snapshot) {
+    LogPosition retained = log().retain(snapshot, settings.retainedBytes());
+    long unwanted = Math.min(unwantedIndex, snapshot.index());
+    return unwanted > retained.index() ? log().endOfFrameAt(unwanted) : retained;
   }
 
   /**
@@ -312,11 +352,8 @@ final class RaftContext {
     if (needed.index() < log().start().index() || needed.index() >= usual.index()) {
       return false;
     }
-    long bytes = log().sizeBytes();
-    for (Frame frame : log().between(log().start().index(), needed.index())) {
-      bytes -= frame.sizeBytes();
-    }
-    return log().frames().size() <= MOST_FRAMES
+    long bytes = log().bytesBetween(needed.index(), log().last().index());
+    return log().between(needed.index(), log().last().index()).size() <= MOST_FRAMES
         && bytes <= settings.maxLogBytes() - 2 * settings.snapshotAfter(snapshotBytes);
   }
 
@@ -327,6 +364,7 @@ final class RaftContext {
   void snapshotFailed(long nowNanos) {
     snapshotPending = false;
     bytesSinceSnapshot = 0;
+    unwantedIndex = 0;
     wantedAfterNanos = nowNanos + settings.diskStallTimeoutNanos();
   }
 
@@ -380,7 +418,10 @@ final class RaftContext {
   }
 
   private void askForSnapshot() {
-    boolean isDue = bytesSinceSnapshot >= settings.snapshotAfter(snapshotBytes) || hasJustEnded();
+    boolean isDue =
+        bytesSinceSnapshot >= settings.snapshotAfter(snapshotBytes)
+            || (log().snapshot().index() < unwantedIndex && unwantedIndex <= commitIndex)
+            || hasJustEnded();
     if (!snapshotPending && isDue) {
       takeSnapshot();
     }

@@ -27,6 +27,8 @@ public sealed interface RaftInput {
 
     void onSnapshotFailed(SnapshotFailed input);
 
+    void onShortenLog(ShortenLog input);
+
     void onSnapshotChunkStored(SnapshotChunkStored input);
 
     void onSnapshotUnavailable(SnapshotUnavailable input);
@@ -123,6 +125,18 @@ public sealed interface RaftInput {
     @Override
     public void accept(Handler handler) {
       handler.onSnapshotFailed(this);
+    }
+  }
+
+  /**
+   * The node needs room: compact the log once, so that about {@code keptBytes} of it stay. That
+   * takes a snapshot unless the last one will do. Entries that are not committed, or that a leader
+   * keeps for a follower, go later.
+   */
+  record ShortenLog(long keptBytes) implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onShortenLog(this);
     }
   }
 

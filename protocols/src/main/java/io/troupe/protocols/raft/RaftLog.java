@@ -183,6 +183,16 @@ public final class RaftLog {
     return frames.subList(find(fromIndex + 1), find(toIndex) + 1);
   }
 
+  /** Returns the position of the last entry of the frame that holds {@code index}. */
+  LogPosition endOfFrameAt(long index) {
+    return frames.get(find(index)).last();
+  }
+
+  /** Returns the size of the frames {@link #between} two indexes, in bytes. */
+  long bytesBetween(long fromIndex, long toIndex) {
+    return between(fromIndex, toIndex).stream().mapToLong(Frame::sizeBytes).sum();
+  }
+
   /**
    * Returns the position up to which a compaction to {@code position} drops frames, so that about
    * {@code retainedBytes} of them stay.

@@ -225,6 +225,9 @@ public final class RaftReplica {
     @Override
     public void onTick(RaftInput.Tick input) {
       become(role.onTick(nowNanos));
+      if (context.hasUnwantedFrames()) {
+        context.dropUnwantedFrames(neededByFollowers());
+      }
     }
 
     @Override
@@ -313,9 +316,16 @@ public final class RaftReplica {
 
     @Override
     public void onSnapshotTaken(RaftInput.SnapshotTaken input) {
-      Optional<LogPosition> needed =
-          role instanceof Leader leader ? leader.earliestNeeded(nowNanos) : Optional.empty();
-      context.snapshotTaken(input, needed);
+      context.snapshotTaken(input, neededByFollowers());
+    }
+
+    @Override
+    public void onShortenLog(RaftInput.ShortenLog input) {
+      context.shortenLog(input.keptBytes(), neededByFollowers());
+    }
+
+    private Optional<LogPosition> neededByFollowers() {
+      return role instanceof Leader leader ? leader.earliestNeeded(nowNanos) : Optional.empty();
     }
 
     @Override

@@ -84,6 +84,8 @@ public record ActorScenario(
             max-frame-bytes = 1KiB
             request-timeout = 2s
           }
+          budget.log-bytes = %d
+          persistence.leveldb.journal.max-queued-bytes = %d
         }
         """
             .formatted(
@@ -92,7 +94,9 @@ public record ActorScenario(
                 500 + random.nextInt(5_000),
                 random.nextInt(3_000),
                 1_000 + random.nextInt(8_000),
-                5 + random.nextInt(200)));
+                5 + random.nextInt(200),
+                2_000 << random.nextInt(8),
+                1_024 << random.nextInt(8)));
   }
 
   /** Returns whether nothing goes wrong, so that no request may be lost. */

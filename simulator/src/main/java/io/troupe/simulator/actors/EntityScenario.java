@@ -70,6 +70,8 @@ public final class EntityScenario {
           few.active-entity-limit = %d
           few.replacement.policy = least-recently-used
         }
+        troupe.budget.log-bytes = %d
+        troupe.persistence.leveldb.journal.max-queued-bytes = %d
         """
             .formatted(
                 List.of(2, 3).get(random.nextInt(2)),
@@ -78,6 +80,8 @@ public final class EntityScenario {
                 leases,
                 500 + random.nextInt(5_000),
                 random.nextInt(3_000),
-                1 + random.nextInt(2 * EntityClients.ENTITIES)));
+                1 + random.nextInt(2 * EntityClients.ENTITIES),
+                2_000 << random.nextInt(8),
+                1_024 << random.nextInt(8)));
   }
 }

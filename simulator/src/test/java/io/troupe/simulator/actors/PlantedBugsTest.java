@@ -32,6 +32,8 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Forwarding", "forward", "put"), 1),
         arguments(new OmittedCall("Forwarding", "onReply", "remove"), 1),
         arguments(new OmittedCall("Callers", "leave", "makeRoom"), 5),
+        arguments(new OmittedCall("LogActor$Persistent", "postStop", "leave"), 1),
+        arguments(new OmittedCall("JournalQueue$Writer", "end", "run"), 1),
         arguments(new OmittedCall("RemoteReply", "committed", "committedEncoded"), 1),
         arguments(new OmittedCall("SnapshotActor", "onSave", "write"), 4),
         arguments(new OmittedCall("SnapshotActor", "onRestore", "restore"), 4));
@@ -83,7 +85,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Reconfiguration", "next", "isCommitted", "true"), 5_810),
         arguments(new OmittedCall("Reconfiguration", "next", "haveLearnt", "true"), 133),
         // R19: a log without its beginning has the latest members instead of those of then.
-        arguments(new OmittedCall("RaftContext", "snapshotTaken", "at", "members"), 13),
+        arguments(new OmittedCall("RaftContext", "compact", "at", "members"), 13),
         arguments(new OmittedCall("Replication", "startSnapshot", "at", "members"), 59));
   }
 

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A few clients, who ask again when they are answered, and disks that are twenty times as slow. */
 class SlowDiskTest {
@@ -42,11 +44,39 @@ class SlowDiskTest {
     assertThat(run(all).of(Sometimes.LEADER_ELECTED)).isEqualTo(1);
   }
 
+  /** A write that is refused can be repeated; one whose outcome is unknown cannot. */
+  @ParameterizedTest
+  @CsvSource({"0, 1", "0, 2", "1, 2"})
+  void a_leader_whose_quorum_is_far_behind_refuses_writes_instead_of_beginning_them(
+      int one, int other) {
+    Coverage stalled =
+        run(
+            List.of(Target.node(one), Target.node(other)),
+            8_000 * MILLI,
+            """
+            troupe.client.request-timeout = 2s
+            troupe.raft.disk-stall-timeout = 60s
+            """);
+
+    // Clients write 750 times a second, and the leader may go on for a tenth of their timeout.
+    assertThat(stalled.of(Sometimes.PROPOSAL_OUTCOME_UNKNOWN)).isBetween(1L, 2 * 150L);
+  }
+
   private static Coverage run(List<Target> slow) {
+    return run(
+        slow,
+        SLOW,
+        """
+        troupe.client { max-pending-commands = 2, request-timeout = 2s }
+        troupe.raft.disk-stall-timeout = 2s
+        """);
+  }
+
+  private static Coverage run(List<Target> slow, long syncNanos, String settings) {
     FaultPlan calm = FaultPlan.calm();
     List<FaultPlan.Timed> faults =
         slow.stream()
-            .map(who -> new DiskFault.SlowDisk(who, SLOW, HORIZON))
+            .map(who -> new DiskFault.SlowDisk(who, syncNanos, HORIZON))
             .map(fault -> new FaultPlan.Timed(1_000 * MILLI, fault))
             .toList();
     return ActorSimulation.run(
@@ -56,11 +86,7 @@ class SlowDiskTest {
                 false,
                 HORIZON,
                 Duration.ofMillis(1).toNanos(),
-                ConfigFactory.parseString(
-                    """
-                    troupe.client { max-pending-commands = 2, request-timeout = 2s }
-                    troupe.raft.disk-stall-timeout = 2s
-                    """),
+                ConfigFactory.parseString(settings),
                 new FaultPlan(calm.network(), calm.schedule(), DISK, faults)))
         .coverage();
   }

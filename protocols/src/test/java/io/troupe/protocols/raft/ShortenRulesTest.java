@@ -1,0 +1,105 @@
+package io.troupe.protocols.raft;
+
+import static io.troupe.protocols.raft.ReplicaFixture.B;
+import static io.troupe.protocols.raft.ReplicaFixture.C;
+import static io.troupe.protocols.raft.ReplicaFixture.append;
+import static io.troupe.protocols.raft.ReplicaFixture.at;
+import static io.troupe.protocols.raft.ReplicaFixture.log;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.raft.Output.TakeSnapshot;
+import io.troupe.protocols.raft.RaftInput.ShortenLog;
+import io.troupe.protocols.raft.RaftInput.SnapshotTaken;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A node that needs room has a log compacted early. */
+class ShortenRulesTest {
+  private static final long FRAME = ReplicaFixture.frame(1, 1).sizeBytes();
+
+  private final LogEvent[] eight = log(1, 1, 1, 1, 1, 1, 1, 1);
+  private final ReplicaFixture follower = ReplicaFixture.follower(eight);
+
+  private List<TakeSnapshot> commit(long index) {
+    return follower.only(TakeSnapshot.class, follower.receive(B, append(1, at(8, 1), index)));
+  }
+
+  @Test
+  void nothing_is_dropped_before_its_snapshot_is_durable() {
+    commit(8);
+
+    assertThat(follower.on(new ShortenLog(2 * FRAME))).containsExactly(new TakeSnapshot(at(8, 1)));
+    follower.on(new SnapshotTaken(at(8, 1)));
+
+    assertThat(follower.replica.log().start()).isEqualTo(at(6, 1));
+  }
+
+  @Test
+  void what_the_last_snapshot_covers_is_dropped_without_another_and_stays_so_after_a_restart() {
+    commit(8);
+    follower.on(new SnapshotTaken(at(7, 1)));
+
+    follower.on(new ShortenLog(3 * FRAME));
+
+    assertThat(follower.all(TakeSnapshot.class)).isEmpty();
+    Stream<LogEvent> journal = Stream.concat(Stream.of(eight), follower.journal().stream());
+    RaftLog log = ReplicaFixture.follower(journal.toArray(LogEvent[]::new)).replica.log();
+    assertThat(List.of(log.start(), log.snapshot(), log.last()))
+        .containsExactly(at(5, 1), at(7, 1), at(8, 1));
+  }
+
+  @Test
+  void a_log_that_is_short_enough_writes_nothing() {
+    commit(8);
+
+    assertThat(follower.on(new ShortenLog(8 * FRAME))).isEmpty();
+  }
+
+  @Test
+  void what_is_not_committed_stays_until_it_is() {
+    assertThat(follower.on(new ShortenLog(5 * FRAME))).isEmpty();
+
+    assertThat(commit(3)).containsExactly(new TakeSnapshot(at(3, 1)));
+  }
+
+  @Test
+  void a_log_is_shortened_once() {
+    commit(3);
+    follower.on(new ShortenLog(5 * FRAME));
+    follower.on(new SnapshotTaken(at(3, 1)));
+
+    assertThat(commit(8)).isEmpty();
+  }
+
+  @Test
+  void a_snapshot_that_failed_is_not_tried_again_with_each_commit() {
+    commit(3);
+    follower.on(new ShortenLog(5 * FRAME));
+    follower.on(new RaftInput.SnapshotFailed());
+
+    assertThat(commit(8)).isEmpty();
+  }
+
+  @Test
+  void a_leader_keeps_what_a_follower_needs_until_that_has_it() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader(log(1, 1, 1, 1));
+    leader.on(new SnapshotTaken(leader.last()));
+    leader.accept(C, 2);
+
+    leader.on(new ShortenLog(0));
+
+    assertThat(leader.replica.log().start()).isEqualTo(at(2, 1));
+    leader.accept(C, leader.last().index());
+    leader.tick();
+    assertThat(leader.replica.log().frames()).isEmpty();
+  }
+
+  @Test
+  void a_snapshot_that_covers_too_little_is_followed_by_another() {
+    commit(8);
+    follower.on(new ShortenLog(2 * FRAME));
+
+    assertThat(follower.on(new SnapshotTaken(at(3, 1)))).contains(new TakeSnapshot(at(8, 1)));
+  }
+}
