@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a JVM that makes one run of a {@link Session}, and how it measures. */
@@ -27,7 +28,8 @@ final class CellRun {
   @Option(names = "--result", required = true)
   private Path resultFile = Path.of("");
 
-  private final CommitSizes commitSizes = new CommitSizes();
+  /** Runs only where it is needed: it costs Troupe alone, and a process at rest, too. */
+  private @Nullable CommitSizes commitSizes;
 
   /** Makes the run, and throws {@link IllegalStateException} if something acknowledged is lost. */
   interface Body {
@@ -58,17 +60,29 @@ final class CellRun {
   /** Runs {@code body} and saves its result; returns the exit code. */
   int run(String name, Body body) throws InterruptedException, IOException {
     endWithParent();
-    try (commitSizes) {
+    try {
       body.run().save(resultFile);
       return 0;
     } catch (IllegalStateException e) {
       System.err.println(name + ": " + e.getMessage() + ", " + e.getCause());
       return EXIT_LOST;
+    } finally {
+      if (commitSizes != null) {
+        commitSizes.close();
+      }
     }
+  }
+
+  private CommitSizes countCommits() {
+    if (commitSizes == null) {
+      commitSizes = new CommitSizes();
+    }
+    return commitSizes;
   }
 
   /** Lets a load run for the time of the warm-up, and ends it. */
   void warmUp(Load load) throws InterruptedException {
+    countCommits();
     Meter meter = load.begin();
     pause(warmupSeconds);
     stop(meter);
@@ -76,15 +90,16 @@ final class CellRun {
 
   /** Lets a load settle, measures it, and ends it. */
   MeasuredRun measure(Load load, Map<String, String> settings) throws InterruptedException {
+    CommitSizes sizes = countCommits();
     Meter meter = load.begin();
     Settling.underLoad(warmupSeconds / 2);
     ResourceUse before = ResourceUse.now();
-    commitSizes.restart();
+    sizes.restart();
     meter.restart();
     pause(seconds);
     Histogram latencies = meter.restart();
     ResourceUse used = ResourceUse.now().minus(before);
-    double batch = commitSizes.mean();
+    double batch = sizes.mean();
     stop(meter);
     return MeasuredRun.of(latencies.getTotalCount(), latencies, used, settings)
         .with(Figure.BATCH, batch);

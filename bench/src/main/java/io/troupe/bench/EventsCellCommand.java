@@ -29,6 +29,7 @@ final class EventsCellCommand implements Callable<Integer> {
 
   private MeasuredRun measure() throws InterruptedException {
     try (StoredEvents store = new StoredEvents(name, run.measuredDirectory())) {
+      store.counts(entities); // the cluster has formed, and has placed its shards
       Meter warmUp = new Meter(entities);
       Meter measured = new Meter(entities);
       run.warmUp(() -> begin(store, warmUp));

@@ -68,7 +68,15 @@ public final class StoredEvents implements AutoCloseable {
 
   private void start(int count, Path directory) {
     boolean hasDatabase = contestant == ShardingContestant.DATABASE;
-    Config more = ConfigFactory.parseString("pekko.cluster.min-nr-of-members = " + count);
+    Config more =
+        ConfigFactory.parseString(
+            """
+            # Cluster Sharding waits for all nodes, and moves no shard: that would lose requests.
+            pekko.cluster.role.%s.min-nr-of-members = %d
+            pekko.cluster.sharding.rebalance-interval = 1h
+            pekko.cluster.sharding.number-of-shards = 31
+            """
+                .formatted(ShardingContestant.ROLE, count));
     if (hasDatabase) {
       PostgresServer server = new PostgresServer();
       others.add(server);
