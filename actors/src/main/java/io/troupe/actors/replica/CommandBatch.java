@@ -36,6 +36,11 @@ final class CommandBatch {
     return requests.get(requests.size() - 1).askedNanos() - deadlineNanos < 0;
   }
 
+  /** Returns whether the first who waits asked before {@code nanos}. */
+  boolean beganBefore(long nanos) {
+    return requests.get(0).askedNanos() - nanos < 0;
+  }
+
   int sizeBytes() {
     return bytes.position();
   }

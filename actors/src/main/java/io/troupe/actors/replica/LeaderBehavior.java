@@ -238,10 +238,13 @@ final class LeaderBehavior extends ReplicaBehavior implements ReplicaOutputs.ToL
     }
   }
 
+  /** An old batch takes no more: it is refused as a whole, once its last request is late. */
   private CommandBatch batchFor(Request.Write write) {
+    long oldNanos = write.askedNanos() - replica.setup.settings().requestTimeoutNanos() / 10;
     int most = replica.setup.settings().maxFrameBytes();
     CommandBatch last = batches.peekLast();
     if (last == null
+        || last.beganBefore(oldNanos)
         || last.count() >= MAX_FRAME_COMMANDS
         || (!last.isEmpty()
             && last.sizeBytes() + write.sizeBytes() + FrameCommands.MAX_LENGTH_BYTES > most)) {

@@ -239,7 +239,7 @@ final class Leader implements RaftRole {
    */
   private void continueChange(long nowNanos) {
     if (context.log().splitOffAt() > 0) {
-      context.wantSnapshot(nowNanos);
+      context.compaction.wantSnapshot(nowNanos);
     }
     if (reconfiguration.endsLeadership()) {
       boolean isDestroyed = context.membership.members().isDestroyed();
@@ -346,7 +346,7 @@ final class Leader implements RaftRole {
       return Optional.of(new Overloaded(settings.maxUncommittedBytes() + " uncommitted bytes"));
     }
     if (context.log().sizeBytes() >= settings.maxLogBytes()) {
-      context.wantSnapshot(nowNanos);
+      context.compaction.wantSnapshot(nowNanos);
       return Optional.of(new Overloaded(settings.maxLogBytes() + " bytes of log"));
     }
     return Optional.empty();

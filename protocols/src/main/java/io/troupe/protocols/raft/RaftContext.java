@@ -12,10 +12,8 @@ import io.troupe.protocols.raft.LogEvent.SuffixTruncated;
 import io.troupe.protocols.raft.LogEvent.TermStarted;
 import io.troupe.protocols.raft.LogEvent.VoteCast;
 import io.troupe.protocols.support.Promises;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +27,6 @@ final class RaftContext {
   /** Keeps the number of a group short, as it stands in every message. */
   private static final long MOST_GROUPS = 1L << 48;
 
-  /** Frames that are kept for a follower that gets a snapshot: each takes memory for itself. */
-  private static final int MOST_FRAMES = 1 << 18;
-
   final RaftSettings settings;
   final NodeId self;
   final PersistentState state;
@@ -39,6 +34,7 @@ final class RaftContext {
   final Outbox<LogEvent, RaftMessage, Output> outbox =
       new Outbox<>(Output.Persist::new, Output.Send::new);
   final Membership membership;
+  final LogCompaction compaction;
 
   /** The nodes that this one has mutual support with. */
   final Set<NodeId> reachable = new HashSet<>();
@@ -57,14 +53,7 @@ final class RaftContext {
   private long promisedUntilNanos = Long.MIN_VALUE;
 
   private long commitIndex;
-  private boolean snapshotPending;
   private String why = "started";
-  private long bytesSinceSnapshot;
-  private long snapshotBytes;
-  private long wantedAfterNanos = Long.MIN_VALUE;
-
-  /** The node has no room for the entries up to here. They go as soon as they can. */
-  private long unwantedIndex;
 
   RaftContext(
       RaftSettings settings,
@@ -82,6 +71,7 @@ final class RaftContext {
     this.durableLog = new DurableLog(state.log().last().index());
     this.random = random;
     this.commitIndex = state.log().snapshot().index();
+    this.compaction = new LogCompaction(this);
   }
 
   /** This life knows nothing of what an earlier one let leaders rely on. */
@@ -216,11 +206,11 @@ final class RaftContext {
   }
 
   /**
-   * Returns how much longer than an election timeout a replica may be silent. One whose node is
+   * Returns how much longer than an election timeout a leader may be silent. One whose node is
    * known to live is rather busy than dead, and an election would add to its work.
    */
-  long patienceNanos(NodeId peer) {
-    return reachable.contains(peer) ? 2 * settings.electionTimeoutNanos() : 0;
+  long patienceNanos(NodeId leader) {
+    return reachable.contains(leader) ? 2 * settings.electionTimeoutNanos() : 0;
   }
 
   /**
@@ -231,11 +221,7 @@ final class RaftContext {
     if (index <= commitIndex) {
       return;
     }
-    List<Frame> committed = new ArrayList<>();
-    for (var frame : log().between(commitIndex, index)) {
-      committed.add(frame);
-      bytesSinceSnapshot += frame.sizeBytes();
-    }
+    List<Frame> committed = List.copyOf(log().between(commitIndex, index));
     commitIndex = index;
     outbox.emit(new Output.Apply(committed));
     for (Frame frame : committed) {
@@ -243,7 +229,7 @@ final class RaftContext {
         announceMembers(frame.firstIndex());
       }
     }
-    askForSnapshot();
+    compaction.committed(committed);
   }
 
   /** Tells the shell who the members are as of {@code index}, if the log names them. */
@@ -271,114 +257,6 @@ final class RaftContext {
     return why;
   }
 
-  /**
-   * Compacts the log.
-   *
-   * @param needed the position behind which a follower needs the log, which is kept if there is
-   *     room
-   */
-  void snapshotTaken(RaftInput.SnapshotTaken taken, Optional<LogPosition> needed) {
-    LogPosition position = taken.position();
-    snapshotPending = false;
-    snapshotBytes = taken.writtenBytes();
-    if (position.index() <= log().snapshot().index()) {
-      return;
-    }
-    bytesSinceSnapshot = log().bytesBetween(position.index(), commitIndex);
-    compact(position, needed);
-    askForSnapshot();
-  }
-
-  /**
-   * Compacts the log now if the last snapshot covers all that is to go, and else after the next.
-   *
-   * @param needed as for {@link #snapshotTaken}
-   */
-  void shortenLog(long keptBytes, Optional<LogPosition> needed) {
-    unwantedIndex = log().retain(log().last(), keptBytes).index();
-    if (hasUnwantedFrames()) {
-      compact(log().snapshot(), needed);
-    }
-    askForSnapshot();
-  }
-
-  /** Returns whether frames are kept that the node has no room for, and the snapshot covers. */
-  boolean hasUnwantedFrames() {
-    return log().start().index() < unwantedIndex && unwantedIndex <= log().snapshot().index();
-  }
-
-  /** Drops these frames, unless a follower still needs one. */
-  void dropUnwantedFrames(Optional<LogPosition> needed) {
-    if (needed.isEmpty() || needed.get().index() >= unwantedIndex) {
-      compact(log().snapshot(), needed);
-    }
-  }
-
-  /** Drops the frames that the snapshot at {@code position} covers, but for some of the newest. */
-  private void compact(LogPosition position, Optional<LogPosition> needed) {
-    boolean isEnd = membership.at(position.index()).isDestroyed();
-    LogPosition usual = isEnd ? position : usualStart(position);
-    LogPosition start = needed.filter(each -> !isEnd && isWorthKeeping(each, usual)).orElse(usual);
-    long split = log().splitOffAt();
-    if (start.index() < split && split <= position.index()) {
-      start = log().before(split + 1);
-    }
-    if (position.equals(log().snapshot()) && start.equals(log().start())) {
-      return;
-    }
-    persist(
-        new LogCompacted(
-            position,
-            start,
-            membership.at(start.index()),
-            state.term(),
-            state.vote(),
-            state.incarnation(),
-            state.logName()));
-  }
-
-  /** Returns where the log begins behind a snapshot if no follower needs more. */
-  private LogPosition usualStart(LogPosition snapshot) {
-    LogPosition retained = log().retain(snapshot, settings.retainedBytes());
-    long unwanted = Math.min(unwantedIndex, snapshot.index());
-    return unwanted > retained.index() ? log().endOfFrameAt(unwanted) : retained;
-  }
-
-  /**
-   * Returns whether to keep the log from {@code needed} on, instead of {@code usual}. It must leave
-   * room for the writes until the next snapshot has been taken.
-   */
-  private boolean isWorthKeeping(LogPosition needed, LogPosition usual) {
-    if (needed.index() < log().start().index() || needed.index() >= usual.index()) {
-      return false;
-    }
-    long bytes = log().bytesBetween(needed.index(), log().last().index());
-    return log().between(needed.index(), log().last().index()).size() <= MOST_FRAMES
-        && bytes <= settings.maxLogBytes() - 2 * settings.snapshotAfter(snapshotBytes);
-  }
-
-  /**
-   * The machine could not take a snapshot. It is asked again after as much has been committed as
-   * before the failed one, or when {@link #wantSnapshot} needs one earlier.
-   */
-  void snapshotFailed(long nowNanos) {
-    snapshotPending = false;
-    bytesSinceSnapshot = 0;
-    unwantedIndex = 0;
-    wantedAfterNanos = nowNanos + settings.diskStallTimeoutNanos();
-  }
-
-  /**
-   * Asks for a snapshot because only a new one helps: the log is full and nothing commits any more,
-   * or the last snapshot cannot be read.
-   */
-  void wantSnapshot(long nowNanos) {
-    boolean useful = commitIndex > log().snapshot().index();
-    if (useful && !snapshotPending && nowNanos >= wantedAfterNanos) {
-      takeSnapshot();
-    }
-  }
-
   /** Adopts a leader's snapshot, complete and durable, that is ahead of the commit index. */
   void installSnapshot(SnapshotFile file) {
     LogPosition position = file.position();
@@ -404,7 +282,7 @@ final class RaftContext {
               state.logName()));
     }
     commitIndex = position.index();
-    bytesSinceSnapshot = 0;
+    compaction.snapshotInstalled();
     restoreSnapshot();
   }
 
@@ -415,27 +293,5 @@ final class RaftContext {
       outbox.emit(new Output.RestoreSnapshot(position));
     }
     announceMembers(position.index());
-  }
-
-  private void askForSnapshot() {
-    boolean isDue =
-        bytesSinceSnapshot >= settings.snapshotAfter(snapshotBytes)
-            || (log().snapshot().index() < unwantedIndex && unwantedIndex <= commitIndex)
-            || hasJustEnded();
-    if (!snapshotPending && isDue) {
-      takeSnapshot();
-    }
-  }
-
-  /** Returns whether the group was destroyed, and its log still has what it held. */
-  private boolean hasJustEnded() {
-    return membership.members().isDestroyed()
-        && membership.isCommitted(commitIndex)
-        && log().snapshot().index() < log().membersIndex();
-  }
-
-  private void takeSnapshot() {
-    snapshotPending = true;
-    outbox.emit(new Output.TakeSnapshot(log().before(commitIndex + 1)));
   }
 }

@@ -225,8 +225,8 @@ public final class RaftReplica {
     @Override
     public void onTick(RaftInput.Tick input) {
       become(role.onTick(nowNanos));
-      if (context.hasUnwantedFrames()) {
-        context.dropUnwantedFrames(neededByFollowers());
+      if (context.compaction.hasUnwantedFrames()) {
+        context.compaction.dropUnwantedFrames(neededByFollowers());
       }
     }
 
@@ -316,12 +316,12 @@ public final class RaftReplica {
 
     @Override
     public void onSnapshotTaken(RaftInput.SnapshotTaken input) {
-      context.snapshotTaken(input, neededByFollowers());
+      context.compaction.snapshotTaken(input, neededByFollowers());
     }
 
     @Override
     public void onShortenLog(RaftInput.ShortenLog input) {
-      context.shortenLog(input.keptBytes(), neededByFollowers());
+      context.compaction.shortenLog(input.keptBytes(), neededByFollowers());
     }
 
     private Optional<LogPosition> neededByFollowers() {
@@ -330,7 +330,7 @@ public final class RaftReplica {
 
     @Override
     public void onSnapshotFailed(RaftInput.SnapshotFailed input) {
-      context.snapshotFailed(nowNanos);
+      context.compaction.snapshotFailed(nowNanos);
     }
 
     @Override

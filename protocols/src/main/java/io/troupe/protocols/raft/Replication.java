@@ -157,8 +157,16 @@ final class Replication {
                 id ->
                     id.equals(context.self)
                         ? nowNanos
-                        : countedNanos(peer(id), nowNanos) + context.patienceNanos(id));
+                        : countedNanos(peer(id), nowNanos) + patienceNanos(id));
     return nowNanos - heardNanos >= context.settings.electionTimeoutNanos();
+  }
+
+  /**
+   * Returns how much longer than an election timeout a follower may take to answer. One whose node
+   * is known to live is busy, or waits for its disk. An election would add to its work.
+   */
+  private long patienceNanos(NodeId follower) {
+    return context.reachable.contains(follower) ? context.settings.diskStallTimeoutNanos() : 0;
   }
 
   /**
@@ -371,7 +379,7 @@ final class Replication {
 
   void onSnapshotUnavailable(NodeId to, LogPosition position, long nowNanos) {
     if (position.equals(context.log().snapshot())) {
-      context.wantSnapshot(nowNanos);
+      context.compaction.wantSnapshot(nowNanos);
       return;
     }
     Peer peer = peers.get(to);

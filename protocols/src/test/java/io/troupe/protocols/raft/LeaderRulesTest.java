@@ -117,13 +117,27 @@ class LeaderRulesTest {
 
   @Test
   @Tag("diss-6.2")
-  void followers_whose_node_is_known_to_live_have_three_times_as_long_to_answer() {
+  void followers_whose_node_is_known_to_live_may_take_as_much_longer_as_a_disk_may() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
     leader.on(new RaftInput.PeerReachable(B));
 
-    leader.tickAfterMs(899);
+    leader.tickAfterMs(5_299);
     assertThat(leader.replica.role()).isEqualTo(RoleKind.LEADER);
     leader.tickAfterMs(1);
+    assertThat(leader.replica.role()).isEqualTo(RoleKind.FOLLOWER);
+  }
+
+  @Test
+  @Tag("diss-6.2")
+  void a_leader_waits_for_a_slow_follower_only_while_its_node_is_known_to_live() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    leader.on(new RaftInput.PeerReachable(B));
+    leader.tickAfterMs(1_000);
+    assertThat(leader.replica.role()).isEqualTo(RoleKind.LEADER);
+
+    leader.on(new RaftInput.PeerUnreachable(B));
+    leader.tickAfterMs(1);
+
     assertThat(leader.replica.role()).isEqualTo(RoleKind.FOLLOWER);
   }
 

@@ -85,7 +85,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Reconfiguration", "next", "isCommitted", "true"), 5_810),
         arguments(new OmittedCall("Reconfiguration", "next", "haveLearnt", "true"), 133),
         // R19: a log without its beginning has the latest members instead of those of then.
-        arguments(new OmittedCall("RaftContext", "compact", "at", "members"), 13),
+        arguments(new OmittedCall("LogCompaction", "compact", "at", "members"), 13),
         arguments(new OmittedCall("Replication", "startSnapshot", "at", "members"), 59));
   }
 

@@ -59,7 +59,8 @@ class SlowDiskTest {
             """);
 
     // Clients write 750 times a second, and the leader may go on for a tenth of their timeout.
-    assertThat(stalled.of(Sometimes.PROPOSAL_OUTCOME_UNKNOWN)).isBetween(1L, 2 * 150L);
+    // A follower stops twice, as its journal does not answer, and loses what it had forwarded.
+    assertThat(stalled.of(Sometimes.PROPOSAL_OUTCOME_UNKNOWN)).isBetween(1L, 3 * 150L);
   }
 
   private static Coverage run(List<Target> slow) {
