@@ -43,7 +43,7 @@ public final class DirectConnection {
   private final int maxFrameBytes;
 
   /** The connection, once the other node has been told the token. */
-  private volatile @Nullable Channel ready;
+  private volatile @Nullable OutgoingChannel ready;
 
   private volatile boolean isClosed;
   private volatile long readyNanos;
@@ -70,7 +70,7 @@ public final class DirectConnection {
    * as it is too large. If the node does not read what waits for it, the envelope is lost.
    */
   public boolean send(Envelope envelope) {
-    Channel channel = ready;
+    OutgoingChannel channel = ready;
     if (channel == null || !channel.isActive()) {
       return false;
     }
@@ -97,7 +97,7 @@ public final class DirectConnection {
     } catch (IOException impossible) {
       throw new UncheckedIOException("a buffer was full", impossible);
     }
-    channel.writeAndFlush(frame);
+    channel.send(frame);
     return true;
   }
 
@@ -158,7 +158,7 @@ public final class DirectConnection {
             written -> {
               if (written.isSuccess()) {
                 readyNanos = System.nanoTime();
-                ready = channel;
+                ready = (OutgoingChannel) channel;
                 attemptsInVain = 0;
               }
               if (isClosed) {
