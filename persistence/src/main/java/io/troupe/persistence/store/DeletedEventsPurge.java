@@ -106,7 +106,7 @@ final class DeletedEventsPurge {
     long next = purgedTo(stream) + 1;
     while (!closed && next <= deletedTo) {
       Chunk chunk = chunk(stream, next, deletedTo);
-      next = chunk.deletes().size() < CHUNK_KEYS ? deletedTo + 1 : chunk.next();
+      next = isFull(chunk.deletes()) ? chunk.next() : deletedTo + 1;
       if (next > deletedTo) {
         chunk.deletes().putNumbers(Keys.purged(stream), deletedTo);
       }
@@ -139,9 +139,14 @@ final class DeletedEventsPurge {
           if (EventRecord.isTagged(flags)) {
             deleteTags(key, deletes);
           }
-          return deletes.size() < CHUNK_KEYS && next[0] <= deletedTo;
+          return !isFull(deletes) && next[0] <= deletedTo;
         });
     return new Chunk(deletes, next[0]);
+  }
+
+  /** Returns whether a chunk ends here. It must fit into the queue, however short that is. */
+  private boolean isFull(Puts deletes) {
+    return deletes.size() >= CHUNK_KEYS || commits.shareOf(deletes) >= MOST_OF_QUEUE;
   }
 
   private void deleteTags(byte[] key, Puts deletes) {

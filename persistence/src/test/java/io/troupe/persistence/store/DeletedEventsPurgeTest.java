@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,34 @@ class DeletedEventsPurgeTest {
                       .filter(number -> database.get(Keys.event(stream, number)) == null))
               .containsExactlyElementsOf(IntStream.rangeClosed(1, stream).boxed().toList());
         }
+      } finally {
+        purge.close();
+        commits.close();
+      }
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void a_queue_that_is_shorter_than_a_usual_chunk_does_not_stop_the_purge() throws Exception {
+    JournalSettings tenEvents =
+        new JournalSettings(journal, true, true, true, 1 << 20, 1 << 20, 10, 1 << 20);
+    try (StoreDirectory files = StoreDirectory.open(tenEvents)) {
+      GroupCommit commits = files.newGroupCommit();
+      DeletedEventsPurge purge = new DeletedEventsPurge(files.database(), commits);
+      commits.start();
+      try {
+        for (int number = 1; number <= 30; number++) {
+          Await.result(
+              commits.append(new Puts().putText(Keys.event(1, number), "x")), Duration.Inf());
+        }
+
+        purge.submit(1, 30);
+
+        while (files.database().number(Keys.purged(1), 0) != 30) {
+          Await.result(commits.append(new Puts().putNumbers(Keys.NEXT_OFFSET, 1)), Duration.Inf());
+        }
+        assertThat(files.database().get(Keys.event(1, 30))).isNull();
       } finally {
         purge.close();
         commits.close();
