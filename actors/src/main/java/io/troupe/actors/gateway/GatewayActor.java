@@ -11,12 +11,13 @@ import io.troupe.actors.wire.ClientRequest;
 import io.troupe.actors.wire.Envelope;
 import io.troupe.actors.wire.Hello;
 import io.troupe.actors.wire.Item;
+import io.troupe.actors.wire.OtherVersion;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,9 +105,17 @@ public final class GatewayActor extends AbstractBehavior<Object> {
   /** Only the gateway changes them; beats are sent and taken by others. */
   private final Map<NodeId, Outbound> peers = new ConcurrentHashMap<>();
 
-  private final Map<Addressee, Recipient> recipients = new HashMap<>();
+  /**
+   * In the order of their start, in which they learn of a lost node: the ring before its shards.
+   */
+  private final Map<Addressee, Recipient> recipients = new LinkedHashMap<>();
+
   private final Set<String> unanswered = new HashSet<>();
   private final Set<NodeId> refused = new HashSet<>();
+
+  /** The addresses of nodes whose wire format was reported. */
+  private final Set<String> otherVersions = new HashSet<>();
+
   private boolean flushAsked;
 
   private GatewayActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
@@ -135,6 +144,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
         .onMessage(Envelope.class, this::onEnvelope)
         .onMessage(GatewayCommand.Flush.class, flush -> onFlush())
         .onMessage(Hello.class, this::onHello)
+        .onMessage(OtherVersion.class, this::onOtherVersion)
         .onMessage(GatewayCommand.Register.class, this::onRegister)
         .onMessage(GatewayCommand.Forget.class, this::onForget)
         .onMessage(GatewayCommand.Found.class, this::onFound)
@@ -292,12 +302,28 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     }
   }
 
+  /** Reports the node once, and greets it, so that it can report this one. */
+  private Behavior<Object> onOtherVersion(OtherVersion other) {
+    if (otherVersions.add(other.address())) {
+      LOG.error(
+          "node {}: the node at {} is not heard. Its Troupe has wire format {}, and this one {}."
+              + " Run the same version of Troupe on both",
+          setup.self(),
+          other.address(),
+          other.format(),
+          other.ownFormat());
+      greet(other.address(), false);
+    }
+    return this;
+  }
+
   private Behavior<Object> onHello(Hello hello) {
     if (!hello.system().equals(setup.cluster())) {
       LOG.warn("ignoring {}: it belongs to cluster {}", hello.address(), hello.system());
       return this;
     }
     unanswered.remove(hello.address());
+    otherVersions.remove(hello.address());
     if (hello.node().equals(setup.self())) {
       onDuplicate(hello);
       return this;

@@ -14,11 +14,15 @@ record FormatVersion(String name, int oldest, int newest) {
   static final FormatVersion LOG_EVENT = new FormatVersion("log event format", 1, 1);
   static final FormatVersion PAXOS_EVENT = new FormatVersion("Paxos event format", 1, 1);
 
+  boolean reads(int found) {
+    return oldest <= found && found <= newest;
+  }
+
   /**
    * @throws WireFormatException naming both versions if {@code found} cannot be read
    */
   void check(int found) {
-    if (found < oldest || found > newest) {
+    if (!reads(found)) {
       throw new WireFormatException(
           "the bytes have "
               + name

@@ -36,7 +36,12 @@ final class GatewayCodec {
         .build();
   }
 
-  static Hello decode(GatewayProto.Hello hello) {
+  /** Returns a {@link Hello}, or an {@link OtherVersion}. */
+  static Object decode(GatewayProto.Hello hello) {
+    if (!FormatVersion.WIRE.reads(hello.getFormat()) && !hello.getAddress().isEmpty()) {
+      return new OtherVersion(
+          address(hello.getAddress()), hello.getFormat(), FormatVersion.WIRE.newest());
+    }
     FormatVersion.WIRE.check(hello.getFormat());
     return new Hello(
         hello.getSystem(),

@@ -11,7 +11,10 @@ import java.util.HexFormat;
  * @param serializerId identifier of the serializer
  */
 record Encoded(int serializerId, String manifest, Bytes content) {
-  private static final ByteBuffer DIRECT = ByteBuffer.allocateDirect(1 << 19);
+  /** Test classes run at the same time. */
+  private static final ThreadLocal<ByteBuffer> DIRECT =
+      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(1 << 19));
+
   private static final int HEX_DIGITS_PER_LINE = 64;
 
   Encoded(int serializerId, String manifest, byte[] bytes) {
@@ -41,7 +44,7 @@ record Encoded(int serializerId, String manifest, Bytes content) {
 
   /** Decodes from memory outside the heap, as Artery does, and spoils that memory afterwards. */
   Object decodeFromDirectBuffer() {
-    ByteBuffer buffer = DIRECT.clear().position(7);
+    ByteBuffer buffer = DIRECT.get().clear().position(7);
     buffer.put(bytes()).flip().position(7);
     Object decoded = serializer().fromBinary(buffer, manifest);
     for (int i = 7; i < buffer.limit(); i++) {

@@ -147,7 +147,11 @@ class HostileBytesTest {
     try {
       Object decoded = encoded.decode();
       assertThat(encoded.decodeFromDirectBuffer()).as(what).isEqualTo(decoded);
-      assertThat(Encoded.of(decoded).decode()).as(what).isEqualTo(decoded);
+      if (decoded instanceof OtherVersion refused) {
+        assertThat(refused.format()).as(what).isNotEqualTo(refused.ownFormat());
+      } else {
+        assertThat(Encoded.of(decoded).decode()).as(what).isEqualTo(decoded);
+      }
     } catch (WireFormatException refused) {
       assertThat(refused).as(what).hasMessageStartingWith("cannot read ");
     } catch (RuntimeException e) {

@@ -12,6 +12,7 @@ import static io.troupe.protocols.raft.ReplicaFixture.received;
 import static io.troupe.protocols.raft.ReplicaFixture.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.Frame;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent.TermStarted;
@@ -22,6 +23,8 @@ import io.troupe.protocols.raft.RaftMessage.RequestVote;
 import io.troupe.protocols.raft.RaftMessage.VoteReply;
 import io.troupe.protocols.support.Promises;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -208,6 +211,23 @@ class PreVoteRulesTest {
   }
 
   @Test
+  void each_survivor_stands_first_in_half_of_the_groups_of_a_node_that_died() {
+    for (NodeId survivor : List.of(B, C)) {
+      assertThat(
+              LongStream.rangeClosed(1, 100)
+                  .mapToObj(group -> ReplicaFixture.ABC.begun(group, Map.of()).encode())
+                  .map(
+                      members ->
+                          lost(
+                              A,
+                              survivor,
+                              new LogEvent.FrameAppended(Frame.members(1, 1, members)))))
+          .filteredOn(replica -> replica.wakeAtNanos() == 0)
+          .hasSize(50);
+    }
+  }
+
+  @Test
   void of_two_who_stand_because_they_saw_the_leader_die_the_second_yields_to_the_first() {
     RaftReplica first = lost(C, A);
     RaftReplica second = lost(A, C);
@@ -255,9 +275,10 @@ class PreVoteRulesTest {
     return lost(leader, self).wakeAtNanos();
   }
 
-  private static RaftReplica lost(NodeId leader, NodeId self) {
+  private static RaftReplica lost(NodeId leader, NodeId self, LogEvent... log) {
     PersistentState state = new PersistentState();
     state.apply(new TermStarted(1));
+    List.of(log).forEach(state::apply);
     RaftReplica follower =
         new RaftReplica(
             RaftSettings.defaults(),
