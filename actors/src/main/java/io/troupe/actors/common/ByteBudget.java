@@ -3,39 +3,34 @@ package io.troupe.actors.common;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the requests that wait on a node, over all of its groups, synods and registers (ADR 29).
- * None of these gets more than it leaves free. So one alone may have half of the budget, two a
- * third each, and one that asks for little finds room beside them. One request of each is always
- * taken, whatever the others hold. Thread-safe.
+ * Shares a number of bytes among the groups of a node (ADR 29). No user gets more than it leaves
+ * free. So one alone may have half of the budget, two a third each, and one that asks for little
+ * finds room beside them. Thread-safe.
  */
-public final class RequestBudget {
-  /** The heap that a request takes beyond its command. */
-  static final int REQUEST_BYTES = 256;
-
+public final class ByteBudget {
   private final AtomicLong usedBytes = new AtomicLong();
   private final long budgetBytes;
 
-  public RequestBudget(long budgetBytes) {
+  public ByteBudget(long budgetBytes) {
     this.budgetBytes = budgetBytes;
   }
 
   /**
-   * Takes the room for a request, and returns whether there was any.
+   * Takes bytes, and returns whether there was room for them.
    *
-   * @param ownRequests the number of requests of the same group that wait already
-   * @param ownBytes the size of their commands
+   * @param ownBytes the bytes that the same user holds already. With none it always gets room
    */
-  boolean take(int commandBytes, int ownRequests, long ownBytes) {
-    long free = budgetBytes - usedBytes.addAndGet(commandBytes + REQUEST_BYTES);
-    boolean fits = ownRequests == 0 || ownBytes + (long) ownRequests * REQUEST_BYTES <= free;
+  public boolean take(long bytes, long ownBytes) {
+    long free = budgetBytes - usedBytes.addAndGet(bytes);
+    boolean fits = ownBytes == 0 || ownBytes <= free;
     if (!fits) {
-      giveBack(commandBytes);
+      giveBack(bytes);
     }
     return fits;
   }
 
-  /** A request waits no more. */
-  void giveBack(int commandBytes) {
-    usedBytes.addAndGet(-commandBytes - REQUEST_BYTES);
+  /** Frees bytes that were taken. */
+  public void giveBack(long bytes) {
+    usedBytes.addAndGet(-bytes);
   }
 }

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param <O> what callers are answered with
  */
 public final class Callers<T extends Awaited, O> {
+  /** The heap that a request takes beyond its command. */
+  static final int REQUEST_BYTES = 256;
+
   /** Makes the outcomes that do not come from the actor. */
   public interface Outcomes<O> {
     /** The request was not carried out, and will not be. */
@@ -55,7 +58,7 @@ public final class Callers<T extends Awaited, O> {
 
   private final String id;
   private final Bounds bounds;
-  private final RequestBudget budget;
+  private final ByteBudget budget;
   private final Outcomes<O> outcomes;
   private final LongSupplier nanoTime;
   private final AtomicInteger requests = new AtomicInteger();
@@ -72,7 +75,7 @@ public final class Callers<T extends Awaited, O> {
    * @param nanoTime a monotonic clock
    */
   public Callers(
-      String id, Bounds bounds, RequestBudget budget, Outcomes<O> outcomes, LongSupplier nanoTime) {
+      String id, Bounds bounds, ByteBudget budget, Outcomes<O> outcomes, LongSupplier nanoTime) {
     this.id = id;
     this.bounds = bounds;
     this.budget = budget;
@@ -100,7 +103,8 @@ public final class Callers<T extends Awaited, O> {
     int requestsNow = requests.incrementAndGet();
     long bytesNow = bytes.addAndGet(size);
     boolean isInBounds = requestsNow <= bounds.maxRequests() && bytesNow <= bounds.maxBytes();
-    if (isInBounds && budget.take(size, requestsNow - 1, bytesNow - size)) {
+    long heldBytes = bytesNow - size + (requestsNow - 1L) * REQUEST_BYTES;
+    if (isInBounds && budget.take((long) size + REQUEST_BYTES, heldBytes)) {
       Caller<O> caller = new Caller<>(id, outcomes, size, nanoTime.getAsLong(), done, this::leave);
       waiting.add(caller);
       return Optional.of(caller);
@@ -128,7 +132,7 @@ public final class Callers<T extends Awaited, O> {
     boolean waited = waiting.remove(caller);
     if (waited) {
       makeRoom(caller.sizeBytes());
-      budget.giveBack(caller.sizeBytes());
+      budget.giveBack((long) caller.sizeBytes() + REQUEST_BYTES);
     }
     return waited;
   }

@@ -9,10 +9,12 @@ import io.troupe.actors.common.Checks;
  *
  * @param logBytes of their logs
  * @param requestBytes of the requests that wait for their outcome
+ * @param snapshotBytes of the snapshots that are on their way to other nodes
  * @param journalBytes that the journal takes at once
  * @param journalEvents that the journal takes at once
  */
-record BudgetSettings(long logBytes, long requestBytes, long journalBytes, int journalEvents) {
+record BudgetSettings(
+    long logBytes, long requestBytes, long snapshotBytes, long journalBytes, int journalEvents) {
   private static final String JOURNAL = "troupe.persistence.leveldb.journal";
 
   /**
@@ -24,6 +26,7 @@ record BudgetSettings(long logBytes, long requestBytes, long journalBytes, int j
     return new BudgetSettings(
         Checks.positiveBytes(system, "troupe.budget.log-bytes"),
         Checks.positiveBytes(system, "troupe.budget.request-bytes"),
+        Checks.positiveBytes(system, "troupe.budget.snapshot-bytes"),
         Checks.positiveBytes(system, JOURNAL + ".max-queued-bytes"),
         Checks.atLeastOne(system, JOURNAL + ".max-queued-events"));
   }

@@ -2,6 +2,7 @@ package io.troupe.actors.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.gateway.GatewayCommand;
@@ -44,6 +45,7 @@ final class GroupParts {
   private final Surroundings surroundings;
   private final LogBudget logBudget;
   private final JournalQueue journalQueue;
+  private final ByteBudget snapshotBudget;
   private final Refills refills = new Refills();
   private final LogMemory logMemory =
       new LogMemory(Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS);
@@ -53,6 +55,7 @@ final class GroupParts {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     this.logBudget = new LogBudget(budget.logBytes());
+    this.snapshotBudget = new ByteBudget(budget.snapshotBytes());
     this.journalQueue = new JournalQueue(budget.journalBytes(), budget.journalEvents());
   }
 
@@ -77,6 +80,7 @@ final class GroupParts {
                 logMemory,
                 logBudget,
                 journalQueue,
+                snapshotBudget,
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 gateway,
                 keeper));

@@ -9,9 +9,9 @@ import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Synod;
 import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.KeeperActor;
-import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.replica.GroupHandle;
 import io.troupe.actors.replica.ReplicaSettings;
@@ -59,7 +59,7 @@ public final class Node {
   private final Map<NodeId, String> addresses = new ConcurrentHashMap<>();
   private final List<Callers<?, ?>> callers = new CopyOnWriteArrayList<>();
   private final GroupParts parts;
-  private final RequestBudget requests;
+  private final ByteBudget requests;
   private @Nullable RunningNode running;
 
   /**
@@ -71,7 +71,7 @@ public final class Node {
     this.surroundings =
         others.map(setup -> setup.of(system)).orElseGet(() -> new ThisMachine(system));
     this.settings = TroupeSettings.from(system.settings().config(), surroundings.address());
-    this.requests = new RequestBudget(settings.budget().requestBytes());
+    this.requests = new ByteBudget(settings.budget().requestBytes());
     this.parts = new GroupParts(settings, surroundings);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.nodeId().ifPresent(self -> run(self, settings.dataDir(), /* isGuest= */ false));

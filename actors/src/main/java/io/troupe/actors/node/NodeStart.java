@@ -1,8 +1,8 @@
 package io.troupe.actors.node;
 
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
-import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.direct.DirectPort;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.GatewayActor;
@@ -70,7 +70,7 @@ final class NodeStart {
       NodeId self,
       Path dataDir,
       boolean isGuest,
-      RequestBudget requests,
+      ByteBudget requests,
       Consumer<Callers<?, ?>> careFor) {
     warnOfReconnection();
     DataDirectory directory = openDataDirectory(self, dataDir);

@@ -11,10 +11,10 @@ import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Synod;
 import io.troupe.actors.SynodSpec;
 import io.troupe.actors.common.Awaited;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.KeeperActor;
-import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.paxos.AcceptorActor;
@@ -56,7 +56,7 @@ final class PaxosStart {
   private final NodeJournal journal;
   private final Surroundings surroundings;
   private final ActorRef<NodeCommand> node;
-  private final RequestBudget requests;
+  private final ByteBudget requests;
   private final Consumer<Callers<?, ?>> onCallers;
   private final Set<Addressee> started = new HashSet<>();
 
@@ -69,7 +69,7 @@ final class PaxosStart {
       NodeJournal journal,
       Surroundings surroundings,
       ActorRef<NodeCommand> node,
-      RequestBudget requests,
+      ByteBudget requests,
       Consumer<Callers<?, ?>> onCallers) {
     this.self = self;
     this.settings = settings;

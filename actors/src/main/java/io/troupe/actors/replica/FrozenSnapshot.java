@@ -63,24 +63,18 @@ final class FrozenSnapshot implements Closeable {
     state.close();
   }
 
-  /**
-   * Returns the snapshot for one follower.
-   *
-   * @param windowBytes how much of what was read last is kept, so that it can be sent again
-   */
-  SnapshotSource newSource(long windowBytes) throws IOException {
-    return new Source(newStream(), windowBytes);
+  /** Returns the snapshot for one follower. It keeps what is under way, to send it again. */
+  SnapshotSource newSource() throws IOException {
+    return new Source(newStream());
   }
 
   private final class Source implements SnapshotSource {
-    private final long windowBytes;
     private final TreeMap<Long, byte[]> recent = new TreeMap<>();
     private InputStream in;
     private long next;
 
-    private Source(InputStream in, long windowBytes) {
+    private Source(InputStream in) {
       this.in = in;
-      this.windowBytes = windowBytes;
     }
 
     @Override
@@ -105,14 +99,17 @@ final class FrozenSnapshot implements Closeable {
         in.close();
         in = newStream();
         in.skipNBytes(offset);
+        recent.clear();
       }
       byte[] chunk = in.readNBytes(maxBytes);
       next = offset + chunk.length;
       recent.put(offset, chunk);
-      while (next - recent.firstKey() > windowBytes + maxBytes) {
-        recent.pollFirstEntry();
-      }
       return chunk;
+    }
+
+    @Override
+    public void forgetBefore(long offset) {
+      recent.headMap(offset).clear();
     }
 
     @Override

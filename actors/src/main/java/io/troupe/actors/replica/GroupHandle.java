@@ -7,9 +7,9 @@ import io.troupe.actors.LeaderUser;
 import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.KeeperActor;
-import io.troupe.actors.common.RequestBudget;
 import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Bytes;
@@ -49,7 +49,7 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   public GroupHandle(
       ReplicatedGroup<C, Q, R> group,
       ReplicaSettings settings,
-      RequestBudget budget,
+      ByteBudget budget,
       Surroundings surroundings) {
     this.group = group;
     this.surroundings = surroundings;

@@ -57,7 +57,7 @@ final class Replica {
       Executor blocking,
       ActorRef<MachineCommand> machine,
       MachineBacklog backlog,
-      ActorRef<SnapshotCommand> snapshots,
+      LazySnapshotActor snapshots,
       TimerScheduler<ReplicaCommand> timers,
       LeadershipUsers users,
       Refills refills,

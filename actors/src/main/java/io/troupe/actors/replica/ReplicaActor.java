@@ -3,6 +3,7 @@ package io.troupe.actors.replica;
 import io.troupe.actors.Codec;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.common.BrokenReplicaException;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.common.TroupeDispatcher;
@@ -52,6 +53,7 @@ public final class ReplicaActor {
       LogMemory logMemory,
       LogBudget logBudget,
       JournalQueue journalQueue,
+      ByteBudget snapshotBudget,
       Promises promises,
       ActorRef<GatewayCommand> gateway,
       ActorRef<KeeperCommand> keeper) {
@@ -156,6 +158,12 @@ public final class ReplicaActor {
               setup.keeper().tell(failure.toKeeper());
               return Behaviors.stopped();
             })
+        .onMessage(
+            SnapshotCommand.class,
+            work -> {
+              parts.snapshots().tell(work);
+              return Behaviors.same();
+            })
         .onMessage(ReplicaCommand.FromPeer.class, lost -> Behaviors.same())
         .onMessage(ReplicaCommand.ForwardedWrite.class, ReplicaActor::refuse)
         .onMessage(ReplicaCommand.ForwardedRead.class, ReplicaActor::refuse)
@@ -195,6 +203,28 @@ public final class ReplicaActor {
         part + " stopped", new IllegalStateException("see the error logged before"), false);
   }
 
+  private static LazySnapshotActor prepareSnapshots(
+      ActorContext<ReplicaCommand> context, Setup setup, LogOverflow overflow) {
+    SnapshotActor.Setup snapshots =
+        new SnapshotActor.Setup(
+            setup.group().id(),
+            setup.snapshotDirectory(),
+            setup.settings().snapshotChunkBytes(),
+            setup.settings().raft().maxInflightBytes(),
+            setup.snapshotBudget(),
+            overflow,
+            context.getSelf());
+    context.spawn(SnapshotActor.prepare(snapshots), "directory", DispatcherSelector.blocking());
+    return new LazySnapshotActor(
+        () -> {
+          ActorRef<SnapshotCommand> actor =
+              context.spawn(
+                  SnapshotActor.create(snapshots), "snapshots", DispatcherSelector.blocking());
+          context.watchWith(actor, stopped("the keeper of snapshots"));
+          return actor;
+        });
+  }
+
   private static Replica.Setup spawnParts(
       ActorContext<ReplicaCommand> context, TimerScheduler<ReplicaCommand> timers, Setup setup) {
     ActorRef<ReplicaCommand> self = context.getSelf();
@@ -217,27 +247,19 @@ public final class ReplicaActor {
                 LogActor.props(
                     persistenceId, setup.journal(), setup.journalQueue(), overflow, self),
                 "log"));
-    ActorRef<SnapshotCommand> snapshots =
-        context.spawn(
-            SnapshotActor.create(
-                new SnapshotActor.Setup(
-                    setup.group().id(),
-                    setup.snapshotDirectory(),
-                    setup.settings().snapshotChunkBytes(),
-                    setup.settings().raft().maxInflightBytes(),
-                    overflow,
-                    self)),
-            "snapshots",
-            DispatcherSelector.blocking());
+    LazySnapshotActor snapshots = prepareSnapshots(context, setup, overflow);
     MachineBacklog backlog = new MachineBacklog();
     ActorRef<MachineCommand> machine =
         context.spawn(
             MachineActor.create(
-                setup.group(), setup.settings().skippedIndexes(), self, snapshots, backlog::done),
+                setup.group(),
+                setup.settings().skippedIndexes(),
+                self,
+                self.narrow(),
+                backlog::done),
             "machine",
             setup.group().isOnDisk() ? DispatcherSelector.blocking() : TroupeDispatcher.SELECTOR);
     context.watchWith(log, stopped("the log"));
-    context.watchWith(snapshots, stopped("the keeper of snapshots"));
     context.watchWith(machine, stopped("the state machine's host"));
     LogBudget.Share share =
         setup

@@ -135,6 +135,8 @@ abstract sealed class ReplicaBehavior extends AbstractBehavior<ReplicaCommand>
           && replica.leader().filter(next -> !next.equals(reply.from())).isPresent()) {
         retryHeld(); // the next leader was heard before the refusal of the last one
       }
+    } else if (command instanceof SnapshotCommand work) {
+      replica.setup.snapshots().tell(work);
     } else if (command instanceof ReplicaCommand.ChunkRead chunk) {
       replica.send(chunk);
     } else if (command instanceof ReplicaCommand.LocalRead read) {

@@ -20,6 +20,7 @@ import org.apache.pekko.Done;
 /** The messages to a replica actor. */
 public sealed interface ReplicaCommand extends Awaited
     permits Request,
+        SnapshotCommand,
         ReplicaCommand.FromPeer,
         ReplicaCommand.Forwarded,
         ReplicaCommand.ForwardedReply,

@@ -1,5 +1,6 @@
 package io.troupe.actors.replica;
 
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.DurableFileWriter;
@@ -45,6 +46,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
    *
    * @param chunkBytes of a snapshot in one message
    * @param windowBytes of a snapshot on their way to one follower
+   * @param budget for all snapshots that this node sends
    * @param overflow what is in it is forgotten when the log is compacted
    */
   public record Setup(
@@ -52,6 +54,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       Path directory,
       int chunkBytes,
       long windowBytes,
+      ByteBudget budget,
       LogOverflow overflow,
       ActorRef<ReplicaCommand> replica) {}
 
@@ -64,15 +67,31 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private boolean isFreezing;
   private boolean isWatching;
 
-  private SnapshotActor(ActorContext<SnapshotCommand> context, Setup setup) throws IOException {
+  private SnapshotActor(ActorContext<SnapshotCommand> context, Setup setup) {
     super(context);
     this.setup = setup;
     this.files = new SnapshotFiles(setup.directory());
-    setup.replica().tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes()));
   }
 
+  /** Makes the actor for a directory that is prepared. */
   static Behavior<SnapshotCommand> create(Setup setup) {
     return Behaviors.setup(context -> new SnapshotActor(context, setup));
+  }
+
+  /** Makes an actor that prepares the directory, tells the replica, and stops. */
+  static Behavior<Void> prepare(Setup setup) {
+    return Behaviors.setup(
+        context -> {
+          try {
+            SnapshotFiles files = new SnapshotFiles(setup.directory());
+            files.prepare();
+            setup.replica().tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes()));
+          } catch (IOException | RuntimeException failed) {
+            String what = setup.directory() + " cannot be used for snapshots";
+            setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
+          }
+          return Behaviors.stopped();
+        });
   }
 
   @Override
@@ -247,7 +266,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
         outgoing.remove(wanted.to());
         close(open);
       }
-      open = new OutgoingSnapshot(wanted.position(), source(wanted.position()));
+      open = new OutgoingSnapshot(wanted.position(), source(wanted.position()), setup.budget());
       outgoing.put(wanted.to(), open);
       watch();
     }
@@ -256,9 +275,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
 
   private SnapshotSource source(LogPosition position) throws IOException {
     Optional<FrozenSnapshot> state = Optional.ofNullable(frozen.get(position));
-    return state.isPresent()
-        ? state.get().newSource(setup.windowBytes())
-        : SnapshotSource.of(files.open(position));
+    return state.isPresent() ? state.get().newSource() : SnapshotSource.of(files.open(position));
   }
 
   /** Returns whether the leader's snapshot is complete now. */

@@ -6,9 +6,10 @@ import io.troupe.actors.StateMachine;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Output;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.LoggerFactory;
 
-/** The messages to the keeper of a group's snapshot files. */
-sealed interface SnapshotCommand {
+/** The messages to the keeper of a group's snapshot files. The replica passes them on. */
+sealed interface SnapshotCommand extends ReplicaCommand {
   /** Write a snapshot of the state after {@code position}. */
   record Save(LogPosition position, SnapshotWriter writer) implements SnapshotCommand {}
 
@@ -16,7 +17,16 @@ sealed interface SnapshotCommand {
   record OnDisk(ActorRef<MachineCommand> machine) implements SnapshotCommand {}
 
   /** A state on disk, to be sent as the snapshot at {@code position}. */
-  record Frozen(LogPosition position, FrozenState state) implements SnapshotCommand {}
+  record Frozen(LogPosition position, FrozenState state) implements SnapshotCommand {
+    @Override
+    public void giveUp(String why) {
+      try {
+        state.close();
+      } catch (RuntimeException failed) {
+        LoggerFactory.getLogger(Frozen.class).warn("a frozen state could not be closed", failed);
+      }
+    }
+  }
 
   /** Time has passed: let go of snapshots that are not sent any more. */
   record CloseIdle() implements SnapshotCommand {}

@@ -29,8 +29,12 @@ final class SnapshotFiles {
 
   private final Path directory;
 
-  SnapshotFiles(Path directory) throws IOException {
+  SnapshotFiles(Path directory) {
     this.directory = directory;
+  }
+
+  /** Creates the directory, and deletes the files that a crash has left unfinished. */
+  void prepare() throws IOException {
     Directories.create(directory);
     DurableFile.deleteLeftovers(directory);
   }

@@ -16,6 +16,9 @@ interface SnapshotSource extends Closeable {
   /** Returns up to {@code maxBytes} bytes from {@code offset} on; fewer only at the end. */
   ByteBuffer readChunk(long offset, int maxBytes) throws IOException;
 
+  /** Frees the memory of the bytes before {@code offset}, which the follower holds. */
+  default void forgetBefore(long offset) {}
+
   /** Returns the bytes of a file, which is closed with them. */
   static SnapshotSource of(DurableFile file) {
     return new SnapshotSource() {

@@ -28,7 +28,7 @@ class CallersTest {
       new Callers<>(
           "group seats",
           new Callers.Bounds(2, 100, 60, "max-bytes", 5),
-          new RequestBudget(1 << 20),
+          new ByteBudget(1 << 20),
           new Texts(),
           () -> now);
 
@@ -56,7 +56,7 @@ class CallersTest {
 
   @Test
   void groups_that_ask_for_all_get_equal_parts_of_the_budget_and_leave_one_free() {
-    RequestBudget budget = new RequestBudget(40L * RequestBudget.REQUEST_BYTES);
+    ByteBudget budget = new ByteBudget(40L * Callers.REQUEST_BYTES);
     List<Callers<Asked, String>> greedy = List.of(within(budget), within(budget), within(budget));
 
     for (int i = 0; i < 100; i++) {
@@ -70,7 +70,7 @@ class CallersTest {
 
   @Test
   void requests_that_end_give_their_part_of_the_budget_back() {
-    RequestBudget budget = new RequestBudget(40L * (RequestBudget.REQUEST_BYTES + 50));
+    ByteBudget budget = new ByteBudget(40L * (Callers.REQUEST_BYTES + 50));
 
     for (int life = 0; life < 3; life++) {
       Callers<Asked, String> group = within(budget);
@@ -85,7 +85,7 @@ class CallersTest {
 
   @Test
   void a_group_is_served_whatever_others_hold() {
-    RequestBudget budget = new RequestBudget(RequestBudget.REQUEST_BYTES);
+    ByteBudget budget = new ByteBudget(Callers.REQUEST_BYTES);
     within(budget).admit(0, answers::add);
     Callers<Asked, String> other = within(budget);
 
@@ -93,7 +93,7 @@ class CallersTest {
     assertThat(other.admit(50, answers::add)).isEmpty();
   }
 
-  private Callers<Asked, String> within(RequestBudget budget) {
+  private Callers<Asked, String> within(ByteBudget budget) {
     return new Callers<>(
         "group",
         new Callers.Bounds(1_000, 1 << 20, 60, "max-bytes", 5),

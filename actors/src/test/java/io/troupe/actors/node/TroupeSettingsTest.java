@@ -86,6 +86,7 @@ class TroupeSettingsTest {
         "troupe.client.max-pending-commands = 2147483647",
         "troupe.budget.log-bytes = 0",
         "troupe.budget.request-bytes = 0",
+        "troupe.budget.snapshot-bytes = 0",
         "troupe.client.max-pending-bytes = 0",
         "troupe.client.max-writes-in-flight = 0",
         "troupe.client.request-timeout = 0s",

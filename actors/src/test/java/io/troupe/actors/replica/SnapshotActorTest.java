@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.common.ByteBudget;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
@@ -34,6 +35,7 @@ class SnapshotActorTest {
   private static final Members MEMBERS = Members.of(List.of(PEER));
   private static final int CHUNK_BYTES = 64;
 
+  private final ByteBudget budget = new ByteBudget(8 * CHUNK_BYTES);
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final TestProbe<ReplicaCommand> replica = kit.createTestProbe(ReplicaCommand.class);
 
@@ -176,29 +178,26 @@ class SnapshotActorTest {
   }
 
   private ActorRef<SnapshotCommand> spawn(String node, long windowBytes) {
-    ActorRef<SnapshotCommand> snapshots =
-        kit.spawn(
-            SnapshotActor.create(
-                new SnapshotActor.Setup(
-                    new GroupId("ledger"),
-                    directory.resolve(node),
-                    CHUNK_BYTES,
-                    windowBytes,
-                    new LogOverflow(
-                        new GroupId("ledger"),
-                        directory.resolve(node),
-                        new LogMemory(Long.MAX_VALUE),
-                        1),
-                    replica.getRef())));
+    SnapshotActor.Setup setup =
+        new SnapshotActor.Setup(
+            new GroupId("ledger"),
+            directory.resolve(node),
+            CHUNK_BYTES,
+            windowBytes,
+            budget,
+            new LogOverflow(
+                new GroupId("ledger"), directory.resolve(node), new LogMemory(Long.MAX_VALUE), 1),
+            replica.getRef());
+    kit.spawn(SnapshotActor.prepare(setup));
     replica.expectMessageClass(ReplicaCommand.SnapshotsOpened.class);
-    return snapshots;
+    return kit.spawn(SnapshotActor.create(setup));
   }
 
   private String snapshotIn(String node) throws IOException {
     return new String(DurableFile.readAll(fileOf(node)), ISO_8859_1);
   }
 
-  private Path fileOf(String node) throws IOException {
+  private Path fileOf(String node) {
     return new SnapshotFiles(directory.resolve(node)).path(POSITION);
   }
 

@@ -85,6 +85,7 @@ public record ActorScenario(
             request-timeout = 2s
           }
           budget.log-bytes = %d
+          budget.snapshot-bytes = 6KiB
           persistence.leveldb.journal.max-queued-bytes = %d
         }
         """
