@@ -19,6 +19,9 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
   /** So long after a fault, an answer comes from a node that may not know yet what it missed. */
   private static final Duration AFTERWARDS = Duration.ofSeconds(1);
 
+  /** The wait for an answer that never came. */
+  static final long UNANSWERED = Long.MAX_VALUE;
+
   /** Returns how many answers came from entities on each node, which led their shards then. */
   Map<String, Long> answersByNode() {
     return notes.stream()
@@ -59,7 +62,7 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
   }
 
   /**
-   * Returns how long clients waited for each answer, in milliseconds.
+   * Returns how long clients waited for each answer, in milliseconds, or {@link #UNANSWERED}.
    *
    * @param clients the nodes whose clients count
    * @param fromNanos what was asked before does not count
@@ -69,16 +72,18 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
     Map<Long, Long> askedNanos = new HashMap<>();
     List<Long> waits = new ArrayList<>();
     for (Note note : notes) {
-      if (note.isInvocation()) {
-        askedNanos.put(note.process(), note.atNanos());
-      } else {
-        long asked = askedNanos.getOrDefault(note.process(), note.atNanos());
-        boolean isWithin = asked - fromNanos >= 0 && asked - toNanos < 0;
-        if (isWithin && clients.contains(note.client())) {
+      if (!note.isInvocation()) {
+        Long asked = askedNanos.remove(note.process());
+        if (asked != null) {
           waits.add(TimeUnit.NANOSECONDS.toMillis(note.atNanos() - asked));
         }
+      } else if (note.atNanos() - fromNanos >= 0
+          && note.atNanos() - toNanos < 0
+          && clients.contains(note.client())) {
+        askedNanos.put(note.process(), note.atNanos());
       }
     }
+    askedNanos.keySet().forEach(process -> waits.add(UNANSWERED));
     return waits;
   }
 

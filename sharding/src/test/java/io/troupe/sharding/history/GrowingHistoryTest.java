@@ -2,6 +2,7 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.history.Probes.Silence;
 import io.troupe.testkit.linearizability.Bounds;
 import io.troupe.testkit.linearizability.HistoryFormat;
 import io.troupe.testkit.linearizability.LinearizabilityChecker;
@@ -12,9 +13,11 @@ import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
 import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +36,8 @@ class GrowingHistoryTest {
   /**
    * So few that five nodes on two cores answer at once, and only moves can keep clients waiting.
    */
-  private static final String FEW_CLIENTS = "history { clients = 1, bursts = off }\n";
+  private static final String FEW_CLIENTS =
+      "history { clients = 1, bursts = off, probes-on = node-3 }\n";
 
   private final List<Phase> phases = new ArrayList<>();
 
@@ -44,11 +48,12 @@ class GrowingHistoryTest {
 
   @Test
   @Tag("soak")
-  void what_clients_see_is_linearizable_while_nodes_come_are_lost_and_leave() {
+  void what_clients_see_is_linearizable_while_nodes_come_are_lost_and_leave() throws IOException {
     try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.ALL, directory, 1, FEW_CLIENTS)) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitWrites(nodes.jvms());
+      Waiting.pause(Duration.ofSeconds(5).toNanos()); // the founding is not measured
 
       begin(nodes, "three nodes");
       Waiting.pause(Duration.ofSeconds(10).toNanos());
@@ -81,15 +86,7 @@ class GrowingHistoryTest {
               FORMAT.read(findings.notes().stream().map(Note::line).toList()),
               BOUNDS);
       System.out.println(findings + "; history " + verdict);
-      List<Long> all = new ArrayList<>();
-      for (int i = 0; i + 1 < phases.size(); i++) {
-        Phase phase = phases.get(i);
-        List<Long> waits =
-            findings.waitsMillis(phase.clients(), phase.nanos(), phases.get(i + 1).nanos());
-        tell(phase.what(), waits);
-        all.addAll(waits);
-      }
-      tell("all of it", all);
+      report(findings, Probes.read(directory));
       assertThat(verdict).isInstanceOf(Linearizable.class);
       assertThat(findings.valuesWithTwoVersions()).isEmpty();
     }
@@ -101,14 +98,34 @@ class GrowingHistoryTest {
     nodes.remember(what);
   }
 
-  private static void tell(String phase, List<Long> waits) {
+  private void report(Findings findings, List<Silence> silences) {
+    List<Long> all = new ArrayList<>();
+    long longest = 0;
+    for (int i = 0; i + 1 < phases.size(); i++) {
+      Phase phase = phases.get(i);
+      long end = phases.get(i + 1).nanos();
+      List<Long> waits = findings.waitsMillis(phase.clients(), phase.nanos(), end);
+      long silent = Probes.longestMillis(silences, phase.nanos(), end);
+      tell(phase.what(), waits, silent);
+      all.addAll(waits);
+      longest = Math.max(longest, silent);
+    }
+    tell("all of it", all, longest);
+  }
+
+  private static void tell(String phase, List<Long> waits, long silentMillis) {
     List<Long> sorted = waits.stream().sorted().toList();
     System.out.printf(
-        "%s: waits of %d requests: median %d ms, 99 %% %d ms, longest %d ms%n",
+        "%s: waits of %d requests: median %s, 99 %% %s, %d unanswered; longest silence %d ms%n",
         phase,
         sorted.size(),
-        sorted.get(sorted.size() / 2),
-        sorted.get(sorted.size() * 99 / 100),
-        sorted.get(sorted.size() - 1));
+        inWords(sorted.get(sorted.size() / 2)),
+        inWords(sorted.get(sorted.size() * 99 / 100)),
+        Collections.frequency(waits, Findings.UNANSWERED),
+        silentMillis);
+  }
+
+  private static String inWords(long waitMillis) {
+    return waitMillis == Findings.UNANSWERED ? "for ever" : waitMillis + " ms";
   }
 }

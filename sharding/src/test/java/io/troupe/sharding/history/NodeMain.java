@@ -6,6 +6,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.ShardedStore.Shards;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,6 +71,11 @@ final class NodeMain {
     if (config.getBoolean("history.bursts")) {
       Bursts bursts = new Bursts(questions, HistoryNodes.ALL.indexOf(node));
       threads.add(new Thread(() -> bursts.work(isComing, isThere, isOver), "bursts"));
+    }
+    if (config.getString("history.probes-on").equals(node)) {
+      Shards shards = ShardedStore.get(system).shards().toCompletableFuture().join();
+      threads.add(
+          new Thread(() -> new Probes().work(sharding, shards, directory, isOver), "probes"));
     }
     int clients = config.getInt("history.clients");
     for (int i = 0; i < clients; i++) {
