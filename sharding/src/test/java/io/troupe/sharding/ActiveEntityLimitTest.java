@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
+import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,24 @@ class ActiveEntityLimitTest {
     Set<String> ids = new HashSet<>();
     state.getShards().forEach(shard -> ids.addAll(shard.getEntityIds()));
     return ids;
+  }
+
+  @Test
+  void an_idle_entity_stops_and_comes_back() {
+    ClusterShardingSettings settings = ClusterShardingSettings.create(kit.system());
+    sharding.init(
+        Account.entity()
+            .withSettings(
+                settings.withPassivationStrategy(
+                    settings
+                        .passivationStrategySettings()
+                        .withIdleEntityPassivation(Duration.ofMillis(100)))));
+    Nodes.ask(sharding.entityRefFor(Account.TYPE, "anna"), to -> new Deposit(5, to));
+
+    Waiting.until("no entity is awake", PATIENCE, () -> Optional.of(awake()).filter(Set::isEmpty));
+
+    assertThat(Nodes.ask(sharding.entityRefFor(Account.TYPE, "anna"), GetBalance::new))
+        .isEqualTo(5);
   }
 
   @Test

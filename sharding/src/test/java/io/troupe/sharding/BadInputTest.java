@@ -77,6 +77,31 @@ class BadInputTest {
   }
 
   @Test
+  void a_node_that_names_itself_as_founder_beside_a_cluster_founds_nothing_and_ends() {
+    String first = "troupe { node-id = node-1, sharding.founding-nodes = [node-1] }";
+    try (Nodes nodes =
+        new Nodes(
+            directory, 1, first + "\ntroupe.data-dir = \"" + directory.resolve("node-1") + "\"")) {
+      init(nodes, 0);
+      get(account(nodes, 0).<Long>ask(replyTo -> new Deposit(5, replyTo), PATIENCE));
+
+      ShardedStore second =
+          LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
+              .expect(
+                  nodes.system(0),
+                  () ->
+                      ShardedStore.get(
+                          nodes.system(
+                              nodes.startHolder(
+                                  "node-2", "troupe.sharding.founding-nodes = [node-2]"))));
+
+      get(nodes.system(1).getWhenTerminated());
+      assertThat(second.placement()).isEmpty();
+      assertThat(get(account(nodes, 0).<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
+    }
+  }
+
+  @Test
   void messages_for_a_type_that_a_node_does_not_know_are_reported_there_by_name() {
     try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.entities.max-held-time = 2s")) {
       init(nodes, 0);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
+import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.testkit.multijvm.Waiting;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +85,56 @@ class MovingShardsTest {
     }
   }
 
+  @Test
+  @Tag("soak")
+  void
+      when_two_of_five_nodes_are_lost_the_other_shards_are_repaired_and_the_rest_can_be_recovered() {
+    try (Nodes nodes =
+        new Nodes(
+            directory,
+            5,
+            "troupe.sharding { shards = 13, moves-at-once = 1, replace-after = 10s }")) {
+      IntStream.range(0, 5)
+          .forEach(node -> ReplicatedSharding.get(nodes.system(node)).init(Account.entity()));
+      deposit(nodes, 0);
+      List<NodeId> lost = shards(nodes, 0).get(0).nodes().subList(0, 2);
+      List<Integer> left =
+          IntStream.range(0, 5).filter(node -> !lost.contains(idOf(nodes, node))).boxed().toList();
+      ShardedStore store = ShardedStore.get(nodes.system(left.get(0)));
+
+      LoggingTestKit.error("node " + store.self() + ": the store is degraded")
+          .expect(
+              nodes.system(left.get(0)),
+              () -> {
+                IntStream.range(0, 5).filter(node -> !left.contains(node)).forEach(nodes::stop);
+                return true;
+              });
+      Health repaired = awaitHealth(store, health -> health.degraded().isEmpty());
+
+      assertThat(repaired.away()).hasSameElementsAs(lost);
+      assertThat(repaired.unavailable()).contains(0);
+      for (int node : left) {
+        repaired.unavailable().stream()
+            .map(shards(nodes, node)::get)
+            .filter(Shard::isHere)
+            .forEach(shard -> get(shard.group().goOnAlone()));
+      }
+      awaitHealth(store, health -> health.problems().isEmpty());
+      left.forEach(node -> assertBalances(nodes, node, 5));
+    }
+  }
+
+  private static Health awaitHealth(ShardedStore store, Predicate<Health> wanted) {
+    return Waiting.until(
+        "the health that is wanted", PATIENCE.multipliedBy(3), () -> store.health().filter(wanted));
+  }
+
+  private static void assertBalances(Nodes nodes, int node, long cents) {
+    for (int i = 0; i < ACCOUNTS; i++) {
+      assertThat(Nodes.ask(nodes.account(node, "account-" + i), GetBalance::new)).isEqualTo(cents);
+    }
+  }
+
   /** The founding nodes are a setting that nobody changes, also when they are gone. */
   @Test
   @Tag("soak")
@@ -95,7 +148,8 @@ class MovingShardsTest {
       for (int node = 3; node < 6; node++) {
         nodes.startHolder("node-" + node);
         ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-        shards(nodes, node);
+        NodeId coming = idOf(nodes, node);
+        awaitShards(nodes, node, all -> heldBy(coming, all) > 0);
       }
       for (int node = 0; node < 3; node++) {
         NodeId leaving = idOf(nodes, node);
@@ -114,10 +168,7 @@ class MovingShardsTest {
       ReplicatedSharding.get(nodes.system(late)).init(Account.entity());
 
       awaitShards(nodes, late, all -> heldBy(new NodeId("late"), all) > 0);
-      for (int i = 0; i < ACCOUNTS; i++) {
-        assertThat(get(nodes.account(late, "account-" + i).<Long>ask(GetBalance::new, PATIENCE)))
-            .isEqualTo(5);
-      }
+      assertBalances(nodes, late, 5);
     }
   }
 }

@@ -52,7 +52,7 @@ final class ShardsCommand {
   @Command(
       name = "status",
       mixinStandardHelpOptions = true,
-      description = "Show how many shards each node holds and leads.")
+      description = "Show how many shards each node holds and leads, and what is degraded.")
   int status() throws CommandFailure {
     ShardsView shards = api().shards();
     String moving = shards.moving() == 0 ? "" : ", " + shards.moving() + " of them moving";
@@ -63,6 +63,7 @@ final class ShardsCommand {
                     List.of("node", "rack", "weight", "holds", "leads", "state"),
                     shards.nodes().stream().map(ShardsCommand::row).toList())
                 .toText(new Ink(Launcher.hasColours())));
+    shards.problems().forEach(out()::println);
     return ExitCode.OK;
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.store.Shard;
 import java.util.ArrayList;
@@ -17,11 +18,13 @@ import java.util.TreeSet;
  *
  * @param shards how many there are
  * @param moving how many are on their way to other nodes
+ * @param problems what is degraded; empty if all is well
  */
 public record ShardsView(
     @JsonProperty("shards") int shards,
     @JsonProperty("moving") int moving,
-    @JsonProperty("nodes") List<NodeView> nodes) {
+    @JsonProperty("nodes") List<NodeView> nodes,
+    @JsonProperty("problems") List<String> problems) {
 
   /**
    * One node.
@@ -45,7 +48,7 @@ public record ShardsView(
     shards.forEach(shard -> shard.leader().ifPresent(node -> leads.merge(node, 1, Integer::sum)));
     Map<NodeId, RingMember> members = new HashMap<>();
     placement.members().forEach(member -> members.put(member.node(), member));
-    TreeSet<NodeId> names = new TreeSet<>(members.keySet());
+    TreeSet<NodeId> names = new TreeSet<>(placement.nodes());
     names.addAll(placement.drained());
     List<NodeView> nodes = new ArrayList<>();
     for (NodeId node : names) {
@@ -60,6 +63,10 @@ public record ShardsView(
               placement.drained().contains(node),
               troupe.isReachable(node)));
     }
-    return new ShardsView(shards.size(), placement.moves().size(), nodes);
+    return new ShardsView(
+        shards.size(),
+        placement.moves().size(),
+        nodes,
+        Health.of(placement, troupe::isReachable).problems());
   }
 }

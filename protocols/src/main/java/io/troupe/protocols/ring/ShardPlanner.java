@@ -63,6 +63,16 @@ public record ShardPlanner(KeySpace keys, int replicas) {
     return plan(RingMember.sorted(members), Optional.of(current), current.replicas());
   }
 
+  /** Returns what no plan for these members can do as asked. */
+  public PlacementReport report(Collection<RingMember> members) {
+    List<RingMember> sorted = RingMember.sorted(members);
+    int placed = Math.min(replicas, sorted.size());
+    Racks racks = Racks.of(sorted);
+    int perRack = racks.replicasPerRack(placed);
+    return findings(
+        sorted, racks, perRack, ReplicaShares.of(keys.shards(), placed, sorted, racks, perRack));
+  }
+
   private ShardPlan plan(
       List<RingMember> members, Optional<ShardTable> current, List<List<NodeId>> wished) {
     int placed = Math.min(replicas, members.size());
@@ -85,10 +95,10 @@ public record ShardPlanner(KeySpace keys, int replicas) {
             .filter(same -> moves.isEmpty())
             .orElseGet(() -> new ShardTable(epoch + 1, keys, rows)),
         moves,
-        report(members, racks, perRack, shares));
+        findings(members, racks, perRack, shares));
   }
 
-  private PlacementReport report(
+  private PlacementReport findings(
       List<RingMember> members, Racks racks, int replicasPerRack, ReplicaShares shares) {
     int placed = Math.min(replicas, members.size());
     List<Finding> findings = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Which nodes hold which shard.
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
  * @param table who holds them now
  * @param moves who shall hold those that are moving, by shard
  * @param members the nodes among which shards are spread
+ * @param keepers the nodes that keep the ring group's state
  * @param drained nodes that take no shards
  * @param moved the shards that had other nodes before
  * @param isCurrent whether the ring group has said so since this node started; else it may be old
@@ -25,12 +27,14 @@ public record Placement(
     ShardTable table,
     Map<Integer, List<NodeId>> moves,
     List<RingMember> members,
+    List<NodeId> keepers,
     List<NodeId> drained,
     Set<Integer> moved,
     boolean isCurrent) {
   public Placement {
     moves = Map.copyOf(moves);
     members = List.copyOf(members);
+    keepers = List.copyOf(keepers);
     drained = List.copyOf(drained);
     moved = Set.copyOf(moved);
   }
@@ -42,6 +46,7 @@ public record Placement(
         state.getMovesList().stream()
             .collect(Collectors.toMap(Move::getShard, move -> Ring.nodes(move.getRow()))),
         state.getMembersList().stream().map(Ring::member).toList(),
+        state.getKeepersList().stream().map(NodeId::new).toList(),
         state.getDrainedList().stream().map(NodeId::new).toList(),
         IntStream.range(0, state.getTable().getRowsCount())
             .filter(shard -> state.getTable().getRows(shard).getMoved())
@@ -53,6 +58,15 @@ public record Placement(
   /** Returns the nodes of a shard, the preferred leader first. */
   public List<NodeId> nodesOf(int shard) {
     return table.replicas().get(shard);
+  }
+
+  /** Returns the members, and all other nodes that still hold a shard, by name. */
+  public List<NodeId> nodes() {
+    return Stream.concat(
+            members.stream().map(RingMember::node), table.replicas().stream().flatMap(List::stream))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Returns the number of shards that a node holds or shall hold. */

@@ -16,12 +16,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Decides what the leader of the ring group does next. A pure function of the state, so that the
- * next leader goes on where the last one ended, and there is nothing to do when all is as it shall
- * be.
+ * Decides what the leader of the ring group does next. A pure function of the state and of who is
+ * reachable, so that the next leader goes on where the last one ended, and there is nothing to do
+ * when all is as it shall be.
  */
 final class Planning {
   /** So many nodes keep the ring group's state, if there are as many. */
@@ -30,8 +31,10 @@ final class Planning {
   private final RingState state;
   private final Founding founding;
   private final List<RingMember> members;
+  private final Predicate<NodeId> isReachable;
 
-  private Planning(RingState state) {
+  private Planning(RingState state, Predicate<NodeId> isReachable) {
+    this.isReachable = isReachable;
     this.state = state;
     this.founding = state.getFounding();
     this.members = state.getMembersList().stream().map(Ring::member).toList();
@@ -41,10 +44,12 @@ final class Planning {
    * Returns the next command, if there is something to do.
    *
    * @param state of a cluster that is founded
-   * @param movesAtOnce how many shards may be moving
+   * @param movesAtOnce how many shards may be moving, beside those that are {@linkplain #isLost
+   *     lost}
    */
-  static Optional<RingCommand> next(RingState state, int movesAtOnce) {
-    Planning planning = new Planning(state);
+  static Optional<RingCommand> next(
+      RingState state, int movesAtOnce, Predicate<NodeId> isReachable) {
+    Planning planning = new Planning(state, isReachable);
     if (!state.hasTable()) {
       return Optional.of(planning.firstTable());
     }
@@ -94,7 +99,9 @@ final class Planning {
     Set<NodeId> names = new HashSet<>(members.stream().map(RingMember::node).toList());
     ShardTable expected = new ShardTable(state.getTable().getEpoch(), Ring.keys(founding), rows);
     List<List<NodeId>> planned = planner().next(members, expected).table().replicas();
-    int room = Math.max(0, movesAtOnce - moving.size());
+    int room =
+        Math.max(
+            0, movesAtOnce - (int) moving.stream().filter(shard -> !isLost(shard, names)).count());
     List<Integer> changed =
         IntStream.range(0, rows.size())
             .filter(shard -> !planned.get(shard).equals(rows.get(shard)))
@@ -103,14 +110,23 @@ final class Planning {
             .toList();
     Moves.Builder next = Moves.newBuilder().setEpoch(state.getTable().getEpoch());
     for (int shard : changed) {
-      boolean isTurned = moving.contains(shard);
-      if (isTurned || room > 0) {
+      boolean needsNoRoom = moving.contains(shard) || isLost(shard, names);
+      if (needsNoRoom || room > 0) {
         next.addMoves(Move.newBuilder().setShard(shard).setRow(Ring.row(planned.get(shard))));
-        room -= isTurned ? 0 : 1;
+        room -= needsNoRoom ? 0 : 1;
       }
     }
     return next.getMovesCount() == 0
         ? Optional.empty()
         : Optional.of(RingCommand.newBuilder().setBegin(next).build());
+  }
+
+  /**
+   * Returns whether a shard has no majority without nodes that are away and were given up. It
+   * cannot move before one of them is back or people recover it, and must not hold up the others.
+   */
+  private boolean isLost(int shard, Set<NodeId> memberNames) {
+    List<NodeId> nodes = Ring.nodes(state.getTable().getRows(shard));
+    return !Ring.hasMajority(nodes, isReachable.or(memberNames::contains));
   }
 }

@@ -13,6 +13,7 @@ import io.troupe.sharding.ring.proto.Row;
 import io.troupe.sharding.ring.proto.Table;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Between the records of the ring group and what tables are planned from. */
 final class Ring {
@@ -68,6 +69,11 @@ final class Ring {
   /** Returns whether there are more members than a shard has replicas. */
   static boolean canSpareOne(RingState state) {
     return state.getMembersCount() > state.getFounding().getReplicas();
+  }
+
+  /** Returns whether more than half of the nodes are there. */
+  static boolean hasMajority(List<NodeId> nodes, Predicate<NodeId> isThere) {
+    return nodes.stream().filter(isThere).count() > nodes.size() / 2;
   }
 
   static KeySpace keys(Founding founding) {

@@ -195,12 +195,13 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** Harmless to repeat, and at two nodes at once: every command says what it is based on. */
   private void lead() {
     if (leads() && state.hasFounding()) {
-      Planning.next(state, setup.settings().movesAtOnce()).ifPresent(this::write);
+      Planning.next(state, setup.settings().movesAtOnce(), setup.troupe()::isReachable)
+          .ifPresent(this::write);
     }
   }
 
   private Behavior<Event> onTick() {
-    if (!state.hasFounding() && isKeeper) {
+    if (!state.hasFounding() && isKeeper && !LocalNode.waitsForSeeds(getContext().getSystem())) {
       propose();
     }
     if (state.hasTable()) {

@@ -35,7 +35,7 @@ record RingSettings(
     Rack rack,
     int movesAtOnce,
     Duration replaceAfter) {
-  private static final String KEY = "troupe.sharding.founding-nodes";
+  static final String KEY = "troupe.sharding.founding-nodes";
   private static final String SEED_NODES = "pekko.cluster.seed-nodes";
 
   /** Offsets of tagged events have room for so many shards. */
@@ -101,6 +101,13 @@ record RingSettings(
     } catch (ConfigException wrong) {
       throw new TroupeConfigurationException(String.valueOf(wrong.getMessage()), wrong);
     }
+  }
+
+  /** Returns the founding nodes that a configuration lists, by name. */
+  static List<NodeId> namedFounders(Config config) {
+    return config.hasPath(KEY)
+        ? config.getList(KEY).stream().map(entry -> member(entry).node()).sorted().toList()
+        : List.of();
   }
 
   private static KeySpace keys(Config config) {

@@ -6,6 +6,7 @@ import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RoleKind;
+import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.ring.RingNode;
 import java.time.Duration;
@@ -59,6 +60,7 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
   private final List<Shard> shards;
   private final Part[] parts;
   private final boolean[] isChanging;
+  private final HealthLog healthLog;
   private Placement placement;
 
   private PlacementActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
@@ -71,6 +73,7 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
     this.placement = setup.placement();
     this.parts = setup.parts().toArray(Part[]::new);
     this.isChanging = new boolean[parts.length];
+    this.healthLog = new HealthLog(self);
     timers.startTimerWithFixedDelay(new Look(), INTERVAL);
   }
 
@@ -97,7 +100,7 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
   public Receive<Event> createReceive() {
     return newReceiveBuilder()
         .onMessage(Changed.class, this::onChanged)
-        .onMessage(Look.class, look -> look())
+        .onMessage(Look.class, look -> onLook())
         .onMessage(PartChanged.class, this::onPartChanged)
         .onMessage(StatusFound.class, this::onStatus)
         .build();
@@ -108,6 +111,11 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
     for (int shard = 0; shard < parts.length; shard++) {
       shards.get(shard).place(placement.nodesOf(shard));
     }
+    return look();
+  }
+
+  private Behavior<Event> onLook() {
+    healthLog.look(Health.of(placement, troupe::isReachable));
     return look();
   }
 

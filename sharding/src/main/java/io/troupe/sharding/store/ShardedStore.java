@@ -11,6 +11,7 @@ import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
+import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.LocalNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.ring.ProtobufCodec;
@@ -148,6 +149,11 @@ public final class ShardedStore implements Extension {
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */
   public Optional<Placement> placement() {
     return Optional.ofNullable(newest.get());
+  }
+
+  /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */
+  public Optional<Health> health() {
+    return placement().map(now -> Health.of(now, Troupe.get(system)::isReachable));
   }
 
   private void onPlacement(RingNode ring, Placement now) {

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
+import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.protocols.ring.ShardTable;
 import io.troupe.sharding.ring.proto.Founding;
+import io.troupe.sharding.ring.proto.Move;
 import io.troupe.sharding.ring.proto.Proposal;
 import io.troupe.sharding.ring.proto.RingCommand;
 import io.troupe.sharding.ring.proto.RingQuery;
 import io.troupe.sharding.ring.proto.RingState;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -28,6 +31,7 @@ class PlanningTest {
   private static final int MOVES = 4;
 
   private final RingMachine machine = new RingMachine(state -> {});
+  private final Set<String> away = new HashSet<>();
   private long index;
 
   private static List<RingMember> members(String... names) {
@@ -62,21 +66,46 @@ class PlanningTest {
 
   /** Plans all that can be planned before a move is finished. */
   private void plan() {
-    Optional<RingCommand> next = Planning.next(state(), MOVES);
+    Optional<RingCommand> next = Planning.next(state(), MOVES, this::isReachable);
     while (next.isPresent()) {
       RingState before = state();
       assertThat(write(next.get().toBuilder())).isNotEqualTo(before);
-      next = Planning.next(state(), MOVES);
+      next = Planning.next(state(), MOVES, this::isReachable);
     }
-    assertThat(state().getMovesCount()).isLessThanOrEqualTo(MOVES);
+    assertThat(possibleMoves()).hasSizeLessThanOrEqualTo(MOVES);
+  }
+
+  private boolean isReachable(NodeId node) {
+    return !away.contains(node.value());
+  }
+
+  private long replicasLeft(int shard) {
+    return Placement.of(state(), true).nodesOf(shard).stream().filter(this::isReachable).count();
+  }
+
+  /** Returns the moves of the shards that have a majority. */
+  private List<Move> possibleMoves() {
+    return state().getMovesList().stream()
+        .filter(move -> replicasLeft(move.getShard()) >= 2)
+        .toList();
+  }
+
+  private int heldBy(String node) {
+    return Placement.of(state(), true).heldBy(new NodeId(node));
+  }
+
+  private void lose(String node) {
+    away.add(node);
+    write(RingCommand.newBuilder().setReplace(node));
+    plan();
   }
 
   /** Lets groups move, in any order, until there is nothing to do; returns the copies made. */
   private int settle(Random random) {
     int copies = 0;
     plan();
-    while (state().getMovesCount() > 0) {
-      var move = state().getMoves(random.nextInt(state().getMovesCount()));
+    while (!possibleMoves().isEmpty()) {
+      Move move = possibleMoves().get(random.nextInt(possibleMoves().size()));
       Set<NodeId> coming = new HashSet<>(Ring.nodes(move.getRow()));
       coming.removeAll(Placement.of(state(), true).nodesOf(move.getShard()));
       copies += coming.size();
@@ -105,6 +134,78 @@ class PlanningTest {
 
     assertThat(settle(new Random(1))).isLessThanOrEqualTo(Math.max(least, SHARDS * 3 / 4 + 1));
     assertThat(holders()).containsExactlyInAnyOrder("a", "b", "c", "d");
+  }
+
+  /** New nodes must get a fifth each, and all that a node held must be copied when it goes. */
+  @Test
+  void from_three_nodes_to_five_and_back_at_most_two_percent_more_is_copied_than_must_be() {
+    for (int seed = 0; seed < 20; seed++) {
+      Random random = new Random(seed);
+      PlanningTest cluster = new PlanningTest();
+      cluster.found("a", "b", "c");
+      cluster.join("d");
+      cluster.plan();
+      cluster.join("e");
+      int copies = cluster.settle(random);
+      int least = 2 * (3 * SHARDS / 5) + cluster.heldBy("b");
+      cluster.lose("b");
+      copies += cluster.settle(random);
+      least += cluster.heldBy("a");
+      cluster.drain("a");
+      copies += cluster.settle(random);
+
+      assertThat(copies).as("seed " + seed).isBetween(least, least * 102 / 100);
+    }
+  }
+
+  @Test
+  void shards_that_have_lost_their_majority_do_not_hold_up_the_repair_of_the_others() {
+    found("a", "b", "c", "d", "e");
+
+    lose("a");
+    lose("b");
+    settle(new Random(1));
+
+    assertThat(IntStream.range(0, SHARDS).mapToLong(this::replicasLeft)).containsOnly(1L, 3L);
+    assertThat(state().getMovesCount()).isGreaterThan(MOVES);
+  }
+
+  @Test
+  void health_names_the_nodes_that_are_away_and_the_shards_that_need_them() {
+    found("a", "b", "c");
+    assertThat(health().problems()).isEmpty();
+
+    away.add("a");
+    assertThat(health().problems())
+        .containsExactly(
+            "nodes that are away: [a]", "number of shards that are served but lack a replica: 31");
+
+    away.add("b");
+    assertThat(health().unavailable()).hasSize(SHARDS);
+    assertThat(health().degraded()).isEmpty();
+    assertThat(health().canMove()).isFalse();
+  }
+
+  @Test
+  void h9_health_says_when_one_rack_holds_a_majority() {
+    found("a", "b", "c");
+
+    Map.of("a", "left", "b", "left", "c", "right")
+        .forEach(
+            (node, rack) ->
+                write(
+                    RingCommand.newBuilder()
+                        .setJoin(
+                            Ring.record(new RingMember(new NodeId(node), 1, new Rack(rack))))));
+
+    assertThat(health().problems())
+        .singleElement()
+        .asString()
+        .contains("too few racks", "its quorum");
+  }
+
+  private Health health() {
+    return Health.of(Placement.of(state(), true), this::isReachable);
   }
 
   @Test
