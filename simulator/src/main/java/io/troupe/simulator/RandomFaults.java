@@ -124,6 +124,21 @@ public final class RandomFaults {
     return new FaultPlan(calm.network(), calm.schedule(), DiskProfile.draw(random), faults);
   }
 
+  /** Returns a plan in which a node or two die early and stay away, and nothing else happens. */
+  public FaultPlan drawLongAbsences(long horizonNanos) {
+    FaultPlan calm = FaultPlan.calm();
+    List<FaultPlan.Timed> faults = new ArrayList<>();
+    for (int left = 1 + random.nextInt(2); left > 0; left--) {
+      long at = horizonNanos / 8 + random.nextLong(horizonNanos / 8);
+      faults.add(
+          new FaultPlan.Timed(
+              at,
+              new NodeFault.Crash(
+                  target(), Loss.NOTHING, horizonNanos - at, random.nextBoolean())));
+    }
+    return new FaultPlan(calm.network(), calm.schedule(), calm.disk(), faults);
+  }
+
   /** Returns a plan in which leaders lose their followers one by one, and nothing else happens. */
   public FaultPlan drawLastContacts(long horizonNanos) {
     FaultPlan calm = FaultPlan.calm();

@@ -31,11 +31,12 @@ public final class EntityScenario {
     RandomFaults dice = new RandomFaults(root.stream("faults"), nodes, ActorScenario.DURABLE_STEPS);
     FaultPlan plan =
         switch (shape.nextInt(8)) {
-          case 0, 1 -> FaultPlan.calm();
+          case 0 -> FaultPlan.calm();
+          case 1 -> nodes > 3 ? dice.drawLongAbsences(horizon) : FaultPlan.calm();
           case 2 -> dice.drawFrozenLeaders(horizon);
           default -> dice.drawForThreeReplicas(horizon);
         };
-    boolean leases = plan.keepsClocks() && shape.nextInt(4) > 0;
+    boolean leases = shape.nextInt(4) > 0;
     return new ActorScenario(
         recipe,
         nodes,
@@ -57,6 +58,7 @@ public final class EntityScenario {
             founding-nodes = [n1, n2, n3]
             shards = %d
             moves-at-once = %d
+            replace-after = 10s
             state.write-buffer-size = %dKiB
             raft {
               leases = %s
@@ -71,6 +73,7 @@ public final class EntityScenario {
           few.replacement.policy = least-recently-used
         }
         troupe.budget.log-bytes = %d
+        troupe.budget.snapshot-bytes = 6KiB
         troupe.persistence.leveldb.journal.max-queued-bytes = %d
         """
             .formatted(

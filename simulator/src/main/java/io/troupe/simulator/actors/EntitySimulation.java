@@ -9,6 +9,7 @@ import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
+import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.SimulationResult;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -45,8 +46,11 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   private final ActorScenario scenario;
 
-  /** Whether entities begin nothing unless their shard's leader is the only one. */
-  private final boolean hasLeases;
+  /**
+   * Whether entities begin nothing unless their shard's leader is the only one. That takes leases,
+   * and clocks that do not leap. All other promises hold without.
+   */
+  private final boolean runsOnce;
 
   private final EntityClients clients;
   private final ShardOperator operator;
@@ -60,7 +64,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
             scenario.recipe(),
             scenario,
             scenario.nodes(),
-            new GroupId("shard-0"),
+            target(scenario),
             scenario.horizonNanos(),
             scenario.plan(),
             scenario
@@ -68,10 +72,19 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
                 .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
         traceSink);
     this.scenario = scenario;
-    this.hasLeases = scenario.settings().getBoolean("troupe.sharding.raft.leases");
+    this.runsOnce =
+        scenario.settings().getBoolean("troupe.sharding.raft.leases")
+            && scenario.plan().keepsClocks();
     Seed seed = new Seed(scenario.recipe().seed());
     this.clients = new EntityClients(this, seed.stream("clients"));
     this.operator = new ShardOperator(this, seed.stream("operator"));
+  }
+
+  /** Returns the group at whose leader faults aim. While shards move, that is often the ring. */
+  private static GroupId target(ActorScenario scenario) {
+    boolean isRing =
+        scenario.moves() && new Seed(scenario.recipe().seed()).stream("target").nextBoolean();
+    return new GroupId(isRing ? "ring" : "shard-0");
   }
 
   /**
@@ -142,7 +155,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
         newest.put(entity, host);
       }
       Host now = newest.get(entity);
-      if (hasLeases && now != null && !now.equals(host)) {
+      if (runsOnce && now != null && !now.equals(host)) {
         fail("I30", "entity " + entity + " runs on " + now.node() + ", and still on " + node);
       }
     }
@@ -184,6 +197,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   @Override
   void recover() {
+    if (!scenario.moves() && placements().stream().anyMatch(EntitySimulation::hasReplacedFounder)) {
+      coverage().count(Sometimes.ABSENT_NODE_REPLACED);
+    }
     all().forEach(ActorNode::replaceLostDisk);
     await("a node is not taken in again", () -> !operator.isBusy());
     for (ActorNode<ActorRef<ShardingEnvelope<String>>> node : all()) {
@@ -199,6 +215,12 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     if (scenario.isCalm() && !clients.waiting().isEmpty()) {
       throw new InvariantViolation("L7", "requests are lost: " + clients.waiting());
     }
+  }
+
+  private static boolean hasReplacedFounder(Placement placement) {
+    return Stream.of("n1", "n2", "n3")
+        .map(NodeId::new)
+        .anyMatch(node -> placement.members().stream().noneMatch(it -> it.node().equals(node)));
   }
 
   /** Asks again and again until there is an answer. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class EntitySimulationTest {
   private static final String GIVEN = System.getProperty("simulation.scenario", "");
   private static final int SEEDS = 20;
+  private static final int ENOUGH_FOR_RARE_EVENTS = 500;
 
   @Test
   void entities_keep_their_promises_under_faults() {
@@ -41,7 +42,15 @@ class EntitySimulationTest {
   @Test
   @Tag("soak")
   void entities_keep_their_promises_for_long() {
-    run(Integer.getInteger("simulation.from", 1), Integer.getInteger("simulation.seeds", 5_000));
+    int seeds = Integer.getInteger("simulation.seeds", 5_000);
+    Coverage coverage = run(Integer.getInteger("simulation.from", 1), seeds);
+
+    System.out.println("sometimes: " + coverage);
+    if (seeds >= ENOUGH_FOR_RARE_EVENTS && GIVEN.isEmpty()) {
+      assertThat(coverage.missing())
+          .doesNotContain(
+              Sometimes.ABSENT_NODE_REPLACED, Sometimes.WIPED_NODE_REPLACED, Sometimes.PAUSED);
+    }
   }
 
   private static Coverage run(int from, int count) {

@@ -38,7 +38,7 @@ class RaftSimulationTest {
     if (ONE.isEmpty()) {
       assertThat(tally.coverage().missing())
           .as("what never happened (L4), but for what only the simulation with real actors does")
-          .isSubsetOf(Sometimes.OLD_COPY_NOTICED);
+          .isSubsetOf(Sometimes.OLD_COPY_NOTICED, Sometimes.ABSENT_NODE_REPLACED);
     }
   }
 

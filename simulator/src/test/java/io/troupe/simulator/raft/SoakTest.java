@@ -57,7 +57,7 @@ class SoakTest {
 
     assertThat(tally.coverage().missing())
         .as("what never happened (L4), but for what only the simulation with real actors does")
-        .isSubsetOf(Sometimes.OLD_COPY_NOTICED);
+        .isSubsetOf(Sometimes.OLD_COPY_NOTICED, Sometimes.ABSENT_NODE_REPLACED);
   }
 
   private void work(long first) {
