@@ -1,10 +1,12 @@
 package bank;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -18,25 +20,30 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    List<ActorSystem<Void>> nodes = List.of(start(25520), start(25521), start(25522));
+    run(ConfigFactory.load(), List.of(25520, 25521, 25522), System.out::println);
+  }
 
-    System.out.println("put 100.00 into account anna: " + change(nodes.get(0), 100_00));
-    System.out.println("took 30.00 at another node: " + change(nodes.get(1), -30_00));
+  static void run(Config config, List<Integer> ports, Consumer<String> out) {
+    List<ActorSystem<Void>> nodes = ports.stream().map(port -> start(config, port)).toList();
+
+    out.accept("put 100.00 into account anna: " + change(nodes.get(0), 100_00));
+    out.accept("took 30.00 at another node: " + change(nodes.get(1), -30_00));
 
     nodes.get(0).terminate();
     nodes.get(0).getWhenTerminated().toCompletableFuture().join();
-    System.out.println("stopped the first node; the balance is " + balance(nodes.get(2)));
+    out.accept("stopped the first node; the balance is " + balance(nodes.get(2)));
 
     nodes.forEach(ActorSystem::terminate);
+    nodes.forEach(node -> node.getWhenTerminated().toCompletableFuture().join());
   }
 
-  private static ActorSystem<Void> start(int port) {
+  private static ActorSystem<Void> start(Config config, int port) {
     ActorSystem<Void> system =
         ActorSystem.create(
             Behaviors.empty(),
             "bank",
             ConfigFactory.parseMap(Map.of("pekko.remote.artery.canonical.port", port))
-                .withFallback(ConfigFactory.load()));
+                .withFallback(config));
     ClusterSharding sharding = ReplicatedSharding.get(system); // was ClusterSharding.get(system)
     sharding.init(Entity.of(BankAccount.TYPE, BankAccount::create));
     return system;
