@@ -34,8 +34,10 @@ enum Figure {
   USED_MEBIBYTES("heap MiB", "%,.0f"),
   /** The same after the load. */
   LOADED_MEBIBYTES("heap MiB after load", "%,.0f"),
-  /** The time until one node had handed over all that it led, and had ended. */
+  /** The time that one node took to stop under load. */
   STOP_SECONDS("stop s", "%.1f"),
+  /** Groups that it led, and saw no other node take over. */
+  NOT_HANDED_OVER("not handed over", "%,.0f"),
   /** Groups led by the node that leads most. */
   MOST_LED("most led", "%,.0f"),
   /** Events that were acknowledged, read back, and compared. */

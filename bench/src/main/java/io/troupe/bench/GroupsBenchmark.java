@@ -36,6 +36,7 @@ final class GroupsBenchmark implements Callable<Integer> {
           Figure.TROUBLED,
           Figure.LOADED_MEBIBYTES,
           Figure.STOP_SECONDS,
+          Figure.NOT_HANDED_OVER,
           Figure.MOST_LED,
           Figure.COMPILING_PERCENT,
           Figure.OTHERS_PERCENT);
@@ -49,6 +50,13 @@ final class GroupsBenchmark implements Callable<Integer> {
   @Option(names = "--value", description = "Bytes of each write, a multiple of 8.")
   private int valueBytes = 128;
 
+  @Option(
+      names = "--rest",
+      description =
+          "Seconds of rest before the idle groups are measured. The JVM compiles now and then for"
+              + " about 300.")
+  private int restSeconds = 15;
+
   @Mixin private Session session = new Session(10, 30, 1);
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -59,6 +67,8 @@ final class GroupsBenchmark implements Callable<Integer> {
       throw Session.wrong(spec, "--groups, --outstanding", groups, "must be at least 1");
     } else if (valueBytes < 16 || valueBytes % 8 != 0) {
       throw Session.wrong(spec, "--value", valueBytes, "must be a multiple of 8, and at least 16");
+    } else if (restSeconds < 0) {
+      throw Session.wrong(spec, "--rest", restSeconds, "must not be negative");
     }
     return session.run(
         spec,
@@ -73,6 +83,7 @@ final class GroupsBenchmark implements Callable<Integer> {
                 List.of(
                     "groups-cell",
                     "--value=" + valueBytes,
+                    "--rest=" + restSeconds,
                     "--groups=" + turn.cell().groups(),
                     "--outstanding=" + turn.cell().outstanding()),
             results -> results.table(cell -> true, GroupsCell.COLUMNS, FIGURES, List.of())));

@@ -13,11 +13,13 @@ import picocli.CommandLine.Option;
 /** Makes one run with many groups in this JVM. {@link GroupsBenchmark} forks it. */
 @Command(name = "groups-cell", hidden = true, description = "One run; started by 'groups'.")
 final class GroupsCellCommand implements Callable<Integer> {
-  /** Groups come to rest, and the compiler to an end. */
-  private static final double SETTLE_SECONDS = 15;
-
   /** A full collection stops all three nodes, and their groups wake after it. */
   private static final double AFTER_COLLECTION_SECONDS = 2;
+
+  /** The load has run for so long again when a node stops. */
+  private static final double BEFORE_STOP_SECONDS = 3;
+
+  private record Stop(double seconds, int notHandedOver) {}
 
   @Option(names = "--value", required = true)
   private int valueBytes;
@@ -27,6 +29,9 @@ final class GroupsCellCommand implements Callable<Integer> {
 
   @Option(names = "--outstanding", required = true)
   private int outstanding;
+
+  @Option(names = "--rest", required = true)
+  private int restSeconds;
 
   @Mixin private CellRun run = new CellRun();
 
@@ -42,7 +47,7 @@ final class GroupsCellCommand implements Callable<Integer> {
         LoadDriver driver = new LoadDriver(system)) {
       double startSeconds = secondsSince(began);
       long heap = liveMebibytes();
-      Settling.atRest(SETTLE_SECONDS);
+      pause(restSeconds);
       ResourceUse before = ResourceUse.now();
       pause(run.seconds());
       ResourceUse idle = ResourceUse.now().minus(before);
@@ -54,9 +59,9 @@ final class GroupsCellCommand implements Callable<Integer> {
       pause(AFTER_COLLECTION_SECONDS);
       system.findLeaders();
       requireNone(system.missing());
-      long stopping = System.nanoTime();
-      system.stop(0);
-      double stopSeconds = secondsSince(stopping);
+      int troubled = driver.written().refused().size() + driver.written().unknown().size();
+      Stop stop =
+          driver.during(new Cell(valueBytes, outstanding), BEFORE_STOP_SECONDS, () -> stop(system));
       return MeasuredRun.of(
               measured.latencies().getTotalCount(),
               measured.latencies(),
@@ -67,11 +72,16 @@ final class GroupsCellCommand implements Callable<Integer> {
           .with(Figure.USED_MEBIBYTES, heap)
           .with(Figure.LOADED_MEBIBYTES, loadedHeap)
           .with(Figure.MOST_LED, system.mostLed())
-          .with(Figure.STOP_SECONDS, stopSeconds)
-          .with(
-              Figure.TROUBLED,
-              driver.written().refused().size() + driver.written().unknown().size());
+          .with(Figure.STOP_SECONDS, stop.seconds())
+          .with(Figure.NOT_HANDED_OVER, stop.notHandedOver())
+          .with(Figure.TROUBLED, troubled);
     }
+  }
+
+  private static Stop stop(ManyGroups system) {
+    long began = System.nanoTime();
+    int notHandedOver = system.stop(0);
+    return new Stop(secondsSince(began), notHandedOver);
   }
 
   private static long liveMebibytes() {

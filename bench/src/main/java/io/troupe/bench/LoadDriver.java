@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -55,6 +56,20 @@ final class LoadDriver implements AutoCloseable {
     ResourceUse used = ResourceUse.now().minus(before);
 
     return new Measured(measured.copy(), used, loop.drain());
+  }
+
+  /**
+   * Loads the system, and after some seconds does something under that load. Returns its result.
+   */
+  <T> T during(Cell load, double afterSeconds, Supplier<T> action) throws InterruptedException {
+    Loop loop = new Loop(load);
+    loop.start();
+    pause(afterSeconds);
+    T result = action.get();
+    if (!loop.drain()) {
+      throw new IllegalStateException("some writes were never answered");
+    }
+    return result;
   }
 
   /** Returns what was written so far; final only after a load that drained. */

@@ -12,26 +12,18 @@ final class Settling {
   private static final int PATIENCE = 8;
 
   private static final double LOOK_SECONDS = 5;
+  private static final double QUIET_SHARE = 0.05;
 
   private Settling() {}
 
   /** Waits for some seconds, and then until the compiler works less than 5 % of the time. */
   static void underLoad(double seconds) throws InterruptedException {
-    await(seconds, 0.05);
-  }
-
-  /** Does the same for a process that has nothing to do, and 0.5 %. */
-  static void atRest(double seconds) throws InterruptedException {
-    await(seconds, 0.005);
-  }
-
-  private static void await(double seconds, double quietShare) throws InterruptedException {
     double look = Math.min(seconds, LOOK_SECONDS);
     boolean isQuiet = false;
     for (double waited = 0; waited < (isQuiet ? seconds : PATIENCE * seconds); waited += look) {
       ResourceUse before = ResourceUse.now();
       TimeUnit.NANOSECONDS.sleep((long) (look * 1e9));
-      isQuiet = ResourceUse.now().minus(before).shareOfCompiler() < quietShare;
+      isQuiet = ResourceUse.now().minus(before).shareOfCompiler() < QUIET_SHARE;
     }
   }
 }

@@ -10,14 +10,19 @@ import io.troupe.bench.ClusterSpec;
 import io.troupe.bench.Completion;
 import io.troupe.bench.ReplicatedSystem;
 import io.troupe.bench.Values;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RoleKind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -148,11 +153,19 @@ public final class ManyGroups implements ReplicatedSystem {
     return missing;
   }
 
-  /** Stops one node in order; returns when it has ended. */
-  public void stop(int node) {
+  /** Stops one node in order. Returns how many of its groups it saw no other node take over. */
+  public int stop(int node) {
     ActorSystem<Void> system = nodes.systems().get(node);
+    NodeId self = Troupe.get(system).self().orElseThrow();
+    Map<GroupId, NodeId> lastLeaders = new ConcurrentHashMap<>();
+    for (List<Group<ByteBuffer, ByteBuffer, ByteBuffer>> replicas : groups) {
+      Group<?, ?, ?> group = replicas.get(node);
+      group.watchLeader(
+          now -> now.leader().ifPresent(leader -> lastLeaders.put(group.id(), leader)));
+    }
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().join();
+    return Collections.frequency(lastLeaders.values(), self);
   }
 
   /** Groups count, and do not remember values. */
