@@ -1,14 +1,18 @@
 package io.troupe.actors.node;
 
 import io.troupe.actors.replica.GroupHandle;
-import java.util.Collection;
+import io.troupe.protocols.NodeId;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -20,6 +24,9 @@ import org.apache.pekko.stream.javadsl.Source;
 final class HandOverQueue {
   private static final long PATIENCE_MILLIS = 50;
 
+  /** The time for elections that are under way. */
+  private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(300);
+
   /**
    * The next group may keep the others waiting so long. Each that finds no leader in this time
    * leaves three quarters of it to the next, so that all of them cost 0.2 s: the other nodes may be
@@ -27,16 +34,52 @@ final class HandOverQueue {
    */
   private long patienceMillis = PATIENCE_MILLIS;
 
-  private HandOverQueue() {}
+  private final ActorSystem<?> system;
+  private final NodeId self;
+
+  private final List<GroupHandle<?, ?, ?>> groups;
+
+  /** The groups that were led here, and have no other leader yet. */
+  private final Set<GroupHandle<?, ?, ?>> left = new LinkedHashSet<>();
+
+  private HandOverQueue(ActorSystem<?> system, NodeId self, List<GroupHandle<?, ?, ?>> groups) {
+    this.system = system;
+    this.self = self;
+    this.groups = groups;
+  }
 
   /** Returns when every group has another leader, or has given up finding one. */
-  static CompletionStage<Done> run(ActorSystem<?> system, Collection<GroupHandle<?, ?, ?>> groups) {
-    HandOverQueue queue = new HandOverQueue();
-    return Source.from(List.copyOf(groups))
-        .mapAsync(1, queue::begin)
+  static CompletionStage<Done> run(
+      ActorSystem<?> system, NodeId self, List<GroupHandle<?, ?, ?>> groups) {
+    HandOverQueue queue = new HandOverQueue(system, self, groups);
+    queue.look();
+    return queue.round();
+  }
+
+  private CompletionStage<Done> round() {
+    return Source.from(List.copyOf(left))
+        .mapAsync(1, this::begin)
         .runWith(Sink.seq(), system)
         .thenCompose(HandOverQueue::allOf)
-        .thenApply(all -> Done.getInstance());
+        .thenCompose(all -> nextRound());
+  }
+
+  /**
+   * A group gives up after an election timeout, which is too soon if many are busy. So it tries
+   * again, as long as fewer are left after each round.
+   */
+  private CompletionStage<Done> nextRound() {
+    int before = left.size();
+    look();
+    return left.isEmpty() || left.size() >= before
+        ? CompletableFuture.completedStage(Done.getInstance())
+        : Patterns.after(BETWEEN_ROUNDS, system, this::round);
+  }
+
+  /** Also finds the groups that other nodes have given to this one meanwhile. */
+  private void look() {
+    left.removeIf(group -> group.leader().isPresent());
+    groups.stream().filter(group -> group.leader().equals(Optional.of(self))).forEach(left::add);
   }
 
   private static CompletionStage<Void> allOf(List<Begun> handOvers) {

@@ -108,7 +108,9 @@ public final class Node {
             system.executionContext());
     CoordinatedShutdown.get(system)
         .addTask(
-            CoordinatedShutdown.PhaseBeforeServiceUnbind(), "troupe-hand-over", this::handOver);
+            CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+            "troupe-hand-over",
+            () -> handOver(self));
   }
 
   /** Returns this node's name, if it runs. */
@@ -391,7 +393,7 @@ public final class Node {
   }
 
   /** The node leaves: passes on whatever it leads. */
-  private synchronized CompletionStage<Done> handOver() {
-    return HandOverQueue.run(system, groups.values());
+  private synchronized CompletionStage<Done> handOver(NodeId self) {
+    return HandOverQueue.run(system, self, List.copyOf(groups.values()));
   }
 }

@@ -44,7 +44,7 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   private final Surroundings surroundings;
   private final List<Consumer<Leadership>> leaderWatchers = new ArrayList<>();
   private final List<LeaderUser> toFinish = new ArrayList<>();
-  private Leadership leadership = new Leadership(0, Optional.empty());
+  private volatile Leadership leadership = new Leadership(0, Optional.empty());
 
   public GroupHandle(
       ReplicatedGroup<C, Q, R> group,
@@ -182,6 +182,11 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   @Override
   public void transferLeadership(Optional<NodeId> target) {
     handOver(target);
+  }
+
+  /** Returns who leads, as far as is known here. */
+  public Optional<NodeId> leader() {
+    return leadership.leader();
   }
 
   public CompletionStage<Done> handOver(Optional<NodeId> target) {

@@ -65,6 +65,9 @@ final class Candidate implements RaftRole {
   private long askAgainNanos;
   private long countNanos;
 
+  /** Whether another replica stands in the same term, and this one is to try again first. */
+  private boolean isSplit;
+
   private Candidate(
       RaftContext context,
       Stage stage,
@@ -127,9 +130,25 @@ final class Candidate implements RaftRole {
       }
     }
     long interval = context.settings.heartbeatIntervalNanos();
-    askAgainNanos = nowNanos + slowdown() * interval;
+    askAgainNanos =
+        nowNanos + slowdown() * (awaitsBusyVoters() ? context.settings.silenceNanos() : interval);
     context.timesAsked++;
     countNanos = afterReset ? nowNanos + interval / 8 : nowNanos;
+  }
+
+  /**
+   * Returns whether enough votes may still come from nodes that are known to live. These are busy,
+   * perhaps with the elections of many groups. To ask again, or in a new term, would add to that.
+   */
+  private boolean awaitsBusyVoters() {
+    Set<NodeId> possible = new HashSet<>(context.reachable);
+    possible.removeAll(refused);
+    possible.add(context.self);
+    return stage == Stage.VOTE && !isSplit && context.membership.quorums().isPhase1Quorum(possible);
+  }
+
+  private long giveUpNanos() {
+    return deadlineNanos + (awaitsBusyVoters() ? context.settings.patienceNanos() : 0);
   }
 
   /** Returns how many times as long as usual this replica waits for the others. */
@@ -150,7 +169,7 @@ final class Candidate implements RaftRole {
 
   @Override
   public long wakeAtNanos() {
-    long next = Math.min(deadlineNanos, askAgainNanos);
+    long next = Math.min(giveUpNanos(), askAgainNanos);
     return context.membership.quorums().isPhase1Quorum(granted.keySet())
         ? Math.min(next, countNanos)
         : next;
@@ -163,7 +182,7 @@ final class Candidate implements RaftRole {
 
   @Override
   public RaftRole onTick(long nowNanos) {
-    if (nowNanos >= deadlineNanos) {
+    if (nowNanos >= giveUpNanos()) {
       return preVote(context, nowNanos);
     }
     if (nowNanos >= askAgainNanos) {
@@ -290,6 +309,7 @@ final class Candidate implements RaftRole {
     /** Both may be short of one vote: one stands again soon, before the other does. */
     private void onSplitVote() {
       if (context.self.compareTo(from) < 0) {
+        isSplit = true;
         long soon = nowNanos + context.settings.heartbeatIntervalNanos();
         deadlineNanos = Math.min(deadlineNanos, soon);
       }

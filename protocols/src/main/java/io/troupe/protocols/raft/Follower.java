@@ -26,6 +26,9 @@ final class Follower implements RaftRole {
   private final VotingRules ballots;
   private @Nullable NodeId leader;
 
+  /** The replica that this follower voted for. */
+  private @Nullable NodeId candidate;
+
   /** The snapshot that the leader's latest chunk belongs to. */
   private @Nullable SnapshotFile leaderSends;
 
@@ -34,7 +37,10 @@ final class Follower implements RaftRole {
 
   private boolean leaderLost;
   private boolean leaderHeard;
-  private long leaderHeardNanos;
+
+  /** The time from which on this replica misses the leader, and helps others to lead. */
+  private long missedNanos;
+
   private long electionDeadlineNanos;
 
   /** Whether the leader has nothing to say, and is relied on as long as its node is reachable. */
@@ -84,8 +90,7 @@ final class Follower implements RaftRole {
 
   @Override
   public boolean hearsLeader(long nowNanos) {
-    return isResting
-        || (leaderHeard && nowNanos - leaderHeardNanos < context.settings.electionTimeoutNanos());
+    return isResting || (leaderHeard && nowNanos < missedNanos);
   }
 
   /** Returns whether {@code node} led when it was last heard. If it stands, it leads no more. */
@@ -128,6 +133,9 @@ final class Follower implements RaftRole {
       leaderHeard = false;
       leaderLost = true;
       electionDeadlineNanos = Math.min(electionDeadlineNanos, nowNanos + context.turnNanos(peer));
+    } else if (leader == null && peer.equals(candidate)) {
+      long wait = context.settings.electionTimeoutNanos() + context.turnNanos(peer);
+      electionDeadlineNanos = Math.min(electionDeadlineNanos, nowNanos + wait);
     }
     return this;
   }
@@ -167,7 +175,7 @@ final class Follower implements RaftRole {
     leaderHeard = true;
     leaderLost = false;
     holdsMore = false;
-    leaderHeardNanos = nowNanos;
+    missedNanos = nowNanos + context.settings.electionTimeoutNanos() + context.patienceNanos(from);
     isResting = false;
     postponeElection(nowNanos);
     electionDeadlineNanos += context.patienceNanos(from);
@@ -183,7 +191,7 @@ final class Follower implements RaftRole {
   private void wake(long nowNanos) {
     if (isResting) {
       isResting = false;
-      leaderHeardNanos = nowNanos;
+      missedNanos = nowNanos + context.settings.electionTimeoutNanos();
       postponeElection(nowNanos);
     }
   }
@@ -281,6 +289,8 @@ final class Follower implements RaftRole {
     public RaftRole onRequestVote(RequestVote request) {
       if (ballots.answer(from, request, nowNanos)) {
         postponeElection(nowNanos);
+        electionDeadlineNanos += context.patienceNanos(from);
+        candidate = from;
       } else if (!context.membership.accepts(request.last())) {
         standSoon(from, nowNanos);
       }

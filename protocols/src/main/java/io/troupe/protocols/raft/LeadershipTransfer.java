@@ -91,13 +91,19 @@ final class LeadershipTransfer {
     }
   }
 
-  /** Ends a transfer that has taken an election timeout. Returns whether there was one. */
+  /** Ends a transfer that has taken too long. Returns whether there was one. */
   boolean giveUp(long nowNanos) {
-    boolean hasWaited = underWay != null && underWay.deadlineNanos() <= nowNanos;
+    boolean hasWaited =
+        underWay != null && underWay.deadlineNanos() + patienceNanos(underWay) <= nowNanos;
     if (hasWaited) {
       underWay = null;
     }
     return hasWaited;
+  }
+
+  /** A target that was told to stand loses its election if the log grows meanwhile. */
+  private long patienceNanos(UnderWay transfer) {
+    return transfer.asked() ? context.patienceNanos(transfer.target()) : 0;
   }
 
   /** A lease ends at the latest after an election timeout, also in a group of one. */

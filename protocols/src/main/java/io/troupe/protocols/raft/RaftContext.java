@@ -206,11 +206,11 @@ final class RaftContext {
   }
 
   /**
-   * Returns how much longer than an election timeout a leader may be silent. One whose node is
-   * known to live is rather busy than dead, and an election would add to its work.
+   * Returns how much longer than an election timeout a leader or candidate may be silent. One whose
+   * node is known to live is rather busy than dead, and an election would add to its work.
    */
-  long patienceNanos(NodeId leader) {
-    return reachable.contains(leader) ? 2 * settings.electionTimeoutNanos() : 0;
+  long patienceNanos(NodeId peer) {
+    return reachable.contains(peer) ? settings.patienceNanos() : 0;
   }
 
   /**

@@ -105,6 +105,11 @@ public record RaftSettings(
     return electionTimeoutNanos / 2;
   }
 
+  /** Returns how much longer a replica is waited for if its node is known to live. */
+  long patienceNanos() {
+    return 2 * electionTimeoutNanos;
+  }
+
   /**
    * Returns how often the leader of a group at rest makes itself heard. Only what was lost needs
    * that: followers at rest rely on what their nodes know of each other.
