@@ -69,7 +69,9 @@ public record Health(
     if (!canMove) {
       problems.add("the group ring has no majority: no node can join, be drained or be replaced");
     }
-    report.findings().forEach(finding -> problems.add(finding.toString()));
+    report.findings().stream()
+        .filter(PlacementReport.TooFewRacks.class::isInstance)
+        .forEach(finding -> problems.add(finding.toString()));
     return problems;
   }
 }

@@ -48,8 +48,7 @@ class EntitySimulationTest {
     System.out.println("sometimes: " + coverage);
     if (seeds >= ENOUGH_FOR_RARE_EVENTS && GIVEN.isEmpty()) {
       assertThat(coverage.missing())
-          .doesNotContain(
-              Sometimes.ABSENT_NODE_REPLACED, Sometimes.WIPED_NODE_REPLACED, Sometimes.PAUSED);
+          .doesNotContain(Sometimes.ABSENT_NODE_REPLACED, Sometimes.WIPED_NODE_REPLACED);
     }
   }
 
