@@ -143,18 +143,23 @@ final class HistoryNodes implements AutoCloseable {
    */
   void startAside(List<String> nodes) {
     start(nodes);
-    List<JvmProcess> started = nodes.stream().map(jvms::member).toList();
-    started.forEach(Priority.LAST::giveTo);
-    for (JvmProcess jvm : started) {
-      Waiting.until(
-          jvm.name() + " knows who holds shards",
-          PATIENCE,
-          () -> {
-            jvm.requireAlive();
-            return Optional.of(holdersAt(jvm.name())).filter(holders -> !holders.isEmpty());
-          });
+    List<JvmProcess> starting = new ArrayList<>(nodes.stream().map(jvms::member).toList());
+    starting.forEach(Priority.LAST::giveTo);
+    while (!starting.isEmpty()) {
+      JvmProcess joined =
+          Waiting.until(
+              nodes + " know who holds shards",
+              PATIENCE,
+              () -> {
+                starting.forEach(JvmProcess::requireAlive);
+                return starting.stream()
+                    .filter(jvm -> !holdersAt(jvm.name()).isEmpty())
+                    .findFirst();
+              });
+      starting.remove(joined);
+      Priority.USUAL.giveTo(joined);
+      Priority.USUAL.giveTo(joined); // also the threads that began meanwhile
     }
-    started.forEach(Priority.USUAL::giveTo);
   }
 
   /** Kills a node that never comes back. */

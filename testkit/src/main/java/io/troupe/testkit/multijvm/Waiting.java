@@ -32,14 +32,17 @@ public final class Waiting {
   }
 
   /**
-   * Lets time pass, about that much.
+   * Lets time pass, at least that much.
    *
    * @throws TrialFailure if this thread is interrupted
    */
   public static void pause(long nanos) {
-    LockSupport.parkNanos(nanos);
-    if (Thread.currentThread().isInterrupted()) {
-      throw new TrialFailure("interrupted");
-    }
+    long end = System.nanoTime() + nanos;
+    do {
+      LockSupport.parkNanos(end - System.nanoTime()); // may return at once
+      if (Thread.currentThread().isInterrupted()) {
+        throw new TrialFailure("interrupted");
+      }
+    } while (System.nanoTime() - end < 0);
   }
 }
