@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -53,11 +52,12 @@ final class HandOverQueue {
       ActorSystem<?> system, NodeId self, List<GroupHandle<?, ?, ?>> groups) {
     HandOverQueue queue = new HandOverQueue(system, self, groups);
     queue.look();
-    return queue.round();
+    return queue.round(Duration.ZERO);
   }
 
-  private CompletionStage<Done> round() {
+  private CompletionStage<Done> round(Duration pause) {
     return Source.from(List.copyOf(left))
+        .initialDelay(pause)
         .mapAsync(1, this::begin)
         .runWith(Sink.seq(), system)
         .thenCompose(HandOverQueue::allOf)
@@ -73,7 +73,7 @@ final class HandOverQueue {
     look();
     return left.isEmpty() || left.size() >= before
         ? CompletableFuture.completedStage(Done.getInstance())
-        : Patterns.after(BETWEEN_ROUNDS, system, this::round);
+        : round(BETWEEN_ROUNDS);
   }
 
   /** Also finds the groups that other nodes have given to this one meanwhile. */
