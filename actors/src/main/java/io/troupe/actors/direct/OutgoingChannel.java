@@ -3,6 +3,8 @@ package io.troupe.actors.direct;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A connection to another node. If nothing waits on it, the sender writes a small frame to the
@@ -11,6 +13,7 @@ import java.io.IOException;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what failed shows when the channel closes
 final class OutgoingChannel extends NioSocketChannel {
+  private static final Logger LOG = LoggerFactory.getLogger(OutgoingChannel.class);
   private static final int SMALL_BYTES = 16 << 10;
 
   private final Object lock = new Object();
@@ -45,6 +48,7 @@ final class OutgoingChannel extends NioSocketChannel {
     try {
       frame.readBytes(javaChannel(), frame.readableBytes());
     } catch (IOException broken) {
+      LOG.debug("the connection to {} ends", remoteAddress(), broken);
       close();
     }
   }

@@ -57,6 +57,9 @@ public final class GatewayActor extends AbstractBehavior<Object> {
   /** A node that looks after others only after so long has itself stood still, or is very busy. */
   static final Duration STALL = BEAT.multipliedBy(3);
 
+  /** No more nodes of other versions are reported than so many. */
+  private static final int MOST_OTHER_VERSIONS = 1_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(GatewayActor.class);
 
   /**
@@ -304,7 +307,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
 
   /** Reports the node once, and greets it, so that it can report this one. */
   private Behavior<Object> onOtherVersion(OtherVersion other) {
-    if (otherVersions.add(other.address())) {
+    if (otherVersions.size() < MOST_OTHER_VERSIONS && otherVersions.add(other.address())) {
       LOG.error(
           "node {}: the node at {} is not heard. Its Troupe has wire format {}, and this one {}."
               + " Run the same version of Troupe on both",
