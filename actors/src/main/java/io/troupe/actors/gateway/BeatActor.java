@@ -3,6 +3,7 @@ package io.troupe.actors.gateway;
 import io.troupe.actors.spi.Surroundings;
 import java.time.Duration;
 import java.util.Collection;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -22,9 +23,13 @@ final class BeatActor {
 
   /**
    * @param peers those who are told; others may change them meanwhile
+   * @param gateway is woken only if the support of one of them has changed
    */
   static Behavior<?> create(
-      Collection<Outbound> peers, Duration interval, Surroundings surroundings) {
+      Collection<Outbound> peers,
+      Duration interval,
+      Surroundings surroundings,
+      ActorRef<Object> gateway) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(new Beat(), interval);
@@ -32,6 +37,9 @@ final class BeatActor {
               beat -> {
                 long now = surroundings.nanoTime();
                 peers.forEach(peer -> peer.beat(now));
+                if (peers.stream().anyMatch(peer -> peer.needsLook(now))) {
+                  gateway.tell(new GatewayCommand.Look());
+                }
                 return Behaviors.same();
               });
         });

@@ -127,12 +127,11 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     ActorRef<Object> self = context.getSelf();
     setup.direct().ifPresent(port -> port.receive(envelope -> receiveDirect(envelope, self)));
     context.spawn(
-        BeatActor.create(peers.values(), BEAT, setup.surroundings()),
+        BeatActor.create(peers.values(), BEAT, setup.surroundings(), self),
         "beats",
         BeatActor.DISPATCHER);
     setup.contactPoints().forEach(this::found);
     timers.startTimerWithFixedDelay(new GatewayCommand.Seek(), setup.seekInterval());
-    timers.startTimerWithFixedDelay(new GatewayCommand.Look(), BEAT);
   }
 
   public static Behavior<Object> create(Setup setup) {

@@ -78,6 +78,11 @@ final class Outbound {
     return reachability.isReachable();
   }
 
+  /** Returns whether something may have changed between the two nodes. Any thread may ask. */
+  boolean needsLook(long nowNanos) {
+    return reachability.needsLook(nowNanos);
+  }
+
   /** Tells {@code recipients} what has changed between the two nodes. */
   void tell(Collection<Recipient> recipients, long nowNanos) {
     reachability.look(

@@ -1,8 +1,8 @@
 package io.troupe.protocols.support;
 
 /**
- * Tells the replicas of a node whether it and a life of another one support each other. Belongs to
- * one thread.
+ * Tells the replicas of a node whether it and a life of another one support each other. Any thread
+ * may call {@link #needsLook}; the rest belongs to one.
  */
 public final class Reachability {
   private final Support support;
@@ -10,6 +10,9 @@ public final class Reachability {
   private long lookedNanos;
   private boolean isReachable;
   private long number;
+
+  /** The other node's last beat before it was doubted. Only a later one shows that it lives. */
+  private long doubtedBeat;
 
   /**
    * @param stallNanos whoever looks again only after a longer time has stood still itself, and may
@@ -22,13 +25,23 @@ public final class Reachability {
   }
 
   /** Returns whether the replicas were last told that the other node is reachable. */
-  public boolean isReachable() {
+  public synchronized boolean isReachable() {
     return isReachable;
   }
 
-  /** The replicas were told that the other node may be lost. They hear the truth the next time. */
-  public void doubt() {
+  /** The replicas were told that the other node may be lost. Its next beat takes that back. */
+  public synchronized void doubt() {
     isReachable = false;
+    doubtedBeat = support.heard();
+  }
+
+  /** Returns whether {@link #look} may have something to tell. If not, this counts as a look. */
+  public synchronized boolean needsLook(long nowNanos) {
+    if (isReachable != seemsReachable(nowNanos) || number != support.received()) {
+      return true;
+    }
+    lookedNanos = nowNanos;
+    return false;
   }
 
   /**
@@ -39,19 +52,26 @@ public final class Reachability {
    * @param unreachable called if the other node is reachable no more
    */
   public void look(long nowNanos, Runnable reachable, Runnable unreachable) {
+    if (update(nowNanos)) {
+      (isReachable() ? reachable : unreachable).run();
+    }
+  }
+
+  /** Returns whether the replicas must be told. */
+  private synchronized boolean update(long nowNanos) {
     boolean hasStalled = nowNanos - lookedNanos > stallNanos;
     lookedNanos = nowNanos;
     if (isReachable && hasStalled) {
-      return;
+      return false;
     }
     boolean before = isReachable;
-    boolean isSame = number == support.received();
-    isReachable = support.isMutual(nowNanos);
+    long numberBefore = number;
+    isReachable = seemsReachable(nowNanos);
     number = support.received();
-    if (isReachable && !(before && isSame)) {
-      reachable.run();
-    } else if (before && !isReachable) {
-      unreachable.run();
-    }
+    return isReachable != before || (isReachable && number != numberBefore);
+  }
+
+  private boolean seemsReachable(long nowNanos) {
+    return support.isMutual(nowNanos) && support.heard() > doubtedBeat;
   }
 }

@@ -75,6 +75,11 @@ public final class Support {
     return nowNanos < givenUntil && nowNanos - answeredNanos < 2 * durationNanos;
   }
 
+  /** Returns the count of the other node's latest beat; 0 if none has come. */
+  synchronized long heard() {
+    return heard;
+  }
+
   /** Returns the number of the support that is given; 0 if none is. */
   synchronized long given(long nowNanos) {
     return nowNanos < givenUntil ? givenNumber : 0;

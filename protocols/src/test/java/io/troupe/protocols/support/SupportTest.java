@@ -77,6 +77,20 @@ class SupportTest {
   }
 
   @Test
+  void a_node_that_may_have_died_is_reachable_again_only_after_its_next_beat() {
+    Reachability reachability = new Reachability(here, 300, 0);
+    exchange(0);
+    reachability.doubt();
+
+    reachability.look(100, () -> {}, () -> {});
+    assertThat(reachability.isReachable()).isFalse();
+
+    exchange(150);
+    reachability.look(200, () -> {}, () -> {});
+    assertThat(reachability.isReachable()).isTrue();
+  }
+
+  @Test
   void a_node_that_does_not_hear_the_other_is_not_relied_on() {
     exchange(0);
     for (long now = 100; now <= 2 * DURATION; now += 100) {
