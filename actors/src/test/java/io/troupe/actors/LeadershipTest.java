@@ -26,26 +26,16 @@ class LeadershipTest {
     String preferred = "troupe.groups.ledger.preferred-leader = node-3";
     try (TestCluster cluster = new TestCluster(directory, 3, preferred)) {
       cluster.writeUntilCommitted("node-1", "+a");
-      awaitLeaderAtWork(cluster, "node-3");
+      TestCluster.await("node-3 leads", () -> cluster.status("node-3").role() == LEADER);
       cluster.stop("node-3");
       cluster.writeUntilCommitted("node-1", "+b");
 
       cluster.start("node-3");
 
-      awaitLeaderAtWork(cluster, "node-3");
+      TestCluster.await("node-3 leads", () -> cluster.status("node-3").role() == LEADER);
       // What had no certain outcome was written again.
       assertThat(cluster.read("node-3", "all")).startsWith("+a").endsWith("+b");
     }
-  }
-
-  /** A leader at rest looks every ten seconds only whether another one should lead. */
-  private static void awaitLeaderAtWork(TestCluster cluster, String node) {
-    TestCluster.await(
-        node + " leads",
-        () -> {
-          TestCluster.get(cluster.group("node-1").read("all"));
-          return cluster.awaitLeader().equals(node);
-        });
   }
 
   @Test

@@ -30,7 +30,11 @@ class OverloadTest {
 
   @BeforeEach
   void start() {
-    node = new TestNode(directory, "troupe.client.request-timeout = 1s");
+    start("troupe.client.request-timeout = 1s");
+  }
+
+  private void start(String settings) {
+    node = new TestNode(directory, settings);
     group =
         Troupe.get(node.kit.system())
             .start(
@@ -69,6 +73,18 @@ class OverloadTest {
     for (int i = 0; i < 11; i++) {
       assertThat(outcomes.take()).isNotInstanceOf(Committed.class);
     }
+  }
+
+  /** The group comes to rest while the first caller waits in vain. */
+  @Test
+  void a_leader_at_rest_refuses_what_waits_too_long_for_its_machine() {
+    String settings =
+        "troupe { client.request-timeout = 1s, dispatcher.fork-join-executor.parallelism-min = 2 }";
+    node.close();
+    start(settings);
+    TestCluster.get(group.write("hang"));
+
+    assertThat(TestCluster.get(group.write(""))).isEqualTo(refused());
   }
 
   private static Outcome<String> refused() {

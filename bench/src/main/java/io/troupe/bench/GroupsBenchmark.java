@@ -73,10 +73,10 @@ final class GroupsBenchmark implements Callable<Integer> {
     return session.run(
         spec,
         new Session.Plan<>(
-            "Three nodes in one JVM over loopback; the groups were idle for the measured time, then"
+            "Three nodes in one JVM over loopback; the groups were idle for a minute, then"
                 + " written to, "
                 + valueBytes
-                + " B each, for as long. No acknowledged write was missing.",
+                + " B each. No acknowledged write was missing.",
             groups.stream().map(count -> new GroupsCell(count, outstanding)).toList(),
             List.of(TroupeGroup.NAME),
             turn ->

@@ -2,6 +2,7 @@ package io.troupe.bench;
 
 import io.troupe.bench.LoadDriver.Measured;
 import io.troupe.bench.troupe.ManyGroups;
+import io.troupe.protocols.raft.RaftSettings;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.Callable;
@@ -49,7 +50,7 @@ final class GroupsCellCommand implements Callable<Integer> {
       long heap = liveMebibytes();
       pause(restSeconds);
       ResourceUse before = ResourceUse.now();
-      pause(run.seconds());
+      pause((double) RaftSettings.REST_INTERVAL.toSeconds()); // each leader is heard once in it
       ResourceUse idle = ResourceUse.now().minus(before);
       system.findLeaders();
       Measured measured =

@@ -128,6 +128,9 @@ final class LeaderBehavior extends ReplicaBehavior implements ReplicaOutputs.ToL
       replica.step(new RaftInput.Read(lastId, !asked.confirms.isEmpty()));
     }
     propose();
+    if ((!batches.isEmpty() || !reads.isEmpty()) && replica.pendingFrames.size() == 0) {
+      replica.tickSoon(); // they wait for the state machine, which does not say when it is done
+    }
   }
 
   @Override

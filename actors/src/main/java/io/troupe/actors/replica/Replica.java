@@ -80,7 +80,7 @@ final class Replica {
 
   private final OperatorLog log;
   private final RaftReplica raft;
-  private long offeredNanos;
+  private long nextOfferNanos;
 
   /** The last time that a leader was known, or this replica's start. */
   private long ledNanos;
@@ -97,8 +97,9 @@ final class Replica {
     this.outputs = new ReplicaOutputs(this, raft, log);
     this.received = new ForwardedRequests(setup);
     this.search = new LeaderSearch(setup.self(), raft::members);
-    this.offeredNanos = now();
-    this.ledNanos = offeredNanos;
+    this.ledNanos = now();
+    this.nextOfferNanos =
+        ledNanos + OFFER_TIMEOUTS * setup.settings().raft().electionTimeoutNanos();
   }
 
   void start(long incarnation) {
@@ -242,13 +243,31 @@ final class Replica {
 
   /** Offers leadership to the node that is to lead, every so often. */
   void offerToPreferred() {
+    if (now() >= offerDueNanos()) {
+      nextOfferNanos = now() + OFFER_TIMEOUTS * setup.settings().raft().electionTimeoutNanos();
+      NodeId preferred = setup.settings().preferredLeader().orElseThrow();
+      handOver.on(new ReplicaCommand.OfferLeadership(preferred));
+    }
+  }
+
+  /** Returns when the next offer is due: never, unless this replica leads in another's place. */
+  private long offerDueNanos() {
     Optional<NodeId> preferred = setup.settings().preferredLeader();
-    boolean isOther = preferred.isPresent() && !preferred.get().equals(setup.self());
-    if (isOther
-        && now() - offeredNanos
-            >= OFFER_TIMEOUTS * setup.settings().raft().electionTimeoutNanos()) {
-      offeredNanos = now();
-      handOver.on(new ReplicaCommand.OfferLeadership(preferred.get()));
+    return preferred.isPresent()
+            && !preferred.get().equals(setup.self())
+            && role() == RoleKind.LEADER
+        ? nextOfferNanos
+        : Long.MAX_VALUE;
+  }
+
+  /**
+   * Tells the followers that their leader stops, if this replica leads. Its node lives, so at rest
+   * they would not miss it. A request for a pre-vote says that, and binds nobody.
+   */
+  private void resign() {
+    if (role() == RoleKind.LEADER) {
+      RaftMessage request = new RaftMessage.RequestPreVote(raft.term(), raft.log().last());
+      members().quorums().peersOf(setup.self()).forEach(peer -> send(peer, request));
     }
   }
 
@@ -316,6 +335,7 @@ final class Replica {
     outputs.endRefill();
     setup.overflow().end();
     setup.logShare().leave();
+    resign();
   }
 
   /** Has those who wait for a leader learn of it, or that there is none. */
@@ -323,7 +343,11 @@ final class Replica {
     leader.ifPresent(known -> forwarding.onLeader(known, now()));
     leader.ifPresent(known -> memberCheck.leaderHeard());
     leader.ifPresentOrElse(known -> search.end(), search::begin);
-    if (!isThis) {
+    if (isThis) {
+      // By then a preferred leader that is there has answered.
+      nextOfferNanos =
+          Math.max(nextOfferNanos, now() + setup.settings().raft().electionTimeoutNanos());
+    } else {
       leader.ifPresent(forwarding::forwardHeld);
       leader.ifPresent(next -> handOver.end());
     }
@@ -390,12 +414,22 @@ final class Replica {
     setup.machine().tell(work);
   }
 
-  /** One timer, set anew only when it is needed earlier: deadlines mostly move away. */
+  /** Asks for a tick within a heartbeat interval, also if the group is at rest. */
+  void tickSoon() {
+    long now = now();
+    setTimer(now + setup.settings().raft().heartbeatIntervalNanos(), now);
+  }
+
   private void setTimer(long nowNanos) {
-    long due = raft.wakeAtNanos();
+    long due = Math.min(raft.wakeAtNanos(), offerDueNanos());
     if (forwarding.isBusy()) {
       due = Math.min(due, nowNanos + setup.settings().raft().heartbeatIntervalNanos());
     }
+    setTimer(due, nowNanos);
+  }
+
+  /** One timer, set anew only when it is needed earlier: deadlines mostly move away. */
+  private void setTimer(long due, long nowNanos) {
     if (timerSet && timerDueNanos - due <= 0) {
       return;
     }

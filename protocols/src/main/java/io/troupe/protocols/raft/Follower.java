@@ -184,7 +184,7 @@ final class Follower implements RaftRole {
   /** Relies on the leader's node to be told if that dies, and else on a beat now and then. */
   private void rest(long nowNanos) {
     isResting = true;
-    electionDeadlineNanos = nowNanos + 3 * context.settings.restIntervalNanos();
+    electionDeadlineNanos = nowNanos + 3 * RaftSettings.REST_INTERVAL.toNanos();
   }
 
   /** Expects to hear the leader soon: another replica misses it. */

@@ -123,6 +123,10 @@ final class Leader implements RaftRole {
     }
     long pendingSince = context.durableLog.oldestPendingNanos();
     if (pendingSince <= nowNanos - settings.diskStallTimeoutNanos()) {
+      if (replication.isResting()) {
+        replication.wake(nowNanos);
+        replication.heartbeat(nowNanos); // followers at rest would not miss this replica
+      }
       return stepDown("the own disk stalls", nowNanos);
     }
     boolean hasWaited = transfer.giveUp(nowNanos);
@@ -159,13 +163,14 @@ final class Leader implements RaftRole {
     return nowNanos - busyNanos >= BEATS_BEFORE_REST * context.settings.heartbeatIntervalNanos()
         && isSteady(nowNanos)
         && context.commitIndex() == context.log().last().index()
+        && context.durableLog.oldestPendingNanos() == Long.MAX_VALUE
         && replication.mayRest();
   }
 
   /** Falls silent once all who can be reached have agreed to rest. */
   private void noteRest(long nowNanos) {
     if (replication.isResting()) {
-      heartbeatDueNanos = context.settings.nextBeatAtRestNanos(nowNanos);
+      heartbeatDueNanos = RaftSettings.nextBeatAtRestNanos(nowNanos);
     }
   }
 

@@ -36,8 +36,11 @@ public record RaftSettings(
     long retainedBytes,
     long maxLogBytes) {
 
-  private static final int REST_INTERVALS = 200;
-  private static final int REST_SLOTS = 10;
+  /**
+   * The leader of a group at rest makes itself heard so often. Only what was lost needs that:
+   * followers at rest rely on what their nodes know of each other.
+   */
+  public static final Duration REST_INTERVAL = Duration.ofMinutes(1);
 
   public RaftSettings {
     positive("heartbeat interval", heartbeatIntervalNanos);
@@ -111,21 +114,12 @@ public record RaftSettings(
   }
 
   /**
-   * Returns how often the leader of a group at rest makes itself heard. Only what was lost needs
-   * that: followers at rest rely on what their nodes know of each other.
-   */
-  long restIntervalNanos() {
-    return REST_INTERVALS * heartbeatIntervalNanos;
-  }
-
-  /**
    * Returns when a leader at rest makes itself heard next, within a rest interval. The leaders of a
-   * node share a few moments for that, so that their messages travel together and wake its threads
-   * once.
+   * node do so at whole seconds, so that their messages travel together and wake its threads once.
    */
-  long nextBeatAtRestNanos(long nowNanos) {
-    long latest = nowNanos + restIntervalNanos();
-    return latest - Math.floorMod(latest, restIntervalNanos() / REST_SLOTS);
+  static long nextBeatAtRestNanos(long nowNanos) {
+    long latest = nowNanos + REST_INTERVAL.toNanos();
+    return latest - Math.floorMod(latest, Duration.ofSeconds(1).toNanos());
   }
 
   /** Returns about how many bytes of log there are while no follower needs more. */

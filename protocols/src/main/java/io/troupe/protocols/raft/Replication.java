@@ -183,6 +183,7 @@ final class Replication {
 
   /**
    * Returns whether all who can be reached have the whole log, and are a quorum with this replica.
+   * A former member must not rest: nobody would tell it of the next leader.
    */
   boolean mayRest() {
     long last = context.log().last().index();
@@ -192,7 +193,8 @@ final class Replication {
             .allMatch(peer -> peer.progress() instanceof Replicating && peer.matchIndex() == last);
     List<NodeId> reached = new ArrayList<>(context.reachable);
     reached.add(context.self);
-    return haveAll && context.membership.quorums().isPhase2Quorum(reached);
+    boolean areMembers = context.membership.peers().containsAll(peers.keySet());
+    return haveAll && areMembers && context.membership.quorums().isPhase2Quorum(reached);
   }
 
   /** Tells the followers that they may rest, again and again until they have agreed. */

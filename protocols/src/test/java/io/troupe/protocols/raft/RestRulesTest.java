@@ -89,6 +89,17 @@ class RestRulesTest {
   }
 
   @Test
+  void a_leader_does_not_rest_before_its_own_disk_has_the_log() {
+    ReplicaFixture leader = leaderAtRest();
+    leader.propose(1, "a");
+
+    messagesWithin(leader, 10 * HEARTBEAT_MS, B, C);
+
+    assertThat(leader.replica.commitIndex()).isEqualTo(leader.last().index());
+    assertThat(leader.replica.wakeAtNanos()).isLessThan(leader.nowNanos() + LONG_MS * MS);
+  }
+
+  @Test
   void a_write_wakes_the_group() {
     ReplicaFixture leader = leaderAtRest();
 
