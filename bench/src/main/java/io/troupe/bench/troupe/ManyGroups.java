@@ -44,13 +44,7 @@ public final class ManyGroups implements ReplicatedSystem {
   public ManyGroups(ClusterSpec spec, int count) {
     this.acknowledged = new AtomicLongArray(count);
     this.leaders = new int[count];
-    this.nodes =
-        new TroupeNodes(
-            spec,
-            IntStream.range(0, count)
-                .mapToObj(
-                    i -> "troupe.groups.%s.voters = [node-0, node-1, node-2]".formatted(id(i)))
-                .collect(Collectors.joining("\n")));
+    this.nodes = new TroupeNodes(spec, sections(count));
     for (int i = 0; i < count; i++) {
       List<Group<ByteBuffer, ByteBuffer, ByteBuffer>> replicas = new ArrayList<>();
       for (ActorSystem<Void> system : nodes.systems()) {
@@ -59,6 +53,16 @@ public final class ManyGroups implements ReplicatedSystem {
       groups.add(replicas);
     }
     findLeaders();
+  }
+
+  /**
+   * Returns the settings of so many groups. They stand in one object: the parser would copy that
+   * object for each line with a full path, which takes 18 s for 10,000.
+   */
+  private static String sections(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> id(i) + ".voters = [node-0, node-1, node-2]")
+        .collect(Collectors.joining("\n", "troupe.groups {\n", "\n}"));
   }
 
   static String id(int group) {
