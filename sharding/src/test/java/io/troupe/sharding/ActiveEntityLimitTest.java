@@ -2,6 +2,7 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
@@ -18,6 +19,8 @@ import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limit of active entities, as Cluster Sharding's passivation strategies have it. */
 class ActiveEntityLimitTest {
@@ -32,7 +35,7 @@ class ActiveEntityLimitTest {
                   pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
                   pekko.cluster.sharding.passivation {
                     strategy = few
-                    few { active-entity-limit = 4, replacement.policy = least-recently-used }
+                    few.active-entity-limit = 4
                   }
                   """)
               .withFallback(ConfigFactory.load()));
@@ -77,6 +80,30 @@ class ActiveEntityLimitTest {
 
     assertThat(Nodes.ask(sharding.entityRefFor(Account.TYPE, "anna"), GetBalance::new))
         .isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"few.replacement.policy = least-frequently-used", "strategy = default-strategy"})
+  void an_entity_that_is_used_often_outlasts_many_that_are_used_once(String strategy) {
+    String limits = "few.active-entity-limit = 20, default-strategy.active-entity-limit = 20, ";
+    Config config =
+        ConfigFactory.parseString(limits + strategy)
+            .atKey("passivation")
+            .withFallback(kit.system().settings().config().getConfig("pekko.cluster.sharding"));
+    sharding.init(Account.entity().withSettings(ClusterShardingSettings.fromConfig(config)));
+
+    for (int i = 0; i < 80; i++) {
+      String id = i < 20 && i % 2 == 0 ? "regular" : "passer-" + i;
+      Nodes.ask(sharding.entityRefFor(Account.TYPE, id), GetBalance::new);
+    }
+
+    Set<String> left =
+        Waiting.until(
+            "only few entities are awake",
+            PATIENCE,
+            () -> Optional.of(awake()).filter(awake -> awake.size() <= 20));
+    assertThat(left).contains("regular");
   }
 
   @Test

@@ -46,11 +46,8 @@ final class EntityActors<M> {
   private final LongSupplier clock;
   private final int mostWaiting;
 
-  /** The entities by id; the one that was used last stands at the end. */
-  private final Map<String, Running<M>> entities = new LinkedHashMap<>(16, 0.75f, true);
-
-  private int stopping;
-  private int mostAwake = Integer.MAX_VALUE;
+  private final EntityLimit limit;
+  private final Map<String, Running<M>> entities = new LinkedHashMap<>();
 
   /** Messages for the next lives of entities that are stopping. */
   private int waiting;
@@ -60,11 +57,16 @@ final class EntityActors<M> {
    * @param mostWaiting messages for next lives at most
    */
   EntityActors(
-      Entity<M, ?> type, Function<String, ActorRef<M>> start, LongSupplier clock, int mostWaiting) {
+      Entity<M, ?> type,
+      Function<String, ActorRef<M>> start,
+      LongSupplier clock,
+      int mostWaiting,
+      EntityLimit limit) {
     this.type = type;
     this.start = start;
     this.clock = clock;
     this.mostWaiting = mostWaiting;
+    this.limit = limit;
   }
 
   Set<String> ids() {
@@ -87,6 +89,7 @@ final class EntityActors<M> {
     entity.usedNanos = clock.getAsLong();
     if (!entity.isStopping) {
       entity.actor.tell(message);
+      limit.used(entityId);
     } else if (waiting < mostWaiting) {
       entity.next.add(message);
       waiting++;
@@ -111,7 +114,6 @@ final class EntityActors<M> {
   private void stop(Running<M> entity) {
     if (!entity.isStopping) {
       entity.isStopping = true;
-      stopping++;
       type.stopMessage()
           .ifPresentOrElse(
               entity.actor::tell,
@@ -125,30 +127,25 @@ final class EntityActors<M> {
     if (entity == null) {
       throw new IllegalStateException("entity " + entityId + " has ended, and did not run");
     }
-    stopping -= entity.isStopping ? 1 : 0;
+    limit.ended(entityId);
     waiting -= entity.next.size();
     if (!entity.next.isEmpty()) {
-      entity.next.forEach(running(entityId).actor::tell);
+      entity.next.forEach(message -> deliver(entityId, message));
+      makeRoom();
       return Ending.GOES_ON;
     }
     return entity.isStopping ? Ending.PASSIVATED : Ending.STOPPED_BY_ITSELF;
   }
 
-  /** So many may be awake; those that were used least recently make room. */
+  /** So many may be awake; others make room. */
   void limit(int most) {
-    mostAwake = most;
+    limit.set(most);
     makeRoom();
   }
 
+  /** Asks those to stop that are beyond the limit. */
   void makeRoom() {
-    int tooMany = entities.size() - stopping - mostAwake;
-    if (tooMany > 0) {
-      entities.values().stream()
-          .filter(entity -> !entity.isStopping)
-          .limit(tooMany)
-          .toList()
-          .forEach(this::stop);
-    }
+    limit.takeSurplus().forEach(this::stop);
   }
 
   /** Asks those to stop that had no message since then. */

@@ -67,7 +67,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   /** The messages that a host gives back when it leaves, in the order in which they came. */
   record Undelivered(int shard, List<EntityMessage> messages) {}
 
-  /** So many entities may be awake here; those that were used least recently make room. */
+  /** So many entities may be awake here. */
   record Limit(int most) implements Command {}
 
   private record Confirmed(LeaderConfirmation answer) implements Command {}
@@ -133,7 +133,11 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
     this.shard = context.messageAdapter(ClusterSharding.ShardCommand.class, Passivate::new);
     this.entities =
         new EntityActors<>(
-            setup.entity(), this::start, setup.clock(), setup.settings().maxHeldMessages());
+            setup.entity(),
+            this::start,
+            setup.clock(),
+            setup.settings().maxHeldMessages(),
+            new EntityLimit(setup.lifetimes().all()));
     Duration idleTimeout = setup.lifetimes().idleTimeout();
     if (!idleTimeout.isZero()) {
       timers.startTimerWithFixedDelay(new StopIdle(), idleTimeout.dividedBy(2));

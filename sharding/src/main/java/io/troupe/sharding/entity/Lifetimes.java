@@ -16,9 +16,14 @@ import scala.jdk.javaapi.OptionConverters;
  * @param areRemembered whether entities are started wherever their shard is led, until they are
  *     passivated
  * @param restartBackoff the pause before a remembered entity that has stopped is started again
+ * @param all the settings that these come from
  */
 record Lifetimes(
-    Duration idleTimeout, int mostAwake, boolean areRemembered, Duration restartBackoff) {
+    Duration idleTimeout,
+    int mostAwake,
+    boolean areRemembered,
+    Duration restartBackoff,
+    ClusterShardingSettings all) {
   static Lifetimes of(Entity<?, ?> entity, ActorSystem<?> system) {
     ClusterShardingSettings settings =
         entity.settings().orElseGet(() -> ClusterShardingSettings.create(system));
@@ -33,6 +38,7 @@ record Lifetimes(
         idle,
         settings.rememberEntities() || limit.isEmpty() ? 0 : (Integer) limit.get(),
         settings.rememberEntities(),
-        DurationConverters.toJava(settings.tuningParameters().entityRestartBackoff()));
+        DurationConverters.toJava(settings.tuningParameters().entityRestartBackoff()),
+        settings);
   }
 }
