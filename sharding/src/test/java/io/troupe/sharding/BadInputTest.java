@@ -101,6 +101,21 @@ class BadInputTest {
     }
   }
 
+  /** The first node names no founding nodes, so Pekko lets the second one join. */
+  @Test
+  void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
+    try (Nodes nodes = new Nodes(directory, 1, "")) {
+      get(ShardedStore.get(nodes.system(0)).shards());
+      int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
+
+      ShardedStore second =
+          LoggingTestKit.warn("has a store already, so this node founds none")
+              .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(newcomer)));
+
+      assertThat(second.placement()).isEmpty();
+    }
+  }
+
   @Test
   void messages_for_a_type_that_a_node_does_not_know_are_reported_there_by_name() {
     try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.entities.max-held-time = 2s")) {

@@ -2,6 +2,7 @@ package io.troupe.app.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 
 /** The configuration of a node that needs no others, on free ports. */
@@ -11,6 +12,7 @@ final class OneNode {
   private OneNode() {}
 
   static Config config(Path directory) {
+    int port = FreePorts.take(1).get(0);
     return ConfigFactory.load(
         ConfigFactory.parseString(
             String.format(
@@ -21,11 +23,12 @@ final class OneNode {
                 troupe.sharding { founding-nodes = [node-1], shards = 3 }
                 troupe.app.http { port = 0, max-body-bytes = %d }
                 pekko.actor.provider = cluster
-                pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+                pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
+                pekko.cluster.seed-nodes = ["pekko://troupe@127.0.0.1:%d"]
                 pekko.persistence.journal.plugin = troupe.sharding.journal
                 pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
                 pekko.coordinated-shutdown.exit-jvm = off
                 """,
-                directory, MAX_BODY_BYTES)));
+                directory, MAX_BODY_BYTES, port, port)));
   }
 }

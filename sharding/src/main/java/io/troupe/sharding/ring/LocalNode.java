@@ -14,10 +14,8 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.cluster.Cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.collection.immutable.IndexedSeq;
 
 /**
  * Starts Troupe where the configuration has no {@code troupe.node-id}, for trying out and for
@@ -65,21 +63,6 @@ public final class LocalNode {
       troupe.runAsGuest(self, temporaryDirectory(system));
       return new Joined(self, false);
     }
-  }
-
-  /**
-   * Returns whether this node is no seed node, and its seed nodes have not taken it in yet. They
-   * may have a store already: see {@link FoundersCheck}.
-   */
-  static boolean waitsForSeeds(ActorSystem<?> system) {
-    if (!system.settings().classicSettings().HasCluster()) {
-      return false;
-    }
-    Cluster cluster = Cluster.get(Adapter.toClassic(system));
-    IndexedSeq<Address> seeds = cluster.settings().SeedNodes();
-    return seeds.nonEmpty()
-        && !seeds.contains(cluster.selfAddress())
-        && cluster.state().members().isEmpty();
   }
 
   static boolean hasNetwork(ActorSystem<?> system) {

@@ -44,7 +44,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** The pause between two questions of a node that knows no table yet. */
   private static final Duration ASK_AGAIN = Duration.ofMillis(200);
 
-  /** The number of proposals without an outcome after which the log says what the others want. */
+  /** The number of attempts to found the cluster after which the log says what is missing. */
   private static final int PATIENCE = 10;
 
   /** The messages to a coordinator. */
@@ -60,6 +60,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   record Write(RingCommand command) implements Event {}
 
   private record Tick() implements Event {}
+
+  private record Propose(Optional<String> objection) implements Event {}
 
   private record Ask() implements Event {}
 
@@ -109,7 +111,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** Whether the ring group has answered since this node started. */
   private boolean isCurrent;
 
-  private int proposals;
+  private int attempts;
 
   /** Whether the ring group has a replica here. */
   private boolean isKeeper;
@@ -145,6 +147,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(LeaderChanged.class, changed -> onLeader(changed.leadership()))
         .onMessage(Write.class, write -> write(write.command()))
         .onMessage(Tick.class, tick -> onTick())
+        .onMessage(Propose.class, propose -> propose(propose.objection()))
         .onMessage(Ask.class, ask -> ask())
         .onMessage(Answered.class, answered -> onAnswer(answered.state()))
         .onMessage(StatusFound.class, found -> onStatus(found.status()))
@@ -163,6 +166,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       LOG.info("This node is drained: it takes no shards until it is admitted again");
     }
     if (isFoundedNow) {
+      OtherStores.mark(getContext().getSystem());
       compare();
     }
     publish();
@@ -201,8 +205,11 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onTick() {
-    if (!state.hasFounding() && isKeeper && !LocalNode.waitsForSeeds(getContext().getSystem())) {
-      propose();
+    if (!state.hasFounding() && isKeeper) {
+      getContext()
+          .pipeToSelf(
+              OtherStores.objection(getContext().getSystem(), Ring.nodes(setup.wanted())),
+              (objection, failure) -> new Propose(objection));
     }
     if (state.hasTable()) {
       join();
@@ -219,14 +226,17 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     return this;
   }
 
-  private void propose() {
-    Proposal proposal =
-        Proposal.newBuilder().setNode(setup.self().value()).setFounding(setup.wanted()).build();
-    write(RingCommand.newBuilder().setPropose(proposal).build());
-    proposals++;
-    if (proposals == PATIENCE) {
-      tellWhatIsMissing();
+  private Behavior<Event> propose(Optional<String> objection) {
+    if (objection.isEmpty()) {
+      Proposal proposal =
+          Proposal.newBuilder().setNode(setup.self().value()).setFounding(setup.wanted()).build();
+      write(RingCommand.newBuilder().setPropose(proposal).build());
     }
+    attempts++;
+    if (attempts == PATIENCE && !state.hasFounding()) {
+      tellWhatIsMissing(objection);
+    }
+    return this;
   }
 
   /** A node that can hold shards takes part, unless it is drained. */
@@ -357,7 +367,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     return this;
   }
 
-  private void tellWhatIsMissing() {
+  private void tellWhatIsMissing(Optional<String> objection) {
     String others =
         state.getProposalsList().stream()
             .filter(proposal -> !proposal.getNode().equals(setup.self().value()))
@@ -371,9 +381,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
             .collect(Collectors.joining("; "));
     LOG.warn(
         "The cluster is not founded yet: all founding nodes {} must run at the same time once, with"
-            + " equal settings. {}",
+            + " equal settings. {}{}",
         Ring.nodes(setup.wanted()),
-        others.isEmpty() ? "No other one has been heard of" : others);
+        others.isEmpty() ? "No other one has been heard of" : others,
+        objection.map(". "::concat).orElse(""));
   }
 
   /** Reports a configuration that differs from what was founded, which counts. */
