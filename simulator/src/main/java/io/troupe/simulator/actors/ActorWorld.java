@@ -6,6 +6,7 @@ import io.troupe.actors.Group;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.wire.Hello;
 import io.troupe.persistence.Directories;
+import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Output;
@@ -155,6 +156,9 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** People replace the disk of a node that was started on an empty one. */
   abstract void renew(ActorNode<P> node);
+
+  /** A replica has learned that these frames are committed. */
+  void committed(GroupId group, NodeId node, List<Frame> frames) {}
 
   SimulationResult run() {
     Thread thread = Thread.currentThread();
@@ -314,6 +318,8 @@ abstract class ActorWorld<P> implements FaultyWorld {
       trace.record(node.value(), "output", output);
       if (output instanceof Output.RoleChanged changed) {
         roleChanged(group, node, changed);
+      } else if (output instanceof Output.Apply apply) {
+        committed(group, node, apply.frames());
       } else if (output instanceof Output.MembersCommitted) {
         coverage.count(Sometimes.MEMBERS_COMMITTED);
       } else if (output instanceof Output.EntriesLost) {

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
+import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of the sharded store: ring, placement, shards, regions and entities are the real actors.
  * Clients at all nodes talk to a few entities while faults strike, and nodes are drained and
- * admitted. What clients saw must be linearizable (L1), and no entity may run twice (I30). When all
- * faults have ended, every entity must answer at every node, and every shard must be where the
- * table says, and nowhere else (L2).
+ * admitted. What clients saw must be linearizable (L1), {@link ShardChecks} must hold, and no
+ * entity may run twice (I30). When all faults have ended, every entity must answer at every node,
+ * and every shard must be where the table says, and nowhere else (L2).
  */
 public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private static final String CLIENTS = "clients";
@@ -55,6 +56,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   private final EntityClients clients;
   private final ShardOperator operator;
   private final Map<String, Host> newest = new HashMap<>();
+  private final ShardChecks checks = new ShardChecks(this::fail);
   private long lastHost;
 
   private EntitySimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
@@ -175,6 +177,12 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   }
 
   @Override
+  void committed(GroupId group, NodeId node, List<Frame> frames) {
+    frames.forEach(frame -> checks.committed(node, group, frame));
+    placementAt(node(node)).ifPresent(placement -> checks.uses(node, placement.table()));
+  }
+
+  @Override
   void begin() {
     clients.keepBusy(scenario.operationIntervalNanos(), scenario.horizonNanos());
     if (scenario.moves()) {
@@ -248,10 +256,12 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   }
 
   private List<Placement> placements() {
-    return all().stream()
-        .flatMap(node -> Optional.ofNullable(node.life()).stream())
-        .flatMap(life -> ShardedStore.get(life.system()).placement().stream())
-        .toList();
+    return all().stream().flatMap(node -> placementAt(node).stream()).toList();
+  }
+
+  private static Optional<Placement> placementAt(ActorNode<?> node) {
+    return Optional.ofNullable(node.life())
+        .flatMap(life -> ShardedStore.get(life.system()).placement());
   }
 
   /** Returns what is not as it shall be; empty if each node has the shards that the table says. */

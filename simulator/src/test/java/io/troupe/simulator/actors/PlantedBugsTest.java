@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,6 +77,18 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfEntities", firstSeed, 60);
   }
 
+  @Test
+  void two_histories_of_a_shard_of_the_store_are_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Replication", "durableOnQuorum", "equals", "true");
+    requireFound(bug, "violationOfEntities", 1, 60, "I28");
+  }
+
+  @Test
+  void two_tables_of_the_store_in_one_epoch_are_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("RingMachine", "finish", "getEpoch");
+    requireFound(bug, "violationOfEntities", 3, 60, "I29");
+  }
+
   static Stream<Arguments> inChangesOfMembers() {
     return Stream.of(
         // R7: a node is believed that has another log than it had.
@@ -96,15 +109,26 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfMembers", firstSeed, 3_000);
   }
 
-  /** Tries {@code seeds} seeds from the first on, by a method of {@link MutantRun}. */
   private static void requireFound(OmittedCall bug, String run, int firstSeed, int seeds)
       throws ReflectiveOperationException {
+    requireFound(bug, run, firstSeed, seeds, ".+");
+  }
+
+  /**
+   * Tries {@code seeds} seeds from the first on, by a method of {@link MutantRun}.
+   *
+   * @param invariant a pattern for the name of the invariant that must be violated
+   */
+  private static void requireFound(
+      OmittedCall bug, String run, int firstSeed, int seeds, String invariant)
+      throws ReflectiveOperationException {
     MutantLoader mutant = new MutantLoader(bug);
+    String wanted = "(?s)" + invariant + ": .*";
     String found = "";
-    for (int seed = firstSeed; seed < firstSeed + seeds && found.isEmpty(); seed++) {
+    for (int seed = firstSeed; seed < firstSeed + seeds && !found.matches(wanted); seed++) {
       found = mutant.violation(run, seed);
     }
 
-    assertThat(found).as("what was found where " + bug).isNotEmpty();
+    assertThat(found).as("what was found where " + bug).matches(wanted);
   }
 }
