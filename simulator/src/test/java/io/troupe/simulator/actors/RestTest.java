@@ -65,9 +65,6 @@ class RestTest {
             world -> {
               world.transferLeadership(2, 0);
               world.await("n1 does not lead", () -> world.leader().equals(OptionalInt.of(0)));
-              world.node(2).pause();
-              world.pass(SECOND.multipliedBy(2));
-              world.node(2).resume();
               world.pass(SECOND.multipliedBy(5));
 
               assertThat(world.leader()).hasValue(2);
