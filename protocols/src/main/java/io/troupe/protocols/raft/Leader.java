@@ -123,10 +123,8 @@ final class Leader implements RaftRole {
     }
     long pendingSince = context.durableLog.oldestPendingNanos();
     if (pendingSince <= nowNanos - settings.diskStallTimeoutNanos()) {
-      if (replication.isResting()) {
-        replication.wake(nowNanos);
-        replication.heartbeat(nowNanos); // followers at rest would not miss this replica
-      }
+      replication.wake(nowNanos);
+      replication.heartbeat(nowNanos); // followers at rest would not miss this replica
       return stepDown("the own disk stalls", nowNanos);
     }
     boolean hasWaited = transfer.giveUp(nowNanos);

@@ -167,6 +167,10 @@ class LeaderRulesTest {
 
     assertThat(before).isEqualTo(RoleKind.LEADER);
     assertThat(outputs).contains(leaderless(RoleKind.FOLLOWER, 1, "the own disk stalls"));
+    assertThat(leader.only(Output.Send.class, outputs))
+        .as("the heartbeats that end a rest")
+        .hasSize(2)
+        .noneMatch(sent -> ((AppendEntries) sent.message()).rest());
   }
 
   @Test
