@@ -5,17 +5,28 @@ import static io.troupe.sharding.Nodes.ask;
 import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.Group;
+import io.troupe.actors.replica.ReplicaCommand;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Command;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
+import io.troupe.sharding.store.ShardedStore;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream.Subscribe;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,5 +91,42 @@ class ReachTest {
         account
             .<Long>ask(GetBalance::new, Duration.ofSeconds(3))
             .exceptionallyCompose(lost -> account.<Long>ask(GetBalance::new, PATIENCE)));
+  }
+
+  @Test
+  void a_guest_finds_the_next_leader_when_the_replica_of_the_last_has_stopped_on_a_live_node() {
+    try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 2")) {
+      int guest = nodes.startGuest();
+      for (int node = 0; node <= guest; node++) {
+        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
+      }
+      EntityRef<Account.Command> account = nodes.account(guest, "anna");
+      Nodes.ask(account, to -> new Account.Deposit(5, to));
+      Group<?, ?, ?> group =
+          Nodes.get(ShardedStore.get(nodes.system(guest)).shards()).of("Account|anna").group();
+      CompletableFuture<NodeId> known = new CompletableFuture<>();
+      group.watchLeader(now -> now.leader().ifPresent(known::complete));
+      ActorSystem<?> leader =
+          IntStream.range(0, guest)
+              .mapToObj(nodes::system)
+              .filter(node -> ShardedStore.get(node).self().equals(Nodes.get(known)))
+              .findAny()
+              .orElseThrow();
+
+      Adapter.toClassic(leader)
+          .actorSelection("/system/troupe/group-" + group.id() + "/replica")
+          .tell(new ReplicaCommand.Failed("a test", new IOException("broken"), true), null);
+
+      long balance =
+          Waiting.until(
+              "the account answers",
+              Nodes.PATIENCE,
+              () ->
+                  Nodes.get(
+                      account
+                          .<Long>ask(Account.GetBalance::new, Duration.ofMillis(500))
+                          .handle((answer, timeout) -> Optional.ofNullable(answer))));
+      assertThat(balance).isEqualTo(5);
+    }
   }
 }

@@ -56,6 +56,9 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
    */
   private static final Duration FINISH = Duration.ofSeconds(4);
 
+  /** A leader that gets messages from here is asked so often whether it still leads. */
+  private static final Duration CHECK_LEADER = Duration.ofSeconds(1);
+
   private record Known(Shards shards) {}
 
   private record LeaderChanged(int shard, Leadership leadership) {}
@@ -96,6 +99,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     private boolean isMoving;
     private boolean isLeaving;
     private boolean isSeeking;
+    private long nextSeekNanos = Long.MIN_VALUE;
 
     /** While this node hands leadership over: completes when no entity runs here any more. */
     private @Nullable CompletableFuture<Done> handOver;
@@ -213,9 +217,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
         host.tell(new HostActor.Deliver(message));
       }
     } else {
-      if (place.leadership.leader().isEmpty()) {
-        seekLeader(shard, place);
-      }
+      seekLeader(shard, place);
       Optional<Consumer<Object>> door =
           message.hops() < MOST_HOPS
               ? place.leadership.leader().flatMap(setup.doors()::of)
@@ -229,10 +231,18 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     return Objects.requireNonNull(shards, "the shards are not known yet").all().get(number);
   }
 
-  /** A node without a replica of the shard hears of its leader only if it asks the group. */
+  /**
+   * A node without a replica of the shard hears of its leader only if it asks the group. A known
+   * leader is asked now and then, too: its replica may have stopped on a node that lives, and
+   * messages to entities get no answer that would show it.
+   */
   private void seekLeader(int number, Place place) {
     Shard shard = shard(number);
-    if (!shard.isHere() && !place.isSeeking) {
+    long now = setup.store().clock().getAsLong();
+    boolean isDue =
+        place.leadership.leader().isEmpty() ? !shard.isHere() : now >= place.nextSeekNanos;
+    if (isDue && !place.isSeeking) {
+      place.nextSeekNanos = now + CHECK_LEADER.toNanos();
       place.isSeeking = true;
       getContext().pipeToSelf(shard.findLeader(), (found, failure) -> new LeaderSought(number));
     }
