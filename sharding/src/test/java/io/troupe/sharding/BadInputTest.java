@@ -109,7 +109,7 @@ class BadInputTest {
       int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       ShardedStore second =
-          LoggingTestKit.warn("has a store already, so this node founds none")
+          LoggingTestKit.warn("has a store already")
               .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(newcomer)));
 
       assertThat(second.placement()).isEmpty();

@@ -18,17 +18,21 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.pattern.Patterns;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Keeps a node from founding a second store in a Pekko Cluster (ADR 17). A node that knows a store
  * has an actor of a certain name, and a founder asks all other members for that actor. Pekko itself
- * answers, so members without Troupe do, too.
+ * answers, so members without Troupe do, too. Nodes of another Pekko Cluster are not asked, and one
+ * that has not started its store yet denies it.
  */
 final class OtherStores {
   private static final String MARK = "troupe-founded";
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final List<MemberStatus> GONE =
+      List.of(MemberStatus.down(), MemberStatus.exiting());
 
   private OtherStores() {}
 
@@ -51,11 +55,12 @@ final class OtherStores {
     List<Address> seeds = CollectionConverters.asJava(cluster.settings().SeedNodes());
     List<Address> members =
         StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+            .filter(member -> !GONE.contains(member.status()))
             .map(Member::address)
             .toList();
     if (members.isEmpty() && (seeds.isEmpty() || seeds.stream().anyMatch(isStranger))) {
       return CompletableFuture.completedStage(
-          Optional.of("This node has not joined a Pekko Cluster: see pekko.cluster.seed-nodes"));
+          Optional.of("this node has not joined a Pekko Cluster. See pekko.cluster.seed-nodes"));
     }
     for (Address stranger : members.stream().filter(isStranger).toList()) {
       found = found.thenCombine(ask(system, stranger), (first, next) -> first.or(() -> next));
@@ -65,7 +70,7 @@ final class OtherStores {
 
   private static CompletionStage<Optional<String>> ask(ActorSystem<?> system, Address member) {
     String hasStore =
-        "The member %s has a store already, so this node founds none. To add it to that store, give it an empty data directory, the store's %s, and a troupe.node-id that is not among them"
+        "the member %s has a store already. If this node is not one of its founders, give it an empty data directory and the same %s as that member"
             .formatted(member, RingSettings.KEY);
     return Patterns.ask(
             Adapter.toClassic(system).actorSelection(member + "/system/" + MARK),
@@ -76,7 +81,7 @@ final class OtherStores {
                 answer instanceof ActorIdentity identity
                     ? identity.getActorRef().map(mark -> hasStore)
                     : Optional.of(
-                        "The member "
+                        "the member "
                             + member
                             + " does not say whether it has a store: start it, or down it"));
   }

@@ -14,6 +14,7 @@ import io.troupe.sharding.ring.proto.RingCommand;
 import io.troupe.sharding.ring.proto.RingQuery;
 import io.troupe.sharding.ring.proto.RingState;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private boolean isCurrent;
 
   private int attempts;
+  private String reported = "";
 
   /** Whether the ring group has a replica here. */
   private boolean isKeeper;
@@ -233,8 +235,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       write(RingCommand.newBuilder().setPropose(proposal).build());
     }
     attempts++;
-    if (attempts == PATIENCE && !state.hasFounding()) {
-      tellWhatIsMissing(objection);
+    if (attempts >= PATIENCE && !state.hasFounding()) {
+      report(objection.orElseGet(this::whatIsMissing));
     }
     return this;
   }
@@ -367,10 +369,19 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     return this;
   }
 
-  private void tellWhatIsMissing(Optional<String> objection) {
+  /** Logs why the cluster is not founded, unless that was the last reason, too. */
+  private void report(String reason) {
+    if (!reason.equals(reported)) {
+      reported = reason;
+      LOG.warn("The cluster is not founded yet: {}", reason);
+    }
+  }
+
+  private String whatIsMissing() {
     String others =
         state.getProposalsList().stream()
             .filter(proposal -> !proposal.getNode().equals(setup.self().value()))
+            .sorted(Comparator.comparing(Proposal::getNode))
             .map(
                 proposal ->
                     proposal.getFounding().equals(setup.wanted())
@@ -379,12 +390,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
                             + " wants "
                             + Difference.between(setup.wanted(), proposal.getFounding()))
             .collect(Collectors.joining("; "));
-    LOG.warn(
-        "The cluster is not founded yet: all founding nodes {} must run at the same time once, with"
-            + " equal settings. {}{}",
-        Ring.nodes(setup.wanted()),
-        others.isEmpty() ? "No other one has been heard of" : others,
-        objection.map(". "::concat).orElse(""));
+    return "all founding nodes %s must run at the same time once, with equal settings. %s"
+        .formatted(
+            Ring.nodes(setup.wanted()),
+            others.isEmpty() ? "No other one has been heard of" : others);
   }
 
   /** Reports a configuration that differs from what was founded, which counts. */
