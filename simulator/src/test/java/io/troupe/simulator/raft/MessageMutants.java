@@ -299,6 +299,9 @@ final class MessageMutants {
   static final class CountsOneVoteForTwo extends Sabotaged {
     private final QuorumSystem group;
 
+    /** The latest of each node: the replica ignores a vote that names another log or life. */
+    private final Map<NodeId, RaftHeader> headers = new HashMap<>();
+
     CountsOneVoteForTwo(SimulatedReplica real, QuorumSystem group) {
       super(real);
       this.group = group;
@@ -307,13 +310,19 @@ final class MessageMutants {
     @Override
     public List<Output> on(RaftInput input, long nowNanos) {
       List<Output> outputs = new ArrayList<>(super.on(input, nowNanos));
+      if (input instanceof RaftInput.Received received) {
+        headers.put(received.from(), received.header());
+      }
       if (input instanceof RaftInput.Received received
-          && received.message() instanceof RaftMessage.VoteReply) {
+          && received.message() instanceof RaftMessage.VoteReply vote
+          && vote.granted()) {
         List<NodeId> voters = group.members();
         NodeId next = voters.get((voters.indexOf(received.from()) + 1) % voters.size());
-        RaftHeader header = new RaftHeader(received.header().group(), received.header().log(), 1);
-        outputs.addAll(
-            super.on(new RaftInput.Received(next, header, received.message()), nowNanos));
+        RaftHeader header = headers.get(next);
+        if (header != null) {
+          outputs.addAll(
+              super.on(new RaftInput.Received(next, header, received.message()), nowNanos));
+        }
       }
       return outputs;
     }

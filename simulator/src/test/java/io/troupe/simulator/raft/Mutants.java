@@ -119,8 +119,7 @@ final class Mutants {
           Mutant.of("ignores incarnations", MessageMutants.IgnoresIncarnations::new, "L2", "I11")
               .foundBy(675),
           Mutant.inGroup(
-                  "counts one vote for two", MessageMutants.CountsOneVoteForTwo::new, "I1", "I4")
-              .foundBy(5564),
+              "counts one vote for two", MessageMutants.CountsOneVoteForTwo::new, "I1", "I4"),
           Mutant.of("reads anywhere", ClientMutants.ReadsAnywhere::new, "I18"),
           Mutant.of("compacts too much", DurabilityMutants.CompactsTooMuch::new, "I15"),
           Mutant.of("answers after the batch", ShellBug.ANSWERS_AFTER_THE_BATCH, "L1"),
