@@ -85,15 +85,18 @@ class BadInputTest {
       init(nodes, 0);
       get(account(nodes, 0).<Long>ask(replyTo -> new Deposit(5, replyTo), PATIENCE));
 
-      ShardedStore second =
-          LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
-              .expect(
-                  nodes.system(0),
-                  () ->
-                      ShardedStore.get(
-                          nodes.system(
-                              nodes.startHolder(
-                                  "node-2", "troupe.sharding.founding-nodes = [node-2]"))));
+      // It joins after its store has started, as the refusal ends its ActorSystem.
+      nodes.startHolder(
+          "node-2", "troupe.sharding.founding-nodes = [node-2], pekko.cluster.seed-nodes = []");
+      ShardedStore second = ShardedStore.get(nodes.system(1));
+
+      LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
+          .expect(
+              nodes.system(0),
+              () -> {
+                nodes.join(1, 0);
+                return null;
+              });
 
       get(nodes.system(1).getWhenTerminated());
       assertThat(second.placement()).isEmpty();

@@ -12,11 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.JoinSeedNodes;
 
 /** ActorSystems of one cluster in one JVM, with one configuration that differs in the port only. */
 final class Nodes implements AutoCloseable {
@@ -71,6 +73,12 @@ final class Nodes implements AutoCloseable {
   /** Returns a node's address as a seed node. */
   String seed(int node) {
     return "\"" + Cluster.get(system(node)).selfMember().address() + "\"";
+  }
+
+  /** Has a node without seed nodes join the Pekko Cluster of another. */
+  void join(int node, int seed) {
+    Address address = Cluster.get(system(seed)).selfMember().address();
+    Cluster.get(system(node)).manager().tell(new JoinSeedNodes(List.of(address)));
   }
 
   void stop(int node) {
