@@ -214,7 +214,10 @@ public final class Troupe implements Extension {
     return node.surroundings();
   }
 
-  /** Returns whether {@code peer} was heard within the last second, or is this node. */
+  /**
+   * Returns whether {@code peer} and this node hear each other, or it is this node. A peer is
+   * unreachable as soon as its connection is reset.
+   */
   public boolean isReachable(NodeId peer) {
     return node.isReachable(peer);
   }

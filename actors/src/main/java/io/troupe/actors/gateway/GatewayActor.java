@@ -75,7 +75,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
    * @param maxEnvelopeBytes bytes in one envelope, unless one item alone is larger
    * @param watchConnections whether to hold a connection to each peer, to feel its death
    * @param support between this node and others
-   * @param addresses where each peer was last met; the gateway writes it, others read
+   * @param met the other nodes; the gateway writes it, others read
    */
   public record Setup(
       String cluster,
@@ -90,7 +90,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
       int maxEnvelopeBytes,
       boolean watchConnections,
       SupportTable support,
-      Map<NodeId, String> addresses,
+      Map<NodeId, MetNode> met,
       DuplicateNode onDuplicate) {
     /** Returns this node's address, as other nodes reach it. */
     String address() {
@@ -300,7 +300,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     peer.doubt(recipients.values());
     if (peer.isGuest()) {
       forget(peer::equals);
-      setup.addresses().remove(peer.node());
+      setup.met().remove(peer.node());
     }
   }
 
@@ -344,15 +344,15 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     if (known == null || mayFollow(known, hello)) {
       refused.remove(hello.node());
       forget(peer -> peer.address().equals(hello.address()) || peer.node().equals(hello.node()));
-      peers.put(
-          hello.node(),
+      Outbound met =
           new Outbound(
               setup,
               hello,
               setup.surroundings().gatewayAt(hello.address(), hello.uid()),
               connect(hello),
-              watch(hello)));
-      setup.addresses().put(hello.node(), hello.address());
+              watch(hello));
+      peers.put(hello.node(), met);
+      setup.met().put(hello.node(), new MetNode(hello.address(), met::isReachable));
       LOG.info("node {} met node {} at {}", setup.self(), hello.node(), hello.address());
     } else if (refused.add(hello.node())) {
       LOG.warn(

@@ -13,6 +13,7 @@ import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.KeeperActor;
 import io.troupe.actors.direct.DirectSettings;
+import io.troupe.actors.gateway.MetNode;
 import io.troupe.actors.replica.GroupHandle;
 import io.troupe.actors.replica.ReplicaSettings;
 import io.troupe.actors.spi.Surroundings;
@@ -56,7 +57,7 @@ public final class Node {
   private final TroupeSettings settings;
   private final @Nullable DirectSettings direct;
   private final Map<GroupId, GroupHandle<?, ?, ?>> groups = new HashMap<>();
-  private final Map<NodeId, String> addresses = new ConcurrentHashMap<>();
+  private final Map<NodeId, MetNode> met = new ConcurrentHashMap<>();
   private final List<Callers<?, ?>> callers = new CopyOnWriteArrayList<>();
   private final GroupParts parts;
   private final ByteBudget requests;
@@ -97,7 +98,7 @@ public final class Node {
     if (running != null) {
       throw new IllegalStateException("this node runs already, as " + running.self());
     }
-    NodeStart start = new NodeStart(system, surroundings, settings, direct, addresses);
+    NodeStart start = new NodeStart(system, surroundings, settings, direct, met);
     running = start.run(self, dataDir, isGuest, requests, this::careFor);
     system
         .scheduler()
@@ -129,18 +130,17 @@ public final class Node {
 
   /** Returns where a node was last met, as Pekko writes an address; empty if it is not known. */
   public Optional<String> addressOf(NodeId node) {
-    return Optional.ofNullable(addresses.get(node));
+    return Optional.ofNullable(met.get(node)).map(MetNode::address);
   }
 
   public Surroundings surroundings() {
     return surroundings;
   }
 
-  /** Returns whether {@code node} was heard within the last second, or is this one. */
-  public synchronized boolean isReachable(NodeId node) {
-    return running != null
-        && (running.self().equals(node)
-            || running.support().given(node, surroundings.nanoTime()) != 0);
+  /** Returns whether {@code node} and this one hear each other, or it is this one. */
+  public boolean isReachable(NodeId node) {
+    MetNode peer = met.get(node);
+    return peer == null ? self().equals(Optional.of(node)) : peer.isReachable().getAsBoolean();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.troupe.actors.common.Callers;
 import io.troupe.actors.direct.DirectPort;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.GatewayActor;
+import io.troupe.actors.gateway.MetNode;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
@@ -42,22 +43,22 @@ final class NodeStart {
   private final Surroundings surroundings;
   private final TroupeSettings settings;
   private final @Nullable DirectSettings direct;
-  private final Map<NodeId, String> addresses;
+  private final Map<NodeId, MetNode> met;
 
   /**
-   * @param addresses gets where other nodes are met
+   * @param met gets the other nodes that the gateway meets
    */
   NodeStart(
       ActorSystem<?> system,
       Surroundings surroundings,
       TroupeSettings settings,
       @Nullable DirectSettings direct,
-      Map<NodeId, String> addresses) {
+      Map<NodeId, MetNode> met) {
     this.system = system;
     this.surroundings = surroundings;
     this.settings = settings;
     this.direct = direct;
-    this.addresses = addresses;
+    this.met = met;
   }
 
   /**
@@ -102,7 +103,7 @@ final class NodeStart {
                 settings.maxEnvelopeBytes(),
                 settings.watchConnections(),
                 support,
-                addresses,
+                met,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
         system.systemActorOf(NodeActor.create(gateway), "troupe", Props.empty());

@@ -1,0 +1,11 @@
+package io.troupe.actors.gateway;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * Another node, as the gateway last met it.
+ *
+ * @param address as Pekko writes it
+ * @param isReachable returns what the replicas were last told about it, on any thread
+ */
+public record MetNode(String address, BooleanSupplier isReachable) {}
