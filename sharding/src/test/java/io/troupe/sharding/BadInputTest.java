@@ -120,7 +120,7 @@ class BadInputTest {
   }
 
   @Test
-  void messages_for_a_type_that_a_node_does_not_know_are_reported_there_by_name() {
+  void messages_for_a_type_that_a_node_does_not_know_are_reported_by_name() {
     try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.entities.max-held-time = 2s")) {
       init(nodes, 0);
       for (int node = 0; node < 3; node++) {
@@ -128,7 +128,7 @@ class BadInputTest {
       }
       String entityId = entityLedElsewhere(ShardedStore.get(nodes.system(0)));
 
-      LoggingTestKit.error("has not called ReplicatedSharding.init for that type")
+      LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
           .withMessageContains("type Account")
           .expect(
               nodes.system(1),

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +44,48 @@ class ShardLeadersTest {
             .as("balance after round " + round)
             .contains(5 + round * 60L);
       }
+    }
+  }
+
+  /** I31. Each answer is the balance, so the answers to one sender must rise. */
+  @Test
+  void messages_of_one_node_keep_their_order_while_leadership_is_handed_over() {
+    try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 2")) {
+      int guest = nodes.startGuest();
+      List<Sender> senders = new ArrayList<>();
+      for (int node = 0; node <= guest; node++) {
+        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
+        senders.add(new Sender(nodes.account(node, "anna")));
+      }
+      for (int node = 0; node <= guest; node++) {
+        Sender sender = senders.get(node);
+        ask(nodes.account(node, "anna"), Account.GetBalance::new);
+        get(ShardedStore.get(nodes.system(node)).shards())
+            .of("Account|anna")
+            .group()
+            .watchLeader(leadership -> sender.deposit());
+      }
+
+      for (int round = 0; round < 10; round++) {
+        moveLeader(nodes, "Account|anna");
+        for (int i = 0; i < 10; i++) {
+          senders.forEach(Sender::deposit);
+        }
+        senders.forEach(sender -> assertThat(sender.answers.stream().map(Nodes::get)).isSorted());
+      }
+    }
+  }
+
+  private static final class Sender {
+    private final EntityRef<Account.Command> account;
+    private final List<CompletionStage<Long>> answers = new CopyOnWriteArrayList<>();
+
+    private Sender(EntityRef<Account.Command> account) {
+      this.account = account;
+    }
+
+    private synchronized void deposit() {
+      answers.add(account.ask(to -> new Deposit(1, to), Nodes.PATIENCE));
     }
   }
 

@@ -2,17 +2,21 @@ package io.troupe.sharding.entity;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.entity.RegionMessage.FindHost;
+import io.troupe.sharding.entity.RegionMessage.HostFound;
+import io.troupe.sharding.entity.RegionMessage.Origin;
+import io.troupe.sharding.entity.RegionMessage.ToHost;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The way from one node's regions to another's. Thread-safe. */
-public final class Doors {
+final class Doors {
   private static final String NAME = "troupe-entities";
 
   private final Troupe troupe;
@@ -20,9 +24,9 @@ public final class Doors {
   private final Map<String, ActorRef<Object>> regions = new ConcurrentHashMap<>();
 
   /** Opens this node's door: from now on other nodes' messages reach the regions here. */
-  public Doors(ActorSystem<?> system, EntitySettings settings, LongSupplier clock) {
+  Doors(ActorSystem<?> system) {
     this.troupe = Troupe.get(system);
-    system.systemActorOf(DoorActor.create(this, settings, clock), NAME, Props.empty());
+    system.systemActorOf(Behaviors.receiveMessage(this::onMessage), NAME, Props.empty());
   }
 
   /** Messages of other nodes for this type go to {@code region}. */
@@ -30,18 +34,27 @@ public final class Doors {
     regions.put(type, region);
   }
 
-  /** Returns the region of a type on this node, if it was started. */
-  Optional<ActorRef<Object>> region(String type) {
-    return Optional.ofNullable(regions.get(type));
+  /** Sends to the region on another node. The message is lost if that node has not been met. */
+  void send(NodeId node, RegionMessage message) {
+    troupe.addressOf(node).map(this::doorAt).ifPresent(door -> door.accept(message));
   }
 
-  /** Returns what passes messages on to the door of another node, if that node has been met. */
-  Optional<Consumer<Object>> of(NodeId node) {
-    return troupe
-        .addressOf(node)
-        .map(
-            address ->
-                doors.computeIfAbsent(
-                    address, at -> troupe.surroundings().actorAt(at, "/system/" + NAME)));
+  private Consumer<Object> doorAt(String address) {
+    return doors.computeIfAbsent(
+        address, at -> troupe.surroundings().actorAt(at, "/system/" + NAME));
+  }
+
+  /** The door answers by itself for a type that is not started here. */
+  private Behavior<RegionMessage> onMessage(RegionMessage message) {
+    Origin origin = message.origin();
+    ActorRef<Object> region = regions.get(origin.type());
+    if (region != null) {
+      region.tell(message);
+    } else if (message instanceof FindHost) {
+      send(origin.node(), new HostFound(origin, RegionMessage.NO_HOST, false));
+    } else if (message instanceof ToHost sent) {
+      send(origin.node(), sent.returned());
+    }
+    return Behaviors.same();
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.entity;
 
+import io.troupe.sharding.entity.RegionMessage.ToHost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class EntityActors<M> {
   private static final class Running<M> {
     private final ActorRef<M> actor;
-    private final ArrayDeque<M> next = new ArrayDeque<>();
+    private final ArrayDeque<ToHost> next = new ArrayDeque<>();
     private long usedNanos;
     private boolean isStopping;
 
@@ -84,14 +85,17 @@ final class EntityActors<M> {
   }
 
   /** Gives an entity a message, and starts it if need be. Returns false if there is no room. */
-  boolean deliver(String entityId, M message) {
+  boolean deliver(ToHost sent) {
+    String entityId = sent.message().entityId();
     Running<M> entity = running(entityId);
     entity.usedNanos = clock.getAsLong();
     if (!entity.isStopping) {
-      entity.actor.tell(message);
+      @SuppressWarnings("unchecked") // the type's own references and extractor made it
+      M content = (M) sent.message().content();
+      entity.actor.tell(content);
       limit.used(entityId);
     } else if (waiting < mostWaiting) {
-      entity.next.add(message);
+      entity.next.add(sent);
       waiting++;
     } else {
       return false;
@@ -130,7 +134,7 @@ final class EntityActors<M> {
     limit.ended(entityId);
     waiting -= entity.next.size();
     if (!entity.next.isEmpty()) {
-      entity.next.forEach(message -> deliver(entityId, message));
+      entity.next.forEach(this::deliver);
       makeRoom();
       return Ending.GOES_ON;
     }
@@ -156,16 +160,12 @@ final class EntityActors<M> {
   }
 
   /** Asks all to stop. Returns the messages that waited for next lives. */
-  List<EntityMessage> stopAll() {
-    List<EntityMessage> undelivered = new ArrayList<>();
-    for (Map.Entry<String, Running<M>> entity : entities.entrySet()) {
-      for (M message : entity.getValue().next) {
-        undelivered.add(
-            new EntityMessage(
-                type.typeKey().name(), entity.getKey(), message, 0, clock.getAsLong()));
-      }
-      entity.getValue().next.clear();
-      stop(entity.getValue());
+  List<ToHost> stopAll() {
+    List<ToHost> undelivered = new ArrayList<>();
+    for (Running<M> entity : entities.values()) {
+      undelivered.addAll(entity.next);
+      entity.next.clear();
+      stop(entity);
     }
     waiting = 0;
     return undelivered;

@@ -4,6 +4,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Serialized;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.entity.RegionMessage.FindHost;
+import io.troupe.sharding.entity.RegionMessage.HostFound;
+import io.troupe.sharding.entity.RegionMessage.Origin;
+import io.troupe.sharding.entity.RegionMessage.Returned;
+import io.troupe.sharding.entity.RegionMessage.ToHost;
+import io.troupe.sharding.entity.proto.RegionEnvelope;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
@@ -13,7 +22,8 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
  */
 public final class EntityMessageSerializer extends SerializerWithStringManifest {
   private static final int IDENTIFIER = 1742004;
-  private static final String MANIFEST = "M";
+  private static final Map<Class<?>, String> MANIFESTS =
+      Map.of(FindHost.class, "F", HostFound.class, "H", ToHost.class, "T", Returned.class, "R");
 
   private final ExtendedActorSystem system;
 
@@ -28,7 +38,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
 
   @Override
   public String manifest(Object object) {
-    return MANIFEST;
+    return Objects.requireNonNull(MANIFESTS.get(object.getClass()));
   }
 
   /**
@@ -36,47 +46,82 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
    */
   @Override
   public byte[] toBinary(Object object) {
-    EntityMessage message = (EntityMessage) object;
+    Origin origin = ((RegionMessage) object).origin();
+    RegionEnvelope.Builder envelope =
+        RegionEnvelope.newBuilder()
+            .setType(origin.type())
+            .setShard(origin.shard())
+            .setNode(origin.node().value())
+            .setQuestion(origin.question());
+    if (object instanceof HostFound found) {
+      envelope.setHost(found.host()).setHasType(found.hasType());
+    } else if (object instanceof ToHost sent) {
+      write(sent.message(), envelope.setHost(sent.host()));
+    } else if (object instanceof Returned returned) {
+      write(returned.message(), envelope);
+    }
+    return envelope.build().toByteArray();
+  }
+
+  private void write(EntityMessage message, RegionEnvelope.Builder envelope) {
     Serialized content;
     try {
-      content = new ObjectCodec(system).serialize(message.message());
+      content = new ObjectCodec(system).serialize(message.content());
     } catch (Exception e) {
       throw new IllegalArgumentException(
           "a message of "
-              + message.message().getClass()
+              + message.content().getClass()
               + " to entity "
               + message.entityId()
               + " of type "
-              + message.type()
+              + envelope.getType()
               + " cannot be sent to another node, because it cannot be serialized: bind its class"
               + " to a serializer in pekko.actor.serialization-bindings ("
               + e
               + ")",
           e);
     }
-    return io.troupe.sharding.entity.proto.EntityMessage.newBuilder()
-        .setType(message.type())
+    envelope
         .setEntityId(message.entityId())
-        .setHops(message.hops())
+        .setNumber(message.number())
+        .setSinceNanos(message.sinceNanos())
         .setSerializerId(content.serializerId())
         .setManifest(content.manifest())
-        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()))
-        .build()
-        .toByteArray();
+        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()));
   }
 
   @Override
   public Object fromBinary(byte[] bytes, String manifest) {
     try {
-      var read = io.troupe.sharding.entity.proto.EntityMessage.parseFrom(bytes);
-      Object content =
-          new ObjectCodec(system)
-              .deserialize(
-                  new Serialized(
-                      read.getSerializerId(), read.getManifest(), read.getMessage().toByteArray()));
-      return new EntityMessage(read.getType(), read.getEntityId(), content, read.getHops(), 0);
+      RegionEnvelope read = RegionEnvelope.parseFrom(bytes);
+      return switch (manifest) {
+        case "F" -> new FindHost(origin(read));
+        case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType());
+        case "T" -> new ToHost(origin(read), read.getHost(), message(read));
+        case "R" -> new Returned(origin(read), message(read));
+        default ->
+            throw new IllegalArgumentException(
+                "a message to an entity has the unknown manifest "
+                    + manifest
+                    + ": run the same version of Troupe on all nodes");
+      };
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("a message to an entity is not readable", e);
     }
+  }
+
+  private static Origin origin(RegionEnvelope read) {
+    return new Origin(
+        read.getType(), read.getShard(), new NodeId(read.getNode()), read.getQuestion());
+  }
+
+  private EntityMessage message(RegionEnvelope read) {
+    Serialized content =
+        new Serialized(read.getSerializerId(), read.getManifest(), read.getMessage().toByteArray());
+    return new EntityMessage(
+        read.getEntityId(),
+        new ObjectCodec(system).deserialize(content),
+        read.getNumber(),
+        read.getSinceNanos());
   }
 }

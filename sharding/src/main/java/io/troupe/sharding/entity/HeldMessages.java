@@ -1,45 +1,44 @@
 package io.troupe.sharding.entity;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
 
-/** Messages that wait for a place to go to, in order. Belongs to one actor. */
+/** Messages that wait for a place to go to, in the order of their numbers. Belongs to a region. */
 final class HeldMessages {
-  private final ArrayDeque<EntityMessage> held = new ArrayDeque<>();
+  private final PriorityQueue<EntityMessage> held =
+      new PriorityQueue<>(Comparator.comparingLong(EntityMessage::number));
+  private final Backlog backlog;
 
+  HeldMessages(Backlog backlog) {
+    this.backlog = backlog;
+  }
+
+  /** Holds a message, or drops it if the region has no room. */
   void add(EntityMessage message) {
-    held.add(message);
-  }
-
-  /** Puts back messages that came before all that wait. */
-  void addBefore(List<EntityMessage> earlier) {
-    for (int i = earlier.size() - 1; i >= 0; i--) {
-      held.addFirst(earlier.get(i));
+    if (backlog.admit()) {
+      held.add(message);
     }
   }
 
-  int size() {
-    return held.size();
+  boolean isEmpty() {
+    return held.isEmpty();
   }
 
-  List<EntityMessage> takeAll() {
-    List<EntityMessage> all = List.copyOf(held);
-    held.clear();
-    return all;
-  }
-
-  /** Removes and returns those that came before {@code deadlineNanos}. */
-  List<EntityMessage> expire(long deadlineNanos) {
-    List<EntityMessage> expired = new ArrayList<>();
-    for (Iterator<EntityMessage> all = held.iterator(); all.hasNext(); ) {
-      EntityMessage next = all.next();
-      if (next.sinceNanos() - deadlineNanos < 0) {
-        expired.add(next);
-        all.remove();
-      }
+  /** Gives all messages to {@code next}, which must not add any. */
+  void drainTo(Consumer<EntityMessage> next) {
+    while (!held.isEmpty()) {
+      backlog.release();
+      next.accept(held.remove());
     }
-    return expired;
+  }
+
+  /** Drops the messages that have waited too long. */
+  void expire(String why) {
+    while (!held.isEmpty() && backlog.hasExpired(held.element().sinceNanos())) {
+      held.remove();
+      backlog.release();
+      backlog.drop(why);
+    }
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.sharding.entity.RegionMessage.ToHost;
 import io.troupe.sharding.store.Hosted;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -56,7 +57,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   sealed interface Command {}
 
   /** A message for one of the entities. */
-  record Deliver(EntityMessage message) implements Command {}
+  record Deliver(ToHost message) implements Command {}
 
   /**
    * This node does not lead in this term any more. Messages that reached no entity go to {@code
@@ -64,8 +65,8 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
    */
   record Leave(ActorRef<Object> region) implements Command {}
 
-  /** The messages that a host gives back when it leaves, in the order in which they came. */
-  record Undelivered(int shard, List<EntityMessage> messages) {}
+  /** The messages that a host gives back when it leaves. */
+  record Undelivered(int shard, List<ToHost> messages) {}
 
   /** So many entities may be awake here. */
   record Limit(int most) implements Command {}
@@ -114,8 +115,8 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   private final ActorRef<ClusterSharding.ShardCommand> shard;
   private final EntityActors<M> entities;
 
-  private List<EntityMessage> arrived = new ArrayList<>();
-  private List<EntityMessage> asked = new ArrayList<>();
+  private List<ToHost> arrived = new ArrayList<>();
+  private List<ToHost> asked = new ArrayList<>();
   private final List<ActorRef<Object>> paused = new ArrayList<>();
   private boolean isAsking;
   private boolean isLeaving;
@@ -201,7 +202,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
             .memory()
             .add(
                 asked.stream()
-                    .map(EntityMessage::entityId)
+                    .map(sent -> sent.message().entityId())
                     .filter(entityId -> !entities.ids().contains(entityId))
                     .collect(Collectors.toSet()))
         : CompletableFuture.completedStage(Done.getInstance());
@@ -315,10 +316,8 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
     }
   }
 
-  private void deliver(EntityMessage message) {
-    @SuppressWarnings("unchecked") // the type's own references and extractor made it
-    M content = (M) message.message();
-    if (!entities.deliver(message.entityId(), content)) {
+  private void deliver(ToHost message) {
+    if (!entities.deliver(message)) {
       overflowed++;
     }
   }
@@ -413,7 +412,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
 
   private Behavior<Command> onLeave(Leave leave) {
     reportOverflow();
-    List<EntityMessage> undelivered = entities.stopAll();
+    List<ToHost> undelivered = entities.stopAll();
     undelivered.addAll(asked);
     undelivered.addAll(arrived);
     leave.region().tell(new Undelivered(setup.shard(), undelivered));

@@ -2,7 +2,14 @@ package io.troupe.sharding.entity;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.Leadership;
+import io.troupe.actors.Troupe;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.entity.HostActor.Undelivered;
+import io.troupe.sharding.entity.RegionMessage.FindHost;
+import io.troupe.sharding.entity.RegionMessage.HostFound;
+import io.troupe.sharding.entity.RegionMessage.Origin;
+import io.troupe.sharding.entity.RegionMessage.Returned;
+import io.troupe.sharding.entity.RegionMessage.ToHost;
 import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.ShardedStore.Shards;
@@ -14,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -34,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes the messages for one type of entity to where the entities are: to its own host if this
- * node leads the entity's shard, else to the node that does. While a shard has no leader, or its
- * entities are moving, its messages are held here, in order.
+ * Serves one type of entity on this node. It gives the messages that are sent here to the {@link
+ * Route} of their shard, and runs a {@link HostActor} for each shard that this node leads. A
+ * message for a host that has left goes back to its route.
  *
  * @param <M> the entities' messages
  * @param <E> the envelopes in which they come
@@ -44,11 +51,8 @@ import org.slf4j.LoggerFactory;
 final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private static final Logger LOG = LoggerFactory.getLogger(RegionActor.class);
 
-  /** A message that was passed on more often waits for news of who leads. */
-  private static final int MOST_HOPS = 3;
-
-  /** The time between two attempts to deliver held messages without such news. */
-  private static final Duration TRY_AGAIN = Duration.ofMillis(100);
+  /** The time between two attempts to find a host for held messages. */
+  private static final Duration TRY_AGAIN = Duration.ofMillis(20);
 
   /**
    * A shard waits so long for its entities to finish before another node leads it. If its node
@@ -92,9 +96,10 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   /** One shard's entities, as this region knows them. */
   private static final class Place {
-    private final HeldMessages held = new HeldMessages();
+    private final Route route;
     private Leadership leadership = new Leadership(0, Optional.empty());
     private @Nullable ActorRef<HostActor.Command> host;
+    private long hostId;
     private @Nullable Tenure tenure;
     private boolean isMoving;
     private boolean isLeaving;
@@ -104,8 +109,12 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     /** While this node hands leadership over: completes when no entity runs here any more. */
     private @Nullable CompletableFuture<Done> handOver;
 
-    private boolean mustWait() {
-      return isMoving || handOver != null;
+    private Place(Route route) {
+      this.route = route;
+    }
+
+    private boolean isHost(long id) {
+      return id == hostId;
     }
 
     private void finished() {
@@ -117,19 +126,36 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private final Setup<M, E> setup;
   private final TimerScheduler<Object> timers;
-  private final HeldMessages early = new HeldMessages();
+  private final RandomGenerator random;
+  private final Backlog backlog;
+  private final Route.Setup routes;
+  private final HeldMessages early;
   private final Map<Integer, Place> places = new HashMap<>();
   private @Nullable Shards shards;
-  private int heldCount;
-
-  /** The number of messages that found no room since the last try. */
-  private int overflowed;
+  private long lastNumber;
 
   private RegionActor(
       ActorContext<Object> context, TimerScheduler<Object> timers, Setup<M, E> setup) {
     super(context);
     this.setup = setup;
     this.timers = timers;
+    Troupe troupe = Troupe.get(context.getSystem());
+    this.random = troupe.surroundings().newRandom();
+    this.backlog =
+        new Backlog(
+            setup.type(),
+            setup.settings().maxHeldMessages(),
+            setup.settings().maxHeldTime(),
+            setup.store().clock());
+    this.routes =
+        new Route.Setup(
+            setup.type(),
+            setup.store().self(),
+            this::post,
+            troupe::isReachable,
+            random::nextLong,
+            backlog);
+    this.early = new HeldMessages(backlog);
     ActorRef<Object> self = context.getSelf();
     setup.store().shards().thenAccept(known -> self.tell(new Known(known)));
   }
@@ -142,7 +168,10 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onMessage(EntityMessage.class, this::onMessage)
+        .onMessage(ToHost.class, this::onToHost)
+        .onMessage(FindHost.class, this::onFindHost)
+        .onMessage(HostFound.class, this::onHostFound)
+        .onMessage(Returned.class, this::onReturned)
         .onMessage(Known.class, this::onKnown)
         .onMessage(LeaderChanged.class, this::onLeader)
         .onMessage(Undelivered.class, this::onUndelivered)
@@ -188,43 +217,75 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
           message);
       return this;
     }
-    return onMessage(
-        new EntityMessage(setup.type(), entityId, message, 0, setup.store().clock().getAsLong()));
+    route(new EntityMessage(entityId, message, ++lastNumber, setup.store().clock().getAsLong()));
+    return keepTrying();
   }
 
-  private Behavior<Object> onMessage(EntityMessage message) {
-    if (shards != null) {
-      int shard = shards.numberOf(setup.type() + "|" + message.entityId());
-      route(shard, place(shard), message);
+  private void route(EntityMessage message) {
+    if (shards == null) {
+      early.add(message);
     } else {
-      hold(early, message);
+      int shard = shards.numberOf(setup.type() + "|" + message.entityId());
+      Place place = place(shard);
+      place.route.send(message);
+      seekLeader(shard, place);
+    }
+  }
+
+  private Place place(int shard) {
+    return places.computeIfAbsent(shard, number -> new Place(new Route(routes, number)));
+  }
+
+  /** A message for a host of this node does not pass the region's mailbox again. */
+  private void post(NodeId node, RegionMessage message) {
+    if (!node.equals(routes.self())) {
+      setup.doors().send(node, message);
+    } else if (message instanceof ToHost sent) {
+      onToHost(sent);
+    } else {
+      getContext().getSelf().tell(message);
+    }
+  }
+
+  private Behavior<Object> onToHost(ToHost sent) {
+    Place place = place(sent.origin().shard());
+    if (place.host != null && place.isHost(sent.host())) {
+      place.host.tell(new HostActor.Deliver(sent));
+    } else {
+      giveBack(sent);
     }
     return this;
   }
 
-  private Place place(int shard) {
-    return places.computeIfAbsent(shard, number -> new Place());
+  private void giveBack(ToHost sent) {
+    post(sent.origin().node(), sent.returned());
   }
 
-  private void route(int shard, Place place, EntityMessage message) {
-    if (place.mustWait() || place.held.size() > 0) {
-      hold(place.held, message);
-    } else if (place.leadership.isOf(setup.store().self())) {
-      ActorRef<HostActor.Command> host = host(shard, place);
-      if (host == null) {
-        hold(place.held, message);
-      } else {
-        host.tell(new HostActor.Deliver(message));
-      }
-    } else {
-      seekLeader(shard, place);
-      Optional<Consumer<Object>> door =
-          message.hops() < MOST_HOPS
-              ? place.leadership.leader().flatMap(setup.doors()::of)
-              : Optional.empty();
-      door.ifPresentOrElse(
-          there -> there.accept(message.passedOn()), () -> hold(place.held, message.anew()));
+  /** Gives no answer while a host that leaves may have messages. The route asks again. */
+  private Behavior<Object> onFindHost(FindHost find) {
+    Origin origin = find.origin();
+    Place place = place(origin.shard());
+    if (!place.isMoving) {
+      startHost(origin.shard(), place);
+      long host = place.host == null ? RegionMessage.NO_HOST : place.hostId;
+      post(origin.node(), new HostFound(origin, host, true));
     }
+    return this;
+  }
+
+  private Behavior<Object> onHostFound(HostFound found) {
+    Place place = place(found.origin().shard());
+    place.route.onHostFound(found);
+    if (found.hasType() && place.route.holdsMessages()) {
+      place.nextSeekNanos = Long.MIN_VALUE;
+      seekLeader(found.origin().shard(), place);
+    }
+    return this;
+  }
+
+  private Behavior<Object> onReturned(Returned returned) {
+    place(returned.origin().shard()).route.onReturned(returned);
+    return keepTrying();
   }
 
   private Shard shard(int number) {
@@ -233,10 +294,13 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   /**
    * A node without a replica of the shard hears of its leader only if it asks the group. A known
-   * leader is asked now and then, too: its replica may have stopped on a node that lives, and
-   * messages to entities get no answer that would show it.
+   * leader is asked now and then, too, as messages to entities get no answer that would show its
+   * end.
    */
   private void seekLeader(int number, Place place) {
+    if (place.leadership.isOf(setup.store().self())) {
+      return;
+    }
     Shard shard = shard(number);
     long now = setup.store().clock().getAsLong();
     boolean isDue =
@@ -254,11 +318,12 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   }
 
   /**
-   * Returns the shard's host, which is started if need be, or null while an earlier one has not
-   * ended: entities never run twice on one node.
+   * Starts the shard's host if this node leads and has none. An earlier one must have ended:
+   * entities never run twice on one node.
    */
-  private @Nullable ActorRef<HostActor.Command> host(int shard, Place place) {
-    if (place.host == null && !place.isLeaving) {
+  private void startHost(int shard, Place place) {
+    boolean leads = place.leadership.isOf(setup.store().self());
+    if (leads && place.host == null && !place.isLeaving && place.handOver == null) {
       Shard group = shard(shard);
       Tenure tenure = new Tenure(setup.settings().leases(), setup.store().clock());
       ActorRef<HostActor.Command> host =
@@ -279,10 +344,10 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
                   "shard-" + shard + "-" + place.leadership.term());
       getContext().watchWith(host, new HostGone(shard));
       place.host = host;
+      place.hostId = random.nextLong(1, Long.MAX_VALUE);
       place.tenure = tenure;
       shareLimit();
     }
-    return place.host;
   }
 
   /** The shards that are led here have room for equally many entities, and for one at least. */
@@ -309,7 +374,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
             return finished;
           });
     }
-    flush(early);
+    early.drainTo(this::route);
     return this;
   }
 
@@ -323,17 +388,16 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     if (isNewTerm || !leads) {
       leave(place);
     }
-    goOn(changed.shard(), place);
+    startRemembered(changed.shard(), place);
+    place.route.leaderIs(changed.leadership().leader());
     return this;
   }
 
-  /** Serves what waits. Remembered entities start without a message, so their host does, too. */
-  private void goOn(int shard, Place place) {
-    boolean leads = place.leadership.isOf(setup.store().self());
-    if (setup.lifetimes().areRemembered() && leads && !place.mustWait()) {
-      host(shard, place);
+  /** Remembered entities start without a message, so their host does, too. */
+  private void startRemembered(int shard, Place place) {
+    if (setup.lifetimes().areRemembered()) {
+      startHost(shard, place);
     }
-    flush(place);
   }
 
   private void finishHandOver(int shard, Place place) {
@@ -351,7 +415,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     }
   }
 
-  /** Holds all messages from now on for the next leader, or until this node goes on. */
+  /** Takes no messages from now on, unless this node goes on leading. */
   private Behavior<Object> onHandOver(HandOver handOver) {
     Place place = place(handOver.shard());
     place.finished();
@@ -385,9 +449,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private Behavior<Object> onUndelivered(Undelivered undelivered) {
     Place place = place(undelivered.shard());
     place.isMoving = false;
-    heldCount += undelivered.messages().size();
-    place.held.addBefore(undelivered.messages());
-    goOn(undelivered.shard(), place);
+    undelivered.messages().forEach(this::giveBack);
     return this;
   }
 
@@ -400,34 +462,25 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     } else {
       place.host = null; // it failed: its next message starts another
     }
-    goOn(gone.shard(), place);
+    startRemembered(gone.shard(), place);
     return this;
   }
 
-  private void flush(Place place) {
-    if (!place.mustWait()) {
-      flush(place.held);
-    }
-  }
-
-  private void flush(HeldMessages held) {
-    List<EntityMessage> messages = held.takeAll();
-    heldCount -= messages.size();
-    messages.forEach(this::onMessage);
-  }
-
   private Behavior<Object> tryAgain() {
-    long deadline = setup.store().clock().getAsLong() - setup.settings().maxHeldTime().toNanos();
-    if (overflowed > 0) {
-      report(overflowed, "troupe.sharding.entities.max-held-messages wait already");
-      overflowed = 0;
-    }
-    drop(early.expire(deadline), "no shard table was found");
-    for (Place place : places.values()) {
-      drop(place.held.expire(deadline), "their shard had no leader that could be reached");
-      flush(place);
-    }
-    if (heldCount > 0) {
+    early.expire("no shard table was found");
+    places.forEach(
+        (shard, place) -> {
+          if (place.route.holdsMessages()) {
+            place.route.retry();
+            seekLeader(shard, place);
+          }
+        });
+    backlog.report();
+    return keepTrying();
+  }
+
+  private Behavior<Object> keepTrying() {
+    if (!backlog.isEmpty() && !timers.isTimerActive(new TryAgain())) {
       timers.startSingleTimer(new TryAgain(), TRY_AGAIN);
     }
     return this;
@@ -438,28 +491,5 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     org.apache.pekko.actor.ActorContext context = Adapter.toClassic(getContext());
     context.sender().tell(ShardStateActor.stats(setup.store(), setup.type()), context.self());
     return this;
-  }
-
-  private void hold(HeldMessages held, EntityMessage message) {
-    if (heldCount >= setup.settings().maxHeldMessages()) {
-      overflowed++;
-      return;
-    }
-    held.add(message);
-    heldCount++;
-    if (!timers.isTimerActive(new TryAgain())) {
-      timers.startSingleTimer(new TryAgain(), TRY_AGAIN);
-    }
-  }
-
-  private void drop(List<EntityMessage> messages, String why) {
-    if (!messages.isEmpty()) {
-      heldCount -= messages.size();
-      report(messages.size(), why);
-    }
-  }
-
-  private void report(int dropped, String why) {
-    LOG.warn("{} messages to entities of type {} are dropped: {}", dropped, setup.type(), why);
   }
 }

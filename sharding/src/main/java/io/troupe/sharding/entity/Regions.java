@@ -31,7 +31,7 @@ public final class Regions {
     this.system = system;
     this.settings = EntitySettings.read(system.settings().config());
     this.store = ShardedStore.get(system);
-    this.doors = new Doors(system, settings, store.clock());
+    this.doors = new Doors(system);
     this.state =
         system.systemActorOf(
             ShardStateActor.create(system, store), "troupe-shard-state", Props.empty());

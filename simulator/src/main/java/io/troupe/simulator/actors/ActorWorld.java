@@ -112,6 +112,8 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** The incarnation of each node's latest life that has introduced itself. */
   private final Map<NodeId, Long> incarnations = new HashMap<>();
 
+  private long parcels;
+
   /** The violation that an actor caused: if it were thrown there, the actor would just restart. */
   private @Nullable InvariantViolation violation;
 
@@ -280,14 +282,21 @@ abstract class ActorWorld<P> implements FaultyWorld {
     if (message instanceof Hello hello) {
       incarnations.put(from, hello.incarnation());
     }
-    network.send(from, to, new Parcel(sender.system(), path, message));
+    network.send(from, to, new Parcel(sender.system(), path, message, ++parcels));
   }
 
   private final class Delivery implements SimulatedNetwork.Receiver<Parcel> {
+    /** The number of the newest parcel with an order, by sender and receiver. */
+    private final Map<List<NodeId>, Long> newest = new HashMap<>();
+
+    /** A parcel that must keep its order, and was overtaken, is lost. */
     @Override
     public void receive(NodeId from, NodeId to, Parcel parcel) {
       ActorNode.Life<P> receiver = node(to).life();
-      if (receiver != null) {
+      boolean isOvertaken =
+          parcel.keepsOrder()
+              && newest.merge(List.of(from, to), parcel.number(), Math::max) > parcel.number();
+      if (receiver != null && !isOvertaken) {
         parcel.deliverTo(receiver.system());
       }
     }

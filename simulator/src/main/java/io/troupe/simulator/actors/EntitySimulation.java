@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * One run of the sharded store: ring, placement, shards, regions and entities are the real actors.
  * Clients at all nodes talk to a few entities while faults strike, and nodes are drained and
  * admitted. What clients saw must be linearizable (L1), {@link ShardChecks} must hold, and no
- * entity may run twice (I30). When all faults have ended, every entity must answer at every node,
- * and every shard must be where the table says, and nowhere else (L2).
+ * entity may run twice (I30) or get the requests of a node out of order (I31). When all faults have
+ * ended, every entity must answer at every node, and every shard must be where the table says, and
+ * nowhere else (L2).
  */
 public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private static final String CLIENTS = "clients";
@@ -56,6 +57,10 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   private final EntityClients clients;
   private final ShardOperator operator;
   private final Map<String, Host> newest = new HashMap<>();
+
+  /** The number of the last request that was begun, by entity and client. */
+  private final Map<String, Long> lastRequests = new HashMap<>();
+
   private final ShardChecks checks = new ShardChecks(this::fail);
   private long lastHost;
 
@@ -159,6 +164,19 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
       Host now = newest.get(entity);
       if (runsOnce && now != null && !now.equals(host)) {
         fail("I30", "entity " + entity + " runs on " + now.node() + ", and still on " + node);
+      }
+      if (runsOnce) {
+        checkOrder(request);
+      }
+    }
+
+    /** I31: an entity gets the requests of one node in the order in which they were made. */
+    private void checkOrder(String request) {
+      String[] parts = request.split("/", -1);
+      long number = Long.parseLong(parts[1]);
+      Long last = lastRequests.put(entity + "/" + parts[2], number);
+      if (last != null && last >= number) {
+        fail("I31", "entity " + entity + " gets " + request + " after request " + last);
       }
     }
 

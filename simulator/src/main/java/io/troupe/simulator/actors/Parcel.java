@@ -14,20 +14,24 @@ import org.apache.pekko.serialization.Serializers;
 /** A message from one node to an actor of another, as the bytes that Artery would send. */
 final class Parcel {
   static final String GATEWAY = "/system/troupe/gateway";
+  private static final String DOOR = "/system/troupe-entities";
 
   private final Object message;
   private final String path;
   private final int serializer;
   private final String manifest;
   private final Bytes bytes;
+  private final long number;
   private boolean hasArrived;
 
   /**
    * Serializes a message.
    *
    * @param path of the actor that is meant
+   * @param number is larger for later parcels
    */
-  Parcel(ActorSystem<?> sender, String path, Object message) {
+  Parcel(ActorSystem<?> sender, String path, Object message, long number) {
+    this.number = number;
     Serialization serialization = SerializationExtension.get(Adapter.toClassic(sender));
     Serializer chosen = serialization.findSerializerFor(message);
     this.message = message;
@@ -50,6 +54,15 @@ final class Parcel {
     ActorRefResolver.get(receiver)
         .<Object>resolveActorRef("pekko://" + receiver.name() + path)
         .tell(copy);
+  }
+
+  long number() {
+    return number;
+  }
+
+  /** Artery keeps the order of messages to one actor, and regions rely on that; Raft does not. */
+  boolean keepsOrder() {
+    return path.equals(DOOR);
   }
 
   /** Artery repeats no message, and requests of clients rely on that; Raft does not. */

@@ -61,8 +61,8 @@ class PlantedBugsTest {
         arguments(new OmittedCall("HostActor", "onLeave", "addAll"), 27),
         arguments(new OmittedCall("EntityActors", "ended", "forEach"), 6),
         arguments(new OmittedCall("RegionActor", "onLeader", "leave"), 1),
-        arguments(new OmittedCall("RegionActor", "onUndelivered", "addBefore"), 27),
-        arguments(new OmittedCall("RegionActor", "route", "seekLeader"), 3),
+        arguments(new OmittedCall("RegionActor", "onUndelivered", "forEach"), 27),
+        arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "changePart"), 3),
         arguments(new OmittedCall("RingCoordinatorActor", "onStatus", "changeMembers"), 3),
@@ -87,6 +87,20 @@ class PlantedBugsTest {
   void two_tables_of_the_store_in_one_epoch_are_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("RingMachine", "finish", "getEpoch");
     requireFound(bug, "violationOfEntities", 3, 60, "I29");
+  }
+
+  static Stream<Arguments> inRoutes() {
+    return Stream.of(
+        arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 1),
+        arguments(new OmittedCall("Route", "post", "merge"), 1),
+        arguments(new OmittedCall("RegionActor", "onToHost", "isHost", "true"), 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inRoutes")
+  void messages_of_the_store_out_of_order_are_found(OmittedCall bug, int firstSeed)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfEntities", firstSeed, 60, "I31");
   }
 
   static Stream<Arguments> inChangesOfMembers() {
