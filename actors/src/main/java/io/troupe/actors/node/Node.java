@@ -59,6 +59,7 @@ public final class Node {
   private final Map<GroupId, GroupHandle<?, ?, ?>> groups = new HashMap<>();
   private final Map<NodeId, MetNode> met = new ConcurrentHashMap<>();
   private final List<Callers<?, ?>> callers = new CopyOnWriteArrayList<>();
+  private volatile boolean hasEnded;
   private final GroupParts parts;
   private final ByteBudget requests;
   private @Nullable RunningNode running;
@@ -100,6 +101,7 @@ public final class Node {
     }
     NodeStart start = new NodeStart(system, surroundings, settings, direct, met);
     running = start.run(self, dataDir, isGuest, requests, this::careFor);
+    NodeStart.onEnd(system, this::endCallers);
     system
         .scheduler()
         .scheduleWithFixedDelay(
@@ -389,7 +391,14 @@ public final class Node {
   /** Has callers answered whom the actors do not answer. */
   private void careFor(Callers<?, ?> some) {
     callers.add(some);
-    NodeStart.onEnd(system, () -> some.end("the ActorSystem has ended"));
+    if (hasEnded) {
+      endCallers();
+    }
+  }
+
+  private void endCallers() {
+    hasEnded = true;
+    callers.forEach(some -> some.end("the ActorSystem has ended"));
   }
 
   /** The node leaves: passes on whatever it leads. */
