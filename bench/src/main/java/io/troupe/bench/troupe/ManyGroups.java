@@ -57,7 +57,7 @@ public final class ManyGroups implements ReplicatedSystem {
 
   /**
    * Returns the settings of so many groups. They stand in one object: the parser would copy that
-   * object for each line with a full path, which takes 18 s for 10,000.
+   * object for each line with a full path, in quadratic time.
    */
   private static String sections(int count) {
     return IntStream.range(0, count)
