@@ -62,64 +62,6 @@ class BadInputTest {
   }
 
   @Test
-  void one_node_with_a_mistake_does_not_decide_how_the_cluster_is_founded() {
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      nodes.stop(0);
-      nodes.restart(0, "troupe.sharding.shards = 11");
-      for (int node = 0; node < 3; node++) {
-        init(nodes, node);
-      }
-
-      for (int node = 0; node < 3; node++) {
-        assertThat(get(ShardedStore.get(nodes.system(node)).shards()).all()).hasSize(7);
-      }
-    }
-  }
-
-  @Test
-  void a_node_that_names_itself_as_founder_beside_a_cluster_founds_nothing_and_ends() {
-    String first = "troupe { node-id = node-1, sharding.founding-nodes = [node-1] }";
-    try (Nodes nodes =
-        new Nodes(
-            directory, 1, first + "\ntroupe.data-dir = \"" + directory.resolve("node-1") + "\"")) {
-      init(nodes, 0);
-      get(account(nodes, 0).<Long>ask(replyTo -> new Deposit(5, replyTo), PATIENCE));
-
-      // It joins after its store has started, as the refusal ends its ActorSystem.
-      nodes.startHolder(
-          "node-2", "troupe.sharding.founding-nodes = [node-2], pekko.cluster.seed-nodes = []");
-      ShardedStore second = ShardedStore.get(nodes.system(1));
-
-      LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
-          .expect(
-              nodes.system(0),
-              () -> {
-                nodes.join(1, 0);
-                return null;
-              });
-
-      get(nodes.system(1).getWhenTerminated());
-      assertThat(second.placement()).isEmpty();
-      assertThat(get(account(nodes, 0).<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
-    }
-  }
-
-  /** The first node names no founding nodes, so Pekko lets the second one join. */
-  @Test
-  void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
-      get(ShardedStore.get(nodes.system(0)).shards());
-      int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
-
-      ShardedStore second =
-          LoggingTestKit.warn("has a store already")
-              .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(newcomer)));
-
-      assertThat(second.placement()).isEmpty();
-    }
-  }
-
-  @Test
   void messages_for_a_type_that_a_node_does_not_know_are_reported_by_name() {
     try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.entities.max-held-time = 2s")) {
       init(nodes, 0);

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
@@ -208,10 +209,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private Behavior<Event> onTick() {
     if (!state.hasFounding() && isKeeper) {
-      getContext()
-          .pipeToSelf(
-              OtherStores.objection(getContext().getSystem(), Ring.nodes(setup.wanted())),
-              (objection, failure) -> new Propose(objection));
+      getContext().pipeToSelf(objection(), (objection, failure) -> new Propose(objection));
     }
     if (state.hasTable()) {
       join();
@@ -226,6 +224,17 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
               (status, failure) -> new StatusFound(Optional.ofNullable(status)));
     }
     return this;
+  }
+
+  /** Returns why this node must not found the cluster now, or empty if it may. */
+  private CompletionStage<Optional<String>> objection() {
+    return setup.settings().mayFound()
+        ? OtherStores.objection(getContext().getSystem(), Ring.nodes(setup.wanted()))
+        : CompletableFuture.completedStage(
+            Optional.of(
+                "this node has found no store, and troupe.sharding.may-found is off. Check"
+                    + " troupe.data-dir and the seed nodes. Switch it on only to begin with an"
+                    + " empty store"));
   }
 
   private Behavior<Event> propose(Optional<String> objection) {

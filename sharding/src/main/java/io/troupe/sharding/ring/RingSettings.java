@@ -22,6 +22,7 @@ import scala.jdk.javaapi.OptionConverters;
  * The cluster that a node wants to found, from {@code troupe.sharding}.
  *
  * @param members the founding nodes
+ * @param mayFound whether this node may found the cluster
  * @param weight of this node, if it is none of them
  * @param rack of this node, if it is none of them
  * @param movesAtOnce how many shards may be moving
@@ -29,6 +30,7 @@ import scala.jdk.javaapi.OptionConverters;
  */
 record RingSettings(
     List<RingMember> members,
+    boolean mayFound,
     KeySpace keys,
     int replicas,
     int weight,
@@ -92,6 +94,7 @@ record RingSettings(
       KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(config);
       return new RingSettings(
           members,
+          config.getBoolean("troupe.sharding.may-found"),
           keys,
           replicas(config),
           weight(config),
