@@ -73,7 +73,7 @@ class BadInputTest {
       LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
           .withMessageContains("type Account")
           .expect(
-              nodes.system(1),
+              nodes.system(0),
               () -> {
                 ReplicatedSharding.get(nodes.system(0))
                     .entityRefFor(Account.TYPE, entityId)

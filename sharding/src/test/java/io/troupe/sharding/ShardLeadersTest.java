@@ -12,10 +12,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +61,7 @@ class ShardLeadersTest {
   void messages_of_one_node_keep_their_order_while_leadership_is_handed_over() {
     try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 2")) {
       int guest = nodes.startGuest();
+      Set<Long> terms = ConcurrentHashMap.newKeySet();
       List<Sender> senders = new ArrayList<>();
       for (int node = 0; node <= guest; node++) {
         ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
@@ -63,16 +73,51 @@ class ShardLeadersTest {
         get(ShardedStore.get(nodes.system(node)).shards())
             .of("Account|anna")
             .group()
-            .watchLeader(leadership -> sender.deposit());
+            .watchLeader(
+                leadership -> {
+                  sender.deposit();
+                  terms.add(leadership.term());
+                });
       }
 
-      for (int round = 0; round < 10; round++) {
+      for (int round = 0; terms.size() < 10; round++) {
+        assertThat(round).as("rounds for ten terms").isLessThan(200);
         moveLeader(nodes, "Account|anna");
         for (int i = 0; i < 10; i++) {
           senders.forEach(Sender::deposit);
         }
         senders.forEach(sender -> assertThat(sender.answers.stream().map(Nodes::get)).isSorted());
       }
+    }
+  }
+
+  /** They are more than Artery's queue takes, and are held, as their type starts late. */
+  @Test
+  void a_node_that_ends_first_sends_the_messages_that_it_holds() throws InterruptedException {
+    int messages = 5_000;
+    CountDownLatch missing = new CountDownLatch(messages);
+    EntityTypeKey<String> type = EntityTypeKey.create(String.class, "counter");
+    Behavior<String> counter =
+        Behaviors.receiveMessage(
+            message -> {
+              missing.countDown();
+              return Behaviors.same();
+            });
+    try (Nodes nodes =
+        new Nodes(directory, 1, "pekko.coordinated-shutdown.run-by-actor-system-terminate = on")) {
+      ActorSystem<?> guest = nodes.system(nodes.startGuest());
+      get(ShardedStore.get(nodes.system(0)).shards());
+      get(ShardedStore.get(guest).shards());
+      ReplicatedSharding.get(guest).init(Entity.of(type, context -> counter));
+      for (int i = 0; i < messages; i++) {
+        ReplicatedSharding.get(guest).entityRefFor(type, "one").tell("count");
+      }
+
+      ReplicatedSharding.get(nodes.system(0)).init(Entity.of(type, context -> counter));
+      guest.terminate();
+
+      missing.await(Nodes.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      assertThat(missing.getCount()).isZero();
     }
   }
 

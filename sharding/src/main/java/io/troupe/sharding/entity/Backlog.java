@@ -57,6 +57,11 @@ final class Backlog {
     dropped.merge(why, 1, Integer::sum);
   }
 
+  /** Returns the number of messages that are held. */
+  int size() {
+    return held;
+  }
+
   /** Returns whether nothing is held, and nothing is left to report. */
   boolean isEmpty() {
     return held == 0 && dropped.isEmpty();

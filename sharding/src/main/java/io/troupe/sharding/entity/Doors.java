@@ -7,6 +7,7 @@ import io.troupe.sharding.entity.RegionMessage.HostFound;
 import io.troupe.sharding.entity.RegionMessage.Origin;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -18,6 +19,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** The way from one node's regions to another's. Thread-safe. */
 final class Doors {
   private static final String NAME = "troupe-entities";
+
+  /** So many addresses are cached. Guests may have a new one at each start. */
+  private static final int MOST_DOORS = 4096;
 
   private final Troupe troupe;
   private final Map<String, Consumer<Object>> doors = new ConcurrentHashMap<>();
@@ -34,12 +38,17 @@ final class Doors {
     regions.put(type, region);
   }
 
-  /** Sends to the region on another node. The message is lost if that node has not been met. */
-  void send(NodeId node, RegionMessage message) {
-    troupe.addressOf(node).map(this::doorAt).ifPresent(door -> door.accept(message));
+  /** Sends to the region on another node. Returns false if its address is not known. */
+  boolean send(NodeId node, RegionMessage message) {
+    Optional<String> address = troupe.addressOf(node);
+    address.ifPresent(at -> doorAt(at).accept(message));
+    return address.isPresent();
   }
 
   private Consumer<Object> doorAt(String address) {
+    if (doors.size() > MOST_DOORS) {
+      doors.clear();
+    }
     return doors.computeIfAbsent(
         address, at -> troupe.surroundings().actorAt(at, "/system/" + NAME));
   }

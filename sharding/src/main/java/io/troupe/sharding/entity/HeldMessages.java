@@ -25,9 +25,9 @@ final class HeldMessages {
     return held.isEmpty();
   }
 
-  /** Gives all messages to {@code next}, which must not add any. */
-  void drainTo(Consumer<EntityMessage> next) {
-    while (!held.isEmpty()) {
+  /** Gives the oldest messages to {@code next}, which must not add any. */
+  void drainTo(int most, Consumer<EntityMessage> next) {
+    for (int i = 0; i < most && !held.isEmpty(); i++) {
       backlog.release();
       next.accept(held.remove());
     }

@@ -14,6 +14,7 @@ import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.ShardedStore.Shards;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,9 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   /** A leader that gets messages from here is asked so often whether it still leads. */
   private static final Duration CHECK_LEADER = Duration.ofSeconds(1);
 
+  /** A node that ends gives up the messages that it holds if they get no fewer in this time. */
+  private static final Duration FLUSH = Duration.ofSeconds(2);
+
   private record Known(Shards shards) {}
 
   private record LeaderChanged(int shard, Leadership leadership) {}
@@ -73,6 +77,11 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished) {}
 
   private record HandOverTimeout(int shard, boolean mayRefuse) {}
+
+  /** This node ends. Completes when the messages that were sent here have left, or after a time. */
+  record Flush(CompletableFuture<Done> done) {}
+
+  private record FlushTimeout(int heldBefore) {}
 
   private record TryAgain() {}
 
@@ -101,7 +110,13 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     private @Nullable ActorRef<HostActor.Command> host;
     private long hostId;
     private @Nullable Tenure tenure;
+
+    /** Whether a host that leaves has not given back its messages yet. */
     private boolean isMoving;
+
+    /** The messages that came meanwhile. They go back behind those of the host. */
+    private final List<ToHost> late = new ArrayList<>();
+
     private boolean isLeaving;
     private boolean isSeeking;
     private long nextSeekNanos = Long.MIN_VALUE;
@@ -132,6 +147,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private final HeldMessages early;
   private final Map<Integer, Place> places = new HashMap<>();
   private @Nullable Shards shards;
+  private @Nullable CompletableFuture<Done> flushed;
   private long lastNumber;
 
   private RegionActor(
@@ -179,6 +195,8 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
         .onMessage(HandOver.class, this::onHandOver)
         .onMessage(HandOverTimeout.class, this::onHandOverTimeout)
         .onMessage(LeaderSought.class, this::onLeaderSought)
+        .onMessage(Flush.class, this::onFlush)
+        .onMessage(FlushTimeout.class, this::onFlushTimeout)
         .onMessage(TryAgain.class, again -> tryAgain())
         .onMessage(ShardRegion.GetShardRegionStats$.class, get -> onGetStats())
         .onAnyMessage(this::onEnvelope)
@@ -239,7 +257,10 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   /** A message for a host of this node does not pass the region's mailbox again. */
   private void post(NodeId node, RegionMessage message) {
     if (!node.equals(routes.self())) {
-      setup.doors().send(node, message);
+      if (!setup.doors().send(node, message) && message instanceof Returned) {
+        backlog.drop("their shard has moved, and the node that sent them is gone");
+        keepTrying();
+      }
     } else if (message instanceof ToHost sent) {
       onToHost(sent);
     } else {
@@ -251,6 +272,8 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     Place place = place(sent.origin().shard());
     if (place.host != null && place.isHost(sent.host())) {
       place.host.tell(new HostActor.Deliver(sent));
+    } else if (place.isMoving && place.late.size() < setup.settings().maxHeldMessages()) {
+      place.late.add(sent);
     } else {
       giveBack(sent);
     }
@@ -276,7 +299,8 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private Behavior<Object> onHostFound(HostFound found) {
     Place place = place(found.origin().shard());
     place.route.onHostFound(found);
-    if (found.hasType() && place.route.holdsMessages()) {
+    boolean mayHaveMoved = found.host() == RegionMessage.NO_HOST && found.hasType();
+    if (mayHaveMoved && place.route.holdsMessages() && !shard(found.origin().shard()).isHere()) {
       place.nextSeekNanos = Long.MIN_VALUE;
       seekLeader(found.origin().shard(), place);
     }
@@ -374,7 +398,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
             return finished;
           });
     }
-    early.drainTo(this::route);
+    early.drainTo(Integer.MAX_VALUE, this::route);
     return this;
   }
 
@@ -390,7 +414,10 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     }
     startRemembered(changed.shard(), place);
     place.route.leaderIs(changed.leadership().leader());
-    return this;
+    if (place.route.holdsMessages()) {
+      seekLeader(changed.shard(), place);
+    }
+    return place.route.isBusy() ? tryAgainSoon() : this;
   }
 
   /** Remembered entities start without a message, so their host does, too. */
@@ -448,9 +475,15 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private Behavior<Object> onUndelivered(Undelivered undelivered) {
     Place place = place(undelivered.shard());
-    place.isMoving = false;
     undelivered.messages().forEach(this::giveBack);
+    endMove(place);
     return this;
+  }
+
+  private void endMove(Place place) {
+    place.isMoving = false;
+    place.late.forEach(this::giveBack);
+    place.late.clear();
   }
 
   private Behavior<Object> onHostGone(HostGone gone) {
@@ -458,7 +491,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     if (place.isLeaving) {
       finishHandOver(gone.shard(), place);
       place.isLeaving = false;
-      place.isMoving = false; // if it had failed before it could say what was undelivered
+      endMove(place); // if it had failed before it could say what was undelivered
     } else {
       place.host = null; // it failed: its next message starts another
     }
@@ -470,17 +503,45 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     early.expire("no shard table was found");
     places.forEach(
         (shard, place) -> {
-          if (place.route.holdsMessages()) {
+          if (place.route.isBusy()) {
             place.route.retry();
             seekLeader(shard, place);
           }
         });
     backlog.report();
+    if (!early.isEmpty() || places.values().stream().anyMatch(place -> place.route.isBusy())) {
+      return tryAgainSoon();
+    } else if (flushed != null) {
+      flushed.complete(Done.getInstance());
+    }
     return keepTrying();
   }
 
+  private Behavior<Object> onFlush(Flush flush) {
+    flushed = flush.done();
+    places.values().forEach(place -> place.route.checkHost());
+    timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH);
+    return tryAgain();
+  }
+
+  private Behavior<Object> onFlushTimeout(FlushTimeout timeout) {
+    if (backlog.size() < timeout.heldBefore()) {
+      timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH);
+    } else if (flushed != null && flushed.complete(Done.getInstance()) && backlog.size() > 0) {
+      LOG.warn(
+          "this node ends while {} messages to entities of type {} wait for a leader",
+          backlog.size(),
+          setup.type());
+    }
+    return this;
+  }
+
   private Behavior<Object> keepTrying() {
-    if (!backlog.isEmpty() && !timers.isTimerActive(new TryAgain())) {
+    return backlog.isEmpty() ? this : tryAgainSoon();
+  }
+
+  private Behavior<Object> tryAgainSoon() {
+    if (!timers.isTimerActive(new TryAgain())) {
       timers.startSingleTimer(new TryAgain(), TRY_AGAIN);
     }
     return this;

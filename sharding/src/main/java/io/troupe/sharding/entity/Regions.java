@@ -5,7 +5,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -62,6 +65,15 @@ public final class Regions {
             actorName(type),
             Props.empty());
     doors.add(type, region);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
+            actorName(type),
+            () -> {
+              CompletableFuture<Done> done = new CompletableFuture<>();
+              region.tell(new RegionActor.Flush(done));
+              return done;
+            });
     return region;
   }
 

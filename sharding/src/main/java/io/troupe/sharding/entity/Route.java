@@ -30,6 +30,9 @@ final class Route {
   /** After messages to more entities than this, all that a silent node returns is dropped. */
   static final int MOST_ENTITIES = 4096;
 
+  /** So many held messages go out before the route waits for an answer: Artery's queue is short. */
+  static final int MOST_AT_ONCE = 256;
+
   private static final String NO_LEADER = "their shard had no leader that could be reached";
 
   /**
@@ -90,6 +93,18 @@ final class Route {
     return !held.isEmpty();
   }
 
+  /** Returns whether the route holds messages or waits for the node of its last host. */
+  boolean isBusy() {
+    return holdsMessages() || (host != null && question != null);
+  }
+
+  /** Keeps the route busy until the messages that it has sent have arrived or come back. */
+  void checkHost() {
+    if (host != null) {
+      ask(host.node());
+    }
+  }
+
   void leaderIs(Optional<NodeId> now) {
     leader = now.orElse(null);
     question = null;
@@ -136,10 +151,13 @@ final class Route {
               ? null
               : new Host(question.node(), found.origin(), found.host()));
       advance();
+    } else if (host != null && isCurrent(host)) {
+      question = null;
+      advance();
     }
   }
 
-  /** Repeats the open question. Call it at intervals while the route holds messages. */
+  /** Repeats the open question. Call it at intervals while the route is busy. */
   void retry() {
     if (question != null) {
       retries++;
@@ -156,8 +174,11 @@ final class Route {
         ask(leader);
       }
     } else if (takesMessages(last)) {
-      held.drainTo(message -> post(last, message));
-    } else if (holdsMessages() && isSilent(last.node())) {
+      held.drainTo(MOST_AT_ONCE, message -> post(last, message));
+      if (holdsMessages()) {
+        ask(last.node());
+      }
+    } else if (isSilent(last.node())) {
       silent = new SilentHost(last.origin(), newestSentNanos, new HashMap<>());
       use(null);
       advance();
@@ -167,6 +188,10 @@ final class Route {
   }
 
   private boolean takesMessages(Host last) {
+    return question == null && isCurrent(last);
+  }
+
+  private boolean isCurrent(Host last) {
     return !hasHostLeft && last.node().equals(leader);
   }
 

@@ -26,7 +26,7 @@ class RouteTest {
   private static final NodeId OLD = new NodeId("old");
   private static final NodeId NEXT = new NodeId("next");
   private static final Duration LONGEST = Duration.ofSeconds(30);
-  private static final int MOST_HELD = 5;
+  private static final int MOST_HELD = Route.MOST_AT_ONCE + 5;
 
   private final Map<NodeId, Origin> questions = new HashMap<>();
   private final Map<NodeId, List<ToHost>> got =
@@ -146,14 +146,36 @@ class RouteTest {
   }
 
   @Test
-  void held_messages_are_bounded() {
+  void held_messages_are_bounded_and_go_out_in_parts() {
     route.leaderIs(Optional.of(NEXT));
     IntStream.rangeClosed(0, MOST_HELD).forEach(i -> send("c-" + i));
 
     answer(OLD, NO_HOST);
     answer(NEXT, 2);
+    send("c-last");
+    assertThat(gotBy(NEXT)).hasSize(Route.MOST_AT_ONCE);
 
-    assertThat(gotBy(NEXT)).hasSize(MOST_HELD).startsWith("c-0");
+    answer(NEXT, 2);
+    assertThat(gotBy(NEXT)).hasSize(MOST_HELD + 1).startsWith("c-0").endsWith("c-last");
+  }
+
+  @Test
+  void a_question_that_was_lost_is_repeated() {
+    giveBack("a-2");
+    Origin lost = questions.remove(OLD);
+
+    route.retry();
+
+    assertThat(question(OLD)).isEqualTo(lost);
+  }
+
+  @Test
+  void a_route_that_checks_its_host_is_busy_until_the_answer() {
+    route.checkHost();
+    assertThat(route.isBusy()).isTrue();
+
+    answer(OLD, 1);
+    assertThat(route.isBusy()).isFalse();
   }
 
   private void failOver() {
