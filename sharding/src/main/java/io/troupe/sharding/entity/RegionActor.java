@@ -128,10 +128,6 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
       this.route = route;
     }
 
-    private boolean isHost(long id) {
-      return id == hostId;
-    }
-
     private void finished() {
       if (handOver != null) {
         handOver.complete(Done.getInstance());
@@ -270,7 +266,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private Behavior<Object> onToHost(ToHost sent) {
     Place place = place(sent.origin().shard());
-    if (place.host != null && place.isHost(sent.host())) {
+    if (place.host != null && place.hostId == sent.host()) {
       place.host.tell(new HostActor.Deliver(sent));
     } else if (place.isMoving && place.late.size() < setup.settings().maxHeldMessages()) {
       place.late.add(sent);

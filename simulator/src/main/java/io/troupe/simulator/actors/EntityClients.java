@@ -1,11 +1,14 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.sharding.store.ShardedStore;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.ClientHistory;
 import io.troupe.simulator.group.Registers;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
@@ -13,6 +16,10 @@ import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 /** Clients at all nodes, who write to entities and read from them, and remember the answers. */
 final class EntityClients {
   static final int ENTITIES = 4;
+
+  private static final int BURST = 6;
+  private static final long BURST_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long MOST_BETWEEN_BURSTS_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final EntitySimulation world;
   private final RandomGenerator random;
@@ -42,6 +49,35 @@ final class EntityClients {
       long pause = random.nextLong(2 * intervalNanos);
       world.time().after(pause, () -> keepBusy(intervalNanos, endNanos));
     }
+  }
+
+  /**
+   * Has an entity's shard handed over now and then, until {@code endNanos}, while one node asks
+   * that entity many times. Other requests are too rare to be under way at that moment.
+   */
+  void keepMeetingHandOvers(long endNanos) {
+    if (world.time().nowNanos() + BURST_NANOS < endNanos) {
+      int entity = random.nextInt(ENTITIES);
+      int sender = random.nextInt(world.all().size());
+      for (int i = 0; i < BURST; i++) {
+        world
+            .time()
+            .after(random.nextLong(BURST_NANOS), () -> ask(world.all().get(sender), entity));
+      }
+      world
+          .time()
+          .after(BURST_NANOS / 3, () -> world.all().forEach(node -> handOver(node, entity)));
+      world
+          .time()
+          .after(random.nextLong(MOST_BETWEEN_BURSTS_NANOS), () -> keepMeetingHandOvers(endNanos));
+    }
+  }
+
+  private static void handOver(ActorNode<?> node, int entity) {
+    Optional.ofNullable(node.life())
+        .map(life -> ShardedStore.get(life.system()).shards().toCompletableFuture().getNow(null))
+        .map(shards -> shards.of(RegisterEntity.KEY.name() + "|" + entity).group())
+        .ifPresent(group -> group.transferLeadership(Optional.empty()));
   }
 
   /** Asks an entity for something at a node; returns the request's number, or 0 if it is down. */

@@ -203,6 +203,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   @Override
   void begin() {
     clients.keepBusy(scenario.operationIntervalNanos(), scenario.horizonNanos());
+    if (new Seed(scenario.recipe().seed()).stream("hand-overs").nextBoolean()) {
+      clients.keepMeetingHandOvers(scenario.horizonNanos());
+    }
     if (scenario.moves()) {
       operator.keepDraining(scenario.horizonNanos());
     }

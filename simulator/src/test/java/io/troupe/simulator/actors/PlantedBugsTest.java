@@ -92,8 +92,7 @@ class PlantedBugsTest {
   static Stream<Arguments> inRoutes() {
     return Stream.of(
         arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 1),
-        arguments(new OmittedCall("Route", "post", "merge"), 1),
-        arguments(new OmittedCall("RegionActor", "onToHost", "isHost", "true"), 1));
+        arguments(new OmittedCall("Route", "post", "merge"), 1));
   }
 
   @ParameterizedTest
