@@ -487,7 +487,7 @@
         <tests.tags>soak</tests.tags>
         <tests.excludedTags></tests.excludedTags>
         <!-- Each uses all cores, and some say how long clients waited. -->
-        <tests.parallelism>1</tests.parallelism>
+        <tests.concurrent>false</tests.concurrent>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
       </properties>
     </profile>
