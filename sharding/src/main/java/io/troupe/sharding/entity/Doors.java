@@ -60,7 +60,7 @@ final class Doors {
     if (region != null) {
       region.tell(message);
     } else if (message instanceof FindHost) {
-      send(origin.node(), new HostFound(origin, RegionMessage.NO_HOST, false));
+      send(origin.node(), new HostFound(origin, RegionMessage.NO_HOST, false, Optional.empty()));
     } else if (message instanceof ToHost sent) {
       send(origin.node(), sent.returned());
     }

@@ -13,6 +13,7 @@ import io.troupe.sharding.entity.RegionMessage.ToHost;
 import io.troupe.sharding.entity.proto.RegionEnvelope;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
@@ -55,6 +56,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
             .setQuestion(origin.question());
     if (object instanceof HostFound found) {
       envelope.setHost(found.host()).setHasType(found.hasType());
+      found.leader().map(NodeId::value).ifPresent(envelope::setLeader);
     } else if (object instanceof ToHost sent) {
       write(sent.message(), envelope.setHost(sent.host()));
     } else if (object instanceof Returned returned) {
@@ -96,7 +98,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
       RegionEnvelope read = RegionEnvelope.parseFrom(bytes);
       return switch (manifest) {
         case "F" -> new FindHost(origin(read));
-        case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType());
+        case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType(), leader(read));
         case "T" -> new ToHost(origin(read), read.getHost(), message(read));
         case "R" -> new Returned(origin(read), message(read));
         default ->
@@ -113,6 +115,10 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   private static Origin origin(RegionEnvelope read) {
     return new Origin(
         read.getType(), read.getShard(), new NodeId(read.getNode()), read.getQuestion());
+  }
+
+  private static Optional<NodeId> leader(RegionEnvelope read) {
+    return Optional.of(read.getLeader()).filter(name -> !name.isEmpty()).map(NodeId::new);
   }
 
   private EntityMessage message(RegionEnvelope read) {

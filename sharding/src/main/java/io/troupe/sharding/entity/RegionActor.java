@@ -287,19 +287,16 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     if (!place.isMoving) {
       startHost(origin.shard(), place);
       long host = place.host == null ? RegionMessage.NO_HOST : place.hostId;
-      post(origin.node(), new HostFound(origin, host, true));
+      post(origin.node(), new HostFound(origin, host, true, place.leadership.leader()));
+      if (shards != null) {
+        seekLeader(origin.shard(), place);
+      }
     }
     return this;
   }
 
   private Behavior<Object> onHostFound(HostFound found) {
-    Place place = place(found.origin().shard());
-    place.route.onHostFound(found);
-    boolean mayHaveMoved = found.host() == RegionMessage.NO_HOST && found.hasType();
-    if (mayHaveMoved && place.route.holdsMessages() && !shard(found.origin().shard()).isHere()) {
-      place.nextSeekNanos = Long.MIN_VALUE;
-      seekLeader(found.origin().shard(), place);
-    }
+    place(found.origin().shard()).route.onHostFound(found);
     return this;
   }
 

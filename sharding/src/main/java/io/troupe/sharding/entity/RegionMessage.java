@@ -1,6 +1,7 @@
 package io.troupe.sharding.entity;
 
 import io.troupe.protocols.NodeId;
+import java.util.Optional;
 
 /** The messages between a {@link Route} and the region that hosts its shard's entities. */
 sealed interface RegionMessage {
@@ -27,8 +28,10 @@ sealed interface RegionMessage {
    *
    * @param host its id, or {@link #NO_HOST}
    * @param hasType whether the node has started the type
+   * @param leader of the shard, as the node knows it
    */
-  record HostFound(Origin origin, long host, boolean hasType) implements RegionMessage {}
+  record HostFound(Origin origin, long host, boolean hasType, Optional<NodeId> leader)
+      implements RegionMessage {}
 
   /** A message that only this host may deliver. */
   record ToHost(Origin origin, long host, EntityMessage message) implements RegionMessage {

@@ -64,7 +64,13 @@ final class Route {
   private final Setup setup;
   private final int shard;
   private final HeldMessages held;
-  private @Nullable NodeId leader;
+  private @Nullable NodeId knownLeader;
+
+  /**
+   * The leader that another node has named since. A replica that was just removed hears of none.
+   */
+  private @Nullable NodeId namedLeader;
+
   private @Nullable Host host;
   private boolean hasHostLeft;
   private @Nullable SilentHost silent;
@@ -81,7 +87,8 @@ final class Route {
 
   /** Sends a message, or holds it. */
   void send(EntityMessage message) {
-    if (host != null && takesMessages(host)) {
+    forgetSilentLeader();
+    if (host != null && takesMessages(host) && held.isEmpty()) {
       post(host, message);
     } else {
       held.add(message);
@@ -106,7 +113,8 @@ final class Route {
   }
 
   void leaderIs(Optional<NodeId> now) {
-    leader = now.orElse(null);
+    knownLeader = now.orElse(null);
+    namedLeader = null;
     question = null;
     whyHeld = NO_LEADER;
     advance();
@@ -145,15 +153,39 @@ final class Route {
                 + question.node()
                 + " leads their shard, but has not called ReplicatedSharding.init for that type."
                 + " Call it on every node that holds shards";
-    if (found.host() != (host == null ? RegionMessage.NO_HOST : host.id())) {
-      use(
-          found.host() == RegionMessage.NO_HOST
-              ? null
-              : new Host(question.node(), found.origin(), found.host()));
+    NodeId asked = question.node();
+    if (found.host() == RegionMessage.NO_HOST) {
+      onNoHost(asked, found.leader());
+    } else if (host == null || host.id() != found.host()) {
+      use(new Host(asked, found.origin(), found.host()));
       advance();
-    } else if (host != null && isCurrent(host)) {
+    } else if (isCurrent(host)) {
       question = null;
       advance();
+    }
+  }
+
+  /** Nodes may name each other for a while, so a search goes on only with the next retry. */
+  private void onNoHost(NodeId asked, Optional<NodeId> itsLeader) {
+    if (asked.equals(leader())) {
+      namedLeader = itsLeader.orElse(null);
+    }
+    if (host != null) {
+      use(null);
+      advance();
+    } else if (!asked.equals(leader())) {
+      question = null;
+    }
+  }
+
+  private @Nullable NodeId leader() {
+    return namedLeader == null ? knownLeader : namedLeader;
+  }
+
+  private void forgetSilentLeader() {
+    if (namedLeader != null && isSilent(namedLeader)) {
+      namedLeader = null;
+      question = null;
     }
   }
 
@@ -168,6 +200,8 @@ final class Route {
 
   private void advance() {
     held.expire(whyHeld);
+    forgetSilentLeader();
+    NodeId leader = leader();
     Host last = host;
     if (last == null) {
       if (leader != null && holdsMessages()) {
@@ -192,7 +226,7 @@ final class Route {
   }
 
   private boolean isCurrent(Host last) {
-    return !hasHostLeft && last.node().equals(leader);
+    return !hasHostLeft && last.node().equals(leader());
   }
 
   private boolean isSilent(NodeId node) {

@@ -85,7 +85,7 @@ class RouteTest {
     route.leaderIs(Optional.of(NEXT));
     send("a-3");
 
-    route.onHostFound(new HostFound(earlier, NO_HOST, true));
+    route.onHostFound(new HostFound(earlier, NO_HOST, true, Optional.empty()));
 
     assertThat(questions).doesNotContainKey(NEXT);
   }
@@ -178,6 +178,20 @@ class RouteTest {
     assertThat(route.isBusy()).isFalse();
   }
 
+  @Test
+  void the_route_follows_the_leader_that_the_last_one_names_while_that_is_reachable() {
+    giveBack("a-2");
+    route.onHostFound(new HostFound(question(OLD), NO_HOST, true, Optional.of(NEXT)));
+    answer(NEXT, 2);
+
+    reachable.remove(NEXT);
+    send("a-3");
+    answer(OLD, 3);
+
+    assertThat(gotBy(NEXT)).containsExactly("a-2");
+    assertThat(gotBy(OLD)).endsWith("a-3");
+  }
+
   private void failOver() {
     reachable.remove(OLD);
     route.leaderIs(Optional.of(NEXT));
@@ -201,7 +215,7 @@ class RouteTest {
   }
 
   private void answer(NodeId node, long host) {
-    route.onHostFound(new HostFound(question(node), host, true));
+    route.onHostFound(new HostFound(question(node), host, true, Optional.empty()));
   }
 
   private void giveBack(String... texts) {

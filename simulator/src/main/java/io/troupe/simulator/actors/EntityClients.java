@@ -30,7 +30,6 @@ final class EntityClients {
   private final Map<Long, Long> waiting = new LinkedHashMap<>();
 
   private long lastId;
-  private long longestWaitNanos;
 
   EntityClients(EntitySimulation world, RandomGenerator random) {
     this.world = world;
@@ -103,7 +102,7 @@ final class EntityClients {
       world.fail("I19", "request " + id + " was answered twice");
       return;
     }
-    longestWaitNanos = Math.max(longestWaitNanos, world.time().nowNanos() - askedNanos);
+    world.checkWait(id, askedNanos);
     world.trace().record("client", "is answered", id + ": " + before);
     world.successes().add();
     coverage.count(
@@ -120,10 +119,5 @@ final class EntityClients {
   /** Returns the requests without an answer, and when they were made. */
   Map<Long, Long> waiting() {
     return waiting;
-  }
-
-  /** Returns how long the slowest answer took. */
-  long longestWaitNanos() {
-    return longestWaitNanos;
   }
 }

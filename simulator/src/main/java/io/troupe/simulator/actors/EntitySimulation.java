@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private static final String CLIENTS = "clients";
+  private static final Duration FOUNDING = Duration.ofSeconds(4);
+  private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
   private static final long BETWEEN_PROBES_NANOS = Duration.ofMillis(200).toNanos();
 
   /** An entity's life on a node; a later one has a larger number. */
@@ -214,6 +216,15 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   @Override
   void renew(ActorNode<ActorRef<ShardingEnvelope<String>>> node) {
     operator.renew(node.id());
+  }
+
+  /** L7: without faults, no request to a founded store waits long, however its shards move. */
+  void checkWait(long request, long askedNanos) {
+    Duration waited =
+        Duration.ofNanos(time().nowNanos() - Math.max(askedNanos, FOUNDING.toNanos()));
+    if (scenario.isCalm() && waited.compareTo(LONGEST_WAIT) > 0) {
+      fail("L7", "request " + request + " waited for " + waited.toMillis() + " ms");
+    }
   }
 
   /** Returns the names of all groups. */

@@ -63,6 +63,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("RegionActor", "onLeader", "leave"), 1),
         arguments(new OmittedCall("RegionActor", "onUndelivered", "forEach"), 27),
         arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
+        arguments(new OmittedCall("Route", "onNoHost", "orElse"), 92),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "changePart"), 3),
         arguments(new OmittedCall("RingCoordinatorActor", "onStatus", "changeMembers"), 3),
