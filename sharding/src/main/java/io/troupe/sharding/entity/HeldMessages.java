@@ -21,6 +21,10 @@ final class HeldMessages {
     }
   }
 
+  int size() {
+    return held.size();
+  }
+
   boolean isEmpty() {
     return held.isEmpty();
   }

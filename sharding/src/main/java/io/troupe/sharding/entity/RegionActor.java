@@ -223,8 +223,8 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     return this;
   }
 
-  private Behavior<Object> accept(String entityId, Object message) {
-    if (entityId.isEmpty()) {
+  private Behavior<Object> accept(@Nullable String entityId, Object message) {
+    if (entityId == null || entityId.isEmpty()) {
       LOG.error(
           "a message to an entity of type {} is dropped, as its id is empty: {}",
           setup.type(),
@@ -502,6 +502,9 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
           }
         });
     backlog.report();
+    if (flushed != null && !flushed.isDone()) {
+      places.values().forEach(place -> place.route.checkHost());
+    }
     if (!early.isEmpty() || places.values().stream().anyMatch(place -> place.route.isBusy())) {
       return tryAgainSoon();
     } else if (flushed != null) {
@@ -512,7 +515,6 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private Behavior<Object> onFlush(Flush flush) {
     flushed = flush.done();
-    places.values().forEach(place -> place.route.checkHost());
     timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH);
     return tryAgain();
   }

@@ -76,6 +76,8 @@ final class Route {
   private @Nullable SilentHost silent;
   private @Nullable Question question;
   private int retries;
+  private int heldAfterPart;
+  private boolean hasSentSinceQuestion;
   private long newestSentNanos = Long.MIN_VALUE;
   private String whyHeld = NO_LEADER;
 
@@ -107,7 +109,7 @@ final class Route {
 
   /** Keeps the route busy until the messages that it has sent have arrived or come back. */
   void checkHost() {
-    if (host != null) {
+    if (host != null && hasSentSinceQuestion) {
       ask(host.node());
     }
   }
@@ -154,6 +156,9 @@ final class Route {
                 + " leads their shard, but has not called ReplicatedSharding.init for that type."
                 + " Call it on every node that holds shards";
     NodeId asked = question.node();
+    if (leader() == null) {
+      namedLeader = found.leader().orElse(null);
+    }
     if (found.host() == RegionMessage.NO_HOST) {
       onNoHost(asked, found.leader());
     } else if (host == null || host.id() != found.host()) {
@@ -185,7 +190,9 @@ final class Route {
   private void forgetSilentLeader() {
     if (namedLeader != null && isSilent(namedLeader)) {
       namedLeader = null;
-      question = null;
+      if (host == null) {
+        question = null;
+      }
     }
   }
 
@@ -208,16 +215,23 @@ final class Route {
         ask(leader);
       }
     } else if (takesMessages(last)) {
-      held.drainTo(MOST_AT_ONCE, message -> post(last, message));
-      if (holdsMessages()) {
-        ask(last.node());
-      }
+      sendHeld(last);
     } else if (isSilent(last.node())) {
       silent = new SilentHost(last.origin(), newestSentNanos, new HashMap<>());
       use(null);
       advance();
     } else {
       ask(last.node());
+    }
+  }
+
+  /** Also sends as many as have come since the last part, so that the route catches up. */
+  private void sendHeld(Host to) {
+    int added = heldAfterPart == 0 ? 0 : Math.max(0, held.size() - heldAfterPart);
+    held.drainTo(MOST_AT_ONCE + added, message -> post(to, message));
+    heldAfterPart = held.size();
+    if (holdsMessages()) {
+      ask(to.node());
     }
   }
 
@@ -236,6 +250,7 @@ final class Route {
 
   private void use(@Nullable Host next) {
     host = next;
+    heldAfterPart = 0;
     hasHostLeft = false;
     question = null;
   }
@@ -246,6 +261,7 @@ final class Route {
       Origin origin = new Origin(setup.type(), shard, setup.self(), setup.questions().getAsLong());
       question = new Question(node, origin);
       retries = 0;
+      hasSentSinceQuestion = false;
       setup.post().accept(node, new FindHost(origin));
     }
   }
@@ -258,6 +274,7 @@ final class Route {
         silent = null;
       }
     }
+    hasSentSinceQuestion = true;
     newestSentNanos = Math.max(newestSentNanos, message.sinceNanos());
     setup.post().accept(to.node(), new ToHost(to.origin(), to.id(), message));
   }

@@ -29,6 +29,7 @@ class RegionActorTest {
           new Regions(kit.system())
               .init(Entity.of(EntityTypeKey.create(String.class, "type"), context -> entity))
               .unsafeUpcast();
+      region.tell(new ShardingEnvelope<>(null, "does not end the region"));
       region.tell(new ShardingEnvelope<>("a", "first"));
       got.expectMessage("first");
       ShardedStore store = ShardedStore.get(kit.system());

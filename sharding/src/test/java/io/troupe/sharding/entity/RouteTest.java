@@ -192,6 +192,28 @@ class RouteTest {
     assertThat(gotBy(OLD)).endsWith("a-3");
   }
 
+  @Test
+  void a_node_that_knows_no_leader_goes_on_with_the_one_that_its_host_names() {
+    route.leaderIs(Optional.empty());
+    send("a-3");
+
+    route.onHostFound(new HostFound(question(OLD), 1, true, Optional.of(OLD)));
+
+    assertThat(gotBy(OLD)).endsWith("a-3");
+  }
+
+  @Test
+  void the_route_catches_up_while_more_messages_come() {
+    giveBack("a-2");
+    IntStream.range(0, Route.MOST_AT_ONCE).forEach(i -> send("c-" + i));
+    answer(OLD, 2);
+    IntStream.range(0, Route.MOST_AT_ONCE).forEach(i -> send("d-" + i));
+
+    answer(OLD, 2);
+
+    assertThat(route.isBusy()).isFalse();
+  }
+
   private void failOver() {
     reachable.remove(OLD);
     route.leaderIs(Optional.of(NEXT));
