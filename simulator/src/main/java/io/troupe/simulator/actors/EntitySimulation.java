@@ -42,7 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private static final String CLIENTS = "clients";
   private static final Duration FOUNDING = Duration.ofSeconds(4);
-  private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
+
+  /** A leader that a new replica has voted for may have to wait for the time of a lease. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+
   private static final long BETWEEN_PROBES_NANOS = Duration.ofMillis(200).toNanos();
 
   /** An entity's life on a node; a later one has a larger number. */
