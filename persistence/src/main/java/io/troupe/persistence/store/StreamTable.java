@@ -18,7 +18,7 @@ final class StreamTable {
       return new EventStream(persistenceId, 0, false, 0, 0);
     }
     long deletedTo = deletedTo(number);
-    long highestNr = Math.max(highestDeletedNr(number), lastStored(number, deletedTo));
+    long highestNr = lastStored(number, Math.max(deletedTo, highestDeletedNr(number)));
     return new EventStream(persistenceId, number, true, highestNr, deletedTo);
   }
 
@@ -38,28 +38,51 @@ final class StreamTable {
   }
 
   /**
-   * Returns the last sequence number of a stream, or {@code after} if there is none behind it. It
-   * doubles its steps, then halves them, and only seeks forward, since the Java engine cannot
-   * iterate backwards.
+   * Returns the last sequence number of a stream, or {@code after} if there is none behind it.
+   *
+   * <p>A seek behind the stream passes all deleted events of the next one, which may be megabytes.
+   * So single keys are looked up, and a seek only tells a gap in the numbers from their end. The
+   * Java engine cannot iterate backwards.
    */
-  private long lastStored(long number, long after) {
+  private long lastStored(long stream, long after) {
+    long found = after;
+    while (true) {
+      long beforeGap = beforeGap(stream, found);
+      found = nextStored(stream, beforeGap);
+      if (found == beforeGap) {
+        return found;
+      }
+    }
+  }
+
+  /**
+   * Returns {@code from} or a larger stored number, whose successor is not stored. It doubles its
+   * steps, then halves them.
+   */
+  private long beforeGap(long stream, long from) {
+    long found = from;
+    long step = 1;
+    long none = Long.MAX_VALUE;
+    while (found < none - 1) {
+      long probe = found + Math.min(step, (none - found) / 2);
+      if (database.get(Keys.event(stream, probe)) == null) {
+        none = probe;
+      } else {
+        step = 2 * (probe - found);
+        found = probe;
+      }
+    }
+    return found;
+  }
+
+  /** Returns the first stored number behind {@code after}, or {@code after} if there is none. */
+  private long nextStored(long stream, long after) {
     return database.iterate(
         cursor -> {
-          long found = after;
-          long step = 1;
-          long none = Long.MAX_VALUE;
-          while (found < none - 1) {
-            long probe = step > 0 ? Math.min(none - 1, found + step) : found + (none - found) / 2;
-            cursor.seek(Keys.event(number, probe));
-            if (cursor.hasNext() && Keys.isEventOf(number, cursor.peek().getKey())) {
-              found = Keys.sequenceNrOf(cursor.peek().getKey());
-              step = Math.min(step * 2, 1L << 60);
-            } else {
-              none = probe;
-              step = 0;
-            }
-          }
-          return found;
+          cursor.seek(Keys.event(stream, after + 1));
+          return cursor.hasNext() && Keys.isEventOf(stream, cursor.peek().getKey())
+              ? Keys.sequenceNrOf(cursor.peek().getKey())
+              : after;
         });
   }
 }
