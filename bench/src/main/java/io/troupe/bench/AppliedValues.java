@@ -16,7 +16,7 @@ public final class AppliedValues {
 
   private static final long DIGEST_FACTOR = 0x100000001B3L;
 
-  private long[] ids = new long[1 << 14];
+  private long[] ids = new long[1];
   private long count;
   private long digest = 0xCBF29CE484222325L;
   private long repeated;

@@ -103,11 +103,7 @@ final class GroupBenchmark implements Callable<Integer> {
   }
 
   private void check() {
-    for (String system : systems) {
-      if (!Systems.names().contains(system)) {
-        throw wrong("--systems", system, "is not in this build; known are " + Systems.names());
-      }
-    }
+    Systems.check(spec, systems);
     for (int valueBytes : values) {
       if (valueBytes < Values.MIN_BYTES || valueBytes % Long.BYTES != 0) {
         throw wrong("--values", valueBytes, "must be a multiple of 8 from " + Values.MIN_BYTES);

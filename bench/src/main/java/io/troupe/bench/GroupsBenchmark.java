@@ -1,6 +1,7 @@
 package io.troupe.bench;
 
 import io.troupe.bench.troupe.TroupeGroup;
+import io.troupe.protocols.raft.RaftSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,6 +42,12 @@ final class GroupsBenchmark implements Callable<Integer> {
           Figure.COMPILING_PERCENT,
           Figure.OTHERS_PERCENT);
 
+  @Option(
+      names = "--systems",
+      split = ",",
+      description = "What to measure. If a rival fails, the others go on.")
+  private List<String> systems = Systems.names();
+
   @Option(names = "--groups", split = ",", description = "How many.")
   private List<Integer> groups = List.of(1, 10, 100, 1000);
 
@@ -57,35 +64,53 @@ final class GroupsBenchmark implements Callable<Integer> {
               + " about 300.")
   private int restSeconds = 15;
 
+  @Option(
+      names = "--idle",
+      description =
+          "Seconds in which the idle groups are measured. Troupe's leaders have one heartbeat a"
+              + " minute.")
+  private int idleSeconds = (int) RaftSettings.REST_INTERVAL.toSeconds();
+
   @Mixin private Session session = new Session(10, 30, 1);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    Systems.check(spec, systems);
     if (outstanding < 1 || groups.stream().anyMatch(count -> count < 1)) {
       throw Session.wrong(spec, "--groups, --outstanding", groups, "must be at least 1");
     } else if (valueBytes < 16 || valueBytes % 8 != 0) {
       throw Session.wrong(spec, "--value", valueBytes, "must be a multiple of 8, and at least 16");
     } else if (restSeconds < 0) {
       throw Session.wrong(spec, "--rest", restSeconds, "must not be negative");
+    } else if (idleSeconds < 1) {
+      throw Session.wrong(spec, "--idle", idleSeconds, "must be at least 1");
     }
+    session.tolerateFailuresOf(name -> !name.equals(TroupeGroup.NAME));
     return session.run(
         spec,
         new Session.Plan<>(
-            "Three nodes in one JVM over loopback; the groups were idle for a minute, then"
+            "Three nodes in one JVM over loopback; the groups were idle, then"
                 + " written to, "
                 + valueBytes
                 + " B each. No acknowledged write was missing.",
             groups.stream().map(count -> new GroupsCell(count, outstanding)).toList(),
-            List.of(TroupeGroup.NAME),
+            systems,
             turn ->
                 List.of(
                     "groups-cell",
+                    "--system=" + turn.name(),
+                    "--idle=" + idleSeconds,
                     "--value=" + valueBytes,
                     "--rest=" + restSeconds,
                     "--groups=" + turn.cell().groups(),
                     "--outstanding=" + turn.cell().outstanding()),
-            results -> results.table(cell -> true, GroupsCell.COLUMNS, FIGURES, List.of())));
+            results ->
+                results.table(
+                    cell -> true,
+                    GroupsCell.COLUMNS,
+                    FIGURES,
+                    List.of(new Results.Ratio(Figure.RATE, TroupeGroup.NAME)))));
   }
 }

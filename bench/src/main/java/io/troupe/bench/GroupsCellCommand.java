@@ -2,11 +2,13 @@ package io.troupe.bench;
 
 import io.troupe.bench.LoadDriver.Measured;
 import io.troupe.bench.troupe.ManyGroups;
-import io.troupe.protocols.raft.RaftSettings;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +22,15 @@ final class GroupsCellCommand implements Callable<Integer> {
   /** The load has run for so long again when a node stops. */
   private static final double BEFORE_STOP_SECONDS = 3;
 
+  private static final long START_SECONDS_MAX = 120;
+
   private record Stop(double seconds, int notHandedOver) {}
+
+  @Option(names = "--system", required = true)
+  private String name = "";
+
+  @Option(names = "--idle", required = true)
+  private int idleSeconds;
 
   @Option(names = "--value", required = true)
   private int valueBytes;
@@ -38,45 +48,74 @@ final class GroupsCellCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return run.run("troupe", this::measure);
+    return run.run(name, this::measure);
   }
 
+  /** The groups end with this JVM: some systems need minutes to close a thousand. */
   private MeasuredRun measure() throws InterruptedException {
     long began = System.nanoTime();
-    try (ManyGroups system =
-            new ManyGroups(ClusterSpec.onFreePorts(run.measuredDirectory()), groups);
-        LoadDriver driver = new LoadDriver(system)) {
-      double startSeconds = secondsSince(began);
-      long heap = liveMebibytes();
-      pause(restSeconds);
-      ResourceUse before = ResourceUse.now();
-      pause((double) RaftSettings.REST_INTERVAL.toSeconds()); // each leader is heard once in it
-      ResourceUse idle = ResourceUse.now().minus(before);
-      system.findLeaders();
-      Measured measured =
-          driver.run(new Cell(valueBytes, outstanding), run.warmupSeconds(), run.seconds());
-      driver.reasons().forEach(why -> System.err.println("a write did not succeed: " + why));
-      long loadedHeap = liveMebibytes();
-      pause(AFTER_COLLECTION_SECONDS);
-      system.findLeaders();
-      requireNone(system.missing());
-      int troubled = driver.written().refused().size() + driver.written().unknown().size();
-      Stop stop =
-          driver.during(new Cell(valueBytes, outstanding), BEFORE_STOP_SECONDS, () -> stop(system));
-      return MeasuredRun.of(
-              measured.latencies().getTotalCount(),
-              measured.latencies(),
-              measured.used(),
-              system.settings())
+    ReplicatedGroups system = start();
+    double startSeconds = secondsSince(began);
+    long heap = liveMebibytes();
+    pause(restSeconds);
+    ResourceUse before = ResourceUse.now();
+    pause(idleSeconds);
+    ResourceUse idle = ResourceUse.now().minus(before);
+    try (LoadDriver driver = new LoadDriver(system)) {
+      return (system instanceof ManyGroups troupe
+              ? loadAndStop(troupe, driver)
+              : load(system, driver))
           .with(Figure.START_SECONDS, startSeconds)
           .with(Figure.IDLE_PERCENT, 100.0 * idle.cpuNanos() / idle.wallNanos())
-          .with(Figure.USED_MEBIBYTES, heap)
-          .with(Figure.LOADED_MEBIBYTES, loadedHeap)
-          .with(Figure.MOST_LED, system.mostLed())
-          .with(Figure.STOP_SECONDS, stop.seconds())
-          .with(Figure.NOT_HANDED_OVER, stop.notHandedOver())
-          .with(Figure.TROUBLED, troubled);
+          .with(Figure.USED_MEBIBYTES, heap);
     }
+  }
+
+  private ReplicatedGroups start() throws InterruptedException {
+    ClusterSpec spec = ClusterSpec.onFreePorts(run.measuredDirectory());
+    FutureTask<ReplicatedGroups> start =
+        new FutureTask<>(() -> Systems.groupsOf(name).start(spec, groups));
+    new Thread(start, "start-groups").start();
+    try {
+      return start.get(START_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (TimeoutException late) {
+      throw new IllegalStateException(
+          "the groups did not start in " + START_SECONDS_MAX + " s", late);
+    } catch (ExecutionException failed) {
+      throw new IllegalStateException("the groups did not start", failed.getCause());
+    }
+  }
+
+  private MeasuredRun load(ReplicatedGroups system, LoadDriver driver) throws InterruptedException {
+    Measured measured =
+        driver.run(new Cell(valueBytes, outstanding), run.warmupSeconds(), run.seconds());
+    driver.reasons().forEach(why -> System.err.println("a write did not succeed: " + why));
+    if (!measured.drained()) {
+      throw new IllegalStateException("some writes were never answered");
+    }
+    long loadedHeap = liveMebibytes();
+    pause(AFTER_COLLECTION_SECONDS);
+    requireNone(system.missing());
+    return MeasuredRun.of(
+            measured.latencies().getTotalCount(),
+            measured.latencies(),
+            measured.used(),
+            system.settings())
+        .with(Figure.LOADED_MEBIBYTES, loadedHeap)
+        .with(
+            Figure.TROUBLED, driver.written().refused().size() + driver.written().unknown().size());
+  }
+
+  private MeasuredRun loadAndStop(ManyGroups system, LoadDriver driver)
+      throws InterruptedException {
+    system.findLeaders();
+    MeasuredRun loaded = load(system, driver);
+    Stop stop =
+        driver.during(new Cell(valueBytes, outstanding), BEFORE_STOP_SECONDS, () -> stop(system));
+    return loaded
+        .with(Figure.MOST_LED, system.mostLed())
+        .with(Figure.STOP_SECONDS, stop.seconds())
+        .with(Figure.NOT_HANDED_OVER, stop.notHandedOver());
   }
 
   private static Stop stop(ManyGroups system) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The figures of all runs, round after round. Makes tables of medians and their ratios in Markdown.
@@ -16,6 +17,8 @@ import java.util.function.Predicate;
 final class Results<C extends Results.Load> {
   /** The runs of all rounds, by load in the order measured, then by the name of the contender. */
   private final Map<C, Map<String, List<MeasuredRun>>> all = new LinkedHashMap<>();
+
+  private final List<Turn<C>> failed = new ArrayList<>();
 
   /** A load that is put on everyone. */
   interface Load {
@@ -30,6 +33,23 @@ final class Results<C extends Results.Load> {
     all.computeIfAbsent(turn.cell(), load -> new LinkedHashMap<>())
         .computeIfAbsent(turn.name(), name -> new ArrayList<>())
         .add(run);
+  }
+
+  void addFailure(Turn<C> turn) {
+    failed.add(turn);
+  }
+
+  /** Returns whether the same contender has failed under the same load, in any round. */
+  boolean hasFailed(Turn<C> turn) {
+    return failed.stream()
+        .anyMatch(other -> other.name().equals(turn.name()) && other.cell().equals(turn.cell()));
+  }
+
+  /** Returns a sentence for each run that failed. */
+  String failures() {
+    return failed.stream()
+        .map(turn -> "\nThis run failed and was not repeated: " + turn + ".\n")
+        .collect(Collectors.joining());
   }
 
   /** Returns the settings of each, as a list. */
@@ -76,7 +96,9 @@ final class Results<C extends Results.Load> {
     List<String> row = new ArrayList<>(load.columns());
     row.add(name);
     for (Figure figure : figures) {
-      row.add(figure.show(median(runs, figure)) + (figure == Figure.RATE ? range(runs) : ""));
+      String median =
+          runs.get(0).figures().containsKey(figure) ? figure.show(median(runs, figure)) : "";
+      row.add(median + (figure == Figure.RATE ? range(runs) : ""));
     }
     for (Ratio ratio : ratios) {
       List<MeasuredRun> others = runs(load, ratio.to());

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -50,9 +51,16 @@ final class Session {
   private List<String> jvmFlags =
       List.of("-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "--add-opens=java.base/java.nio=ALL-UNNAMED");
 
+  private Predicate<String> mayFail = name -> false;
+
   /** Makes a session with these defaults. */
   Session(double seconds, double warmupSeconds, int rounds) {
     last(seconds, warmupSeconds, rounds);
+  }
+
+  /** A failed run of one of these stands in the report, and ends its rounds under that load. */
+  void tolerateFailuresOf(Predicate<String> names) {
+    mayFail = names;
   }
 
   /** Overrides how long and how often. */
@@ -95,7 +103,11 @@ final class Session {
     String report;
     try {
       Results<C> results = measure(plan, new ForkedJvm(jvmFlags, scratch, recordings));
-      report = head(plan, machine, spec) + results.settings() + plan.tables().apply(results);
+      report =
+          head(plan, machine, spec)
+              + results.settings()
+              + plan.tables().apply(results)
+              + results.failures();
     } catch (ForkedJvm.RunFailed e) {
       System.err.println();
       System.err.println(e.getMessage());
@@ -115,14 +127,25 @@ final class Session {
     List<Turn<C>> turns = Turn.interleaved(plan.loads(), plan.names(), rounds);
     for (int done = 0; done < turns.size(); done++) {
       Turn<C> turn = turns.get(done);
+      if (results.hasFailed(turn)) {
+        continue;
+      }
       System.err.printf("[%d/%d] %s ... ", done + 1, turns.size(), turn);
       System.err.flush();
       List<String> arguments = new ArrayList<>(plan.arguments().apply(turn));
       arguments.add("--warmup=" + warmupSeconds);
       arguments.add("--seconds=" + seconds);
-      MeasuredRun run = jvm.run(turn.fileName(), turn.name(), arguments);
-      System.err.println(run);
-      results.add(turn, run);
+      try {
+        MeasuredRun run = jvm.run(turn.fileName(), turn.name(), arguments);
+        System.err.println(run);
+        results.add(turn, run);
+      } catch (ForkedJvm.RunFailed failed) {
+        if (!mayFail.test(turn.name())) {
+          throw failed;
+        }
+        System.err.println(failed.getMessage());
+        results.addFailure(turn);
+      }
     }
     return results;
   }

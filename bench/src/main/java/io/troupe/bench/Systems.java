@@ -2,23 +2,25 @@ package io.troupe.bench;
 
 import io.troupe.bench.jgroups.JGroupsRaftGroup;
 import io.troupe.bench.sofajraft.SofaJRaftGroup;
+import io.troupe.bench.troupe.ManyGroups;
 import io.troupe.bench.troupe.TroupeGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Every system that can be measured, by name: the one place to add one. */
 final class Systems {
 
-  private static final Map<String, ReplicatedSystem.Starter> STARTERS =
+  private record Starters(ReplicatedSystem.Starter one, ReplicatedGroups.GroupsStarter many) {}
+
+  private static final Map<String, Starters> STARTERS =
       new TreeMap<>(
           Map.of(
               JGroupsRaftGroup.NAME,
-              JGroupsRaftGroup::start,
-              SofaJRaftGroup.NAME,
-              SofaJRaftGroup::start,
-              TroupeGroup.NAME,
-              TroupeGroup::start));
+                  new Starters(JGroupsRaftGroup::start, JGroupsRaftGroup::startMany),
+              SofaJRaftGroup.NAME, new Starters(SofaJRaftGroup::start, SofaJRaftGroup::startMany),
+              TroupeGroup.NAME, new Starters(TroupeGroup::start, ManyGroups::new)));
 
   private Systems() {}
 
@@ -30,7 +32,26 @@ final class Systems {
    * @throws IllegalArgumentException if no system of this name is in this build
    */
   static ReplicatedSystem.Starter named(String name) {
-    ReplicatedSystem.Starter starter = STARTERS.get(name);
+    return find(name).one();
+  }
+
+  /** Does the same as {@link #named} for many groups. */
+  static ReplicatedGroups.GroupsStarter groupsOf(String name) {
+    return find(name).many();
+  }
+
+  /** Refuses a value of {@code --systems} that names no system. */
+  static void check(CommandSpec spec, List<String> systems) {
+    for (String system : systems) {
+      if (!STARTERS.containsKey(system)) {
+        throw Session.wrong(
+            spec, "--systems", system, "is not in this build; known are " + names());
+      }
+    }
+  }
+
+  private static Starters find(String name) {
+    Starters starter = STARTERS.get(name);
     if (starter == null) {
       throw new IllegalArgumentException(
           "no system named '" + name + "' in this build; --systems takes " + names());

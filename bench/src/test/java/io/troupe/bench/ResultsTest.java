@@ -33,6 +33,24 @@ class ResultsTest {
   }
 
   @Test
+  void a_figure_that_was_not_measured_is_not_shown_as_zero() {
+    results.add(new Turn<>(CELL, "sofajraft", 1), run(300, 5));
+
+    assertThat(results.table(cell -> true, Cell.COLUMNS, List.of(Figure.STOP_SECONDS), List.of()))
+        .contains("| sofajraft |  |");
+  }
+
+  @Test
+  void a_failure_is_reported_and_counts_only_for_its_contender_and_load() {
+    results.addFailure(new Turn<>(CELL, "sofajraft", 1));
+
+    assertThat(results.failures()).contains("sofajraft " + CELL);
+    assertThat(results.hasFailed(new Turn<>(CELL, "sofajraft", 2))).isTrue();
+    assertThat(results.hasFailed(new Turn<>(CELL, "troupe", 2))).isFalse();
+    assertThat(results.hasFailed(new Turn<>(new Cell(16, 1), "sofajraft", 2))).isFalse();
+  }
+
+  @Test
   void loads_that_were_not_measured_have_no_table() {
     assertThat(table()).isEmpty();
   }

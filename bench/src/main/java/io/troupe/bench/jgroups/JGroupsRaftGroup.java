@@ -3,7 +3,9 @@ package io.troupe.bench.jgroups;
 import io.troupe.bench.AppliedValues;
 import io.troupe.bench.ClusterSpec;
 import io.troupe.bench.Completion;
+import io.troupe.bench.ReplicatedGroups;
 import io.troupe.bench.ReplicatedSystem;
+import io.troupe.bench.RivalGroups;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jgroups.JChannel;
+import org.jgroups.fork.ForkChannel;
+import org.jgroups.protocols.raft.ELECTION;
+import org.jgroups.protocols.raft.FileBasedLog;
+import org.jgroups.protocols.raft.RAFT;
+import org.jgroups.protocols.raft.REDIRECT;
 import org.jgroups.raft.RaftHandle;
+import org.jgroups.util.ExtendedUUID;
 
 /**
  * Three nodes of jgroups-raft on its TCP stack ({@code jgroups-raft.xml}), with {@code
@@ -31,6 +39,8 @@ public final class JGroupsRaftGroup implements ReplicatedSystem {
   public static final String NAME = "jgroups-raft";
 
   private static final String STACK = "/io/troupe/bench/jgroups/jgroups-raft.xml";
+  private static final String CLUSTER = "bench";
+  private static final List<String> NAMES = List.of("node-0", "node-1", "node-2");
   private static final long ELECTION_SECONDS_MAX = 30;
 
   private final List<Member> members;
@@ -45,35 +55,87 @@ public final class JGroupsRaftGroup implements ReplicatedSystem {
 
   /** Starts the nodes and waits for a leader. */
   public static JGroupsRaftGroup start(ClusterSpec spec) {
-    String hosts =
-        spec.ports().stream()
-            .map(port -> ClusterSpec.HOST + "[" + port + "]")
-            .collect(Collectors.joining(","));
     List<Member> members = new ArrayList<>();
-    for (int node = 0; node < ClusterSpec.NODES; node++) {
-      members.add(startMember(node, spec.ports().get(node), hosts, spec.directoryOf(node)));
+    try {
+      for (int node = 0; node < ClusterSpec.NODES; node++) {
+        members.add(connect(channel(spec, node, stack())));
+      }
+    } catch (Exception failed) {
+      throw new IllegalStateException("a node of jgroups-raft did not start", failed);
     }
     return new JGroupsRaftGroup(members);
   }
 
-  private static Member startMember(int node, int port, String hosts, Path directory) {
-    String stack =
-        stack()
-            .replace("PORT", String.valueOf(port))
-            .replace("HOSTS", hosts)
-            .replace("NODE", "node-" + node)
-            .replace("DIRECTORY", directory.toString());
+  /**
+   * Starts groups as forks of one channel on each node, so that they share transport and
+   * membership.
+   */
+  public static ReplicatedGroups startMany(ClusterSpec spec, int count) {
+    List<JChannel> channels = new ArrayList<>();
+    List<List<Member>> groups = new ArrayList<>();
     try {
-      JChannel channel =
-          new JChannel(new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)));
-      channel.name("node-" + node);
-      CountingStateMachine machine = new CountingStateMachine();
-      RaftHandle handle = new RaftHandle(channel, machine);
-      channel.connect("bench");
-      return new Member(channel, handle, machine);
+      for (int node = 0; node < ClusterSpec.NODES; node++) {
+        channels.add(sharedChannel(spec, node));
+      }
+      for (int group = 0; group < count; group++) {
+        String id = CLUSTER + "-" + group;
+        List<Member> members = new ArrayList<>();
+        for (int node = ClusterSpec.NODES - 1; node >= 0; node--) { // the first begins the election
+          members.add(connect(fork(channels.get(node), id, spec.directoryOf(node).resolve(id))));
+        }
+        groups.add(members);
+      }
     } catch (Exception failed) {
-      throw new IllegalStateException("a node of jgroups-raft did not start", failed);
+      throw new IllegalStateException("a group of jgroups-raft did not start", failed);
     }
+    return new RivalGroups(
+        groups.stream().map(JGroupsRaftGroup::new).toList(),
+        () -> channels.forEach(JChannel::close));
+  }
+
+  private static JChannel sharedChannel(ClusterSpec spec, int node) throws Exception {
+    JChannel channel =
+        channel(
+            spec, node, stack().replaceFirst("(?s)<raft.ELECTION/>.*<raft.REDIRECT/>", "<FORK/>"));
+    String name = NAMES.get(node);
+    channel.addAddressGenerator(
+        () ->
+            ExtendedUUID.randomUUID(name)
+                .put(RAFT.raft_id_key, name.getBytes(StandardCharsets.UTF_8)));
+    return channel.connect(CLUSTER);
+  }
+
+  private static JChannel fork(JChannel shared, String id, Path directory) throws Exception {
+    RAFT raft =
+        new RAFT()
+            .members(NAMES)
+            .raftId(shared.name())
+            .logDir(directory.toString())
+            .logClass(FileBasedLog.class.getName())
+            .logUseFsync(true);
+    return new ForkChannel(shared, id, id, new ELECTION(), raft, new REDIRECT());
+  }
+
+  private static JChannel channel(ClusterSpec spec, int node, String stack) throws Exception {
+    String hosts =
+        spec.ports().stream()
+            .map(port -> ClusterSpec.HOST + "[" + port + "]")
+            .collect(Collectors.joining(","));
+    String filled =
+        stack
+            .replace("PORT", String.valueOf(spec.ports().get(node)))
+            .replace("HOSTS", hosts)
+            .replace("NODE", NAMES.get(node))
+            .replace("DIRECTORY", spec.directoryOf(node).toString());
+    return new JChannel(new ByteArrayInputStream(filled.getBytes(StandardCharsets.UTF_8)))
+        .name(NAMES.get(node));
+  }
+
+  private static Member connect(JChannel channel) throws Exception {
+    CountingStateMachine machine = new CountingStateMachine();
+    RaftHandle handle = new RaftHandle(channel, machine);
+    channel.connect(CLUSTER);
+    return new Member(channel, handle, machine);
   }
 
   private static String stack() {

@@ -9,11 +9,15 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.google.protobuf.Message;
 import io.troupe.bench.AppliedValues;
 import io.troupe.bench.ClusterSpec;
 import io.troupe.bench.Completion;
+import io.troupe.bench.ReplicatedGroups;
 import io.troupe.bench.ReplicatedSystem;
+import io.troupe.bench.RivalGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -43,6 +47,12 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
   private static final String GROUP_ID = "bench";
   private static final long ELECTION_SECONDS_MAX = 30;
 
+  /**
+   * Each replica fills four disruptors at its start. With the default size a thousand groups exceed
+   * the heap.
+   */
+  private static final int SHORT_DISRUPTOR = 2048;
+
   private final List<Member> members;
   private volatile Member leader;
 
@@ -55,12 +65,52 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
 
   /** Starts the nodes and waits for a leader. */
   public static SofaJRaftGroup start(ClusterSpec spec) {
-    List<PeerId> peers = spec.ports().stream().map(p -> new PeerId(ClusterSpec.HOST, p)).toList();
+    List<PeerId> peers = peersOf(spec);
     List<Member> members = new ArrayList<>();
     for (int node = 0; node < peers.size(); node++) {
-      members.add(startMember(spec.directoryOf(node), peers.get(node), peers));
+      NodeOptions options = options(spec.directoryOf(node), peers);
+      members.add(startMember(new RaftGroupService(GROUP_ID, peers.get(node), options), true));
     }
     return new SofaJRaftGroup(members);
+  }
+
+  /** Starts groups that share the RPC server of their node, and their timers. */
+  public static ReplicatedGroups startMany(ClusterSpec spec, int count) {
+    List<PeerId> peers = peersOf(spec);
+    List<RpcServer> servers =
+        peers.stream()
+            .map(peer -> RaftRpcServerFactory.createAndStartRaftRpcServer(peer.getEndpoint()))
+            .toList();
+    List<List<Member>> groups = new ArrayList<>();
+    for (int group = 0; group < count; group++) {
+      String id = GROUP_ID + "-" + group;
+      List<Member> members = new ArrayList<>();
+      for (int node = 0; node < peers.size(); node++) {
+        NodeOptions options = options(spec.directoryOf(node).resolve(id), peers);
+        share(options);
+        members.add(
+            startMember(
+                new RaftGroupService(id, peers.get(node), options, servers.get(node), true),
+                false));
+      }
+      groups.add(members);
+    }
+    return new RivalGroups(
+        groups.stream().map(SofaJRaftGroup::new).toList(),
+        () -> servers.forEach(RpcServer::shutdown));
+  }
+
+  private static void share(NodeOptions options) {
+    options.setSharedTimerPool(true);
+    options.setSharedElectionTimer(true);
+    options.setSharedVoteTimer(true);
+    options.setSharedStepDownTimer(true);
+    options.setSharedSnapshotTimer(true);
+    options.getRaftOptions().setDisruptorBufferSize(SHORT_DISRUPTOR);
+  }
+
+  private static List<PeerId> peersOf(ClusterSpec spec) {
+    return spec.ports().stream().map(port -> new PeerId(ClusterSpec.HOST, port)).toList();
   }
 
   @Override
@@ -70,7 +120,7 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
 
   @Override
   public SortedMap<String, String> settings() {
-    RaftOptions options = raftOptions();
+    RaftOptions options = leader.node().getRaftOptions();
     SortedMap<String, String> settings = new TreeMap<>();
     settings.put("log", "RocksDB, sync=" + options.isSync());
     settings.put("applyBatch", String.valueOf(options.getApplyBatch()));
@@ -113,24 +163,27 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
     }
   }
 
-  private static Member startMember(Path directory, PeerId self, List<PeerId> peers) {
+  private static Member startMember(RaftGroupService service, boolean hasOwnServer) {
+    Node node = service.start(hasOwnServer);
+    return new Member(service, node, (CountingStateMachine) node.getOptions().getFsm());
+  }
+
+  private static NodeOptions options(Path directory, List<PeerId> peers) {
     try {
       Files.createDirectories(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create " + directory, e);
     }
-    CountingStateMachine machine = new CountingStateMachine();
     NodeOptions options = new NodeOptions();
     options.setInitialConf(new Configuration(peers));
-    options.setFsm(machine);
+    options.setFsm(new CountingStateMachine());
     options.setLogUri(directory.resolve("log").toString());
     options.setRaftMetaUri(directory.resolve("meta").toString());
     options.setSnapshotIntervalSecs(0);
     options.setDisableCli(true);
     options.setEnableMetrics(false);
     options.setRaftOptions(raftOptions());
-    RaftGroupService service = new RaftGroupService(GROUP_ID, self, options);
-    return new Member(service, service.start(), machine);
+    return options;
   }
 
   private static RaftOptions raftOptions() {

@@ -30,11 +30,11 @@ final class GroupsNode {
         .mapToObj(
             i ->
                 """
-                troupe.groups.%s {
+                %s {
                   voters = [node-0, node-1, node-2], preferred-leader = node-%d, announce-leaders = off
                 }
                 """
                     .formatted(ManyGroups.id(i), i % ClusterSpec.NODES))
-        .collect(Collectors.joining());
+        .collect(Collectors.joining("", "troupe.groups {\n", "}"));
   }
 }

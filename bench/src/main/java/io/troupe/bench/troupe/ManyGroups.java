@@ -5,10 +5,9 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
-import io.troupe.bench.AppliedValues;
 import io.troupe.bench.ClusterSpec;
 import io.troupe.bench.Completion;
-import io.troupe.bench.ReplicatedSystem;
+import io.troupe.bench.ReplicatedGroups;
 import io.troupe.bench.Values;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -32,7 +31,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * Many Troupe groups on the same three nodes. Each counts what is written to it. Writes go to one
  * group after the other, and to whoever led it when the load began.
  */
-public final class ManyGroups implements ReplicatedSystem {
+public final class ManyGroups implements ReplicatedGroups {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private final TroupeNodes nodes;
@@ -138,8 +137,9 @@ public final class ManyGroups implements ReplicatedSystem {
             });
   }
 
-  /** Returns how many writes were acknowledged and are not counted. */
+  @Override
   public long missing() {
+    findLeaders();
     long missing = 0;
     for (int i = 0; i < groups.size(); i++) {
       Outcome<ByteBuffer> read =
@@ -170,12 +170,6 @@ public final class ManyGroups implements ReplicatedSystem {
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().join();
     return Collections.frequency(lastLeaders.values(), self);
-  }
-
-  /** Groups count, and do not remember values. */
-  @Override
-  public List<AppliedValues> applied() {
-    return List.of();
   }
 
   @Override

@@ -1,0 +1,22 @@
+package io.troupe.bench;
+
+import java.util.List;
+
+/** Many running groups on the same three nodes. Writes go to one group after the other. */
+public interface ReplicatedGroups extends ReplicatedSystem {
+
+  /** Returns how many writes were acknowledged and not applied. Call it without load. */
+  long missing();
+
+  /** Returns nothing: each group has values of its own. */
+  @Override
+  default List<AppliedValues> applied() {
+    return List.of();
+  }
+
+  /** Starts groups, and returns when each has a leader. */
+  @FunctionalInterface
+  interface GroupsStarter {
+    ReplicatedGroups start(ClusterSpec spec, int count);
+  }
+}

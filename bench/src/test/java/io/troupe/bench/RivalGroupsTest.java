@@ -1,0 +1,27 @@
+package io.troupe.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.bench.jgroups.JGroupsRaftGroup;
+import io.troupe.bench.sofajraft.SofaJRaftGroup;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RivalGroupsTest {
+
+  @ParameterizedTest
+  @ValueSource(strings = {SofaJRaftGroup.NAME, JGroupsRaftGroup.NAME})
+  void groups_that_share_their_nodes_apply_all_writes(String name, @TempDir Path directory)
+      throws InterruptedException {
+    try (ReplicatedGroups groups =
+            Systems.groupsOf(name).start(ClusterSpec.onFreePorts(directory), 3);
+        LoadDriver driver = new LoadDriver(groups)) {
+      assertThat(driver.run(new Cell(128, 16), 0, 0.2).drained()).isTrue();
+
+      assertThat(driver.written().acknowledged()).isPositive();
+      assertThat(groups.missing()).isZero();
+    }
+  }
+}
