@@ -5,25 +5,24 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.entity.HostActor.Undelivered;
+import io.troupe.sharding.entity.Hosts.HandOver;
+import io.troupe.sharding.entity.Hosts.HandOverTimeout;
+import io.troupe.sharding.entity.Hosts.HostGone;
 import io.troupe.sharding.entity.RegionMessage.FindHost;
 import io.troupe.sharding.entity.RegionMessage.HostFound;
-import io.troupe.sharding.entity.RegionMessage.Origin;
 import io.troupe.sharding.entity.RegionMessage.Returned;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
 import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.ShardedStore.Shards;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,14 +36,14 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.japi.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Serves one type of entity on this node. It gives the messages that are sent here to the {@link
- * Route} of their shard, and runs a {@link HostActor} for each shard that this node leads. A
- * message for a host that has left goes back to its route.
+ * Route} of their shard, and those that routes send here to the {@link Hosts}.
  *
  * @param <M> the entities' messages
  * @param <E> the envelopes in which they come
@@ -55,12 +54,6 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   /** The time between two attempts to find a host for held messages. */
   private static final Duration TRY_AGAIN = Duration.ofMillis(20);
 
-  /**
-   * A shard waits so long for its entities to finish before another node leads it. If its node
-   * stops, what they have not finished then is lost. Less than a phase of the coordinated shutdown.
-   */
-  private static final Duration FINISH = Duration.ofSeconds(4);
-
   /** A leader that gets messages from here is asked so often whether it still leads. */
   private static final Duration CHECK_LEADER = Duration.ofSeconds(1);
 
@@ -70,13 +63,6 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private record Known(Shards shards) {}
 
   private record LeaderChanged(int shard, Leadership leadership) {}
-
-  private record HostGone(int shard) {}
-
-  /** This node is about to have another one lead a shard. */
-  private record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished) {}
-
-  private record HandOverTimeout(int shard, boolean mayRefuse) {}
 
   /** This node ends. Completes when the messages that were sent here have left, or after a time. */
   record Flush(CompletableFuture<Done> done) {}
@@ -103,41 +89,20 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     }
   }
 
-  /** One shard's entities, as this region knows them. */
+  /** The route to one shard, and the search for its leader. */
   private static final class Place {
     private final Route route;
-    private Leadership leadership = new Leadership(0, Optional.empty());
-    private @Nullable ActorRef<HostActor.Command> host;
-    private long hostId;
-    private @Nullable Tenure tenure;
-
-    /** Whether a host that leaves has not given back its messages yet. */
-    private boolean isMoving;
-
-    /** The messages that came meanwhile. They go back behind those of the host. */
-    private final List<ToHost> late = new ArrayList<>();
-
-    private boolean isLeaving;
     private boolean isSeeking;
     private long nextSeekNanos = Long.MIN_VALUE;
 
-    /** While this node hands leadership over: completes when no entity runs here any more. */
-    private @Nullable CompletableFuture<Done> handOver;
-
     private Place(Route route) {
       this.route = route;
-    }
-
-    private void finished() {
-      if (handOver != null) {
-        handOver.complete(Done.getInstance());
-      }
     }
   }
 
   private final Setup<M, E> setup;
   private final TimerScheduler<Object> timers;
-  private final RandomGenerator random;
+  private final Hosts hosts;
   private final Backlog backlog;
   private final Route.Setup routes;
   private final HeldMessages early;
@@ -152,7 +117,8 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
     this.setup = setup;
     this.timers = timers;
     Troupe troupe = Troupe.get(context.getSystem());
-    this.random = troupe.surroundings().newRandom();
+    RandomGenerator random = troupe.surroundings().newRandom();
+    this.hosts = new Hosts(context, timers, setup, random, this::post);
     this.backlog =
         new Backlog(
             setup.type(),
@@ -180,16 +146,16 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onMessage(ToHost.class, this::onToHost)
+        .onMessage(ToHost.class, same(hosts::onToHost))
         .onMessage(FindHost.class, this::onFindHost)
         .onMessage(HostFound.class, this::onHostFound)
         .onMessage(Returned.class, this::onReturned)
         .onMessage(Known.class, this::onKnown)
         .onMessage(LeaderChanged.class, this::onLeader)
-        .onMessage(Undelivered.class, this::onUndelivered)
-        .onMessage(HostGone.class, this::onHostGone)
-        .onMessage(HandOver.class, this::onHandOver)
-        .onMessage(HandOverTimeout.class, this::onHandOverTimeout)
+        .onMessage(Undelivered.class, same(hosts::onUndelivered))
+        .onMessage(HostGone.class, same(hosts::onHostGone))
+        .onMessage(HandOver.class, same(hosts::onHandOver))
+        .onMessage(HandOverTimeout.class, same(hosts::onHandOverTimeout))
         .onMessage(LeaderSought.class, this::onLeaderSought)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(FlushTimeout.class, this::onFlushTimeout)
@@ -197,6 +163,13 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
         .onMessage(ShardRegion.GetShardRegionStats$.class, get -> onGetStats())
         .onAnyMessage(this::onEnvelope)
         .build();
+  }
+
+  private <T> Function<T, Behavior<Object>> same(Consumer<T> handler) {
+    return message -> {
+      handler.accept(message);
+      return this;
+    };
   }
 
   /** Entity references wrap in Pekko's envelope, whatever the type's own is. */
@@ -258,39 +231,16 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
         keepTrying();
       }
     } else if (message instanceof ToHost sent) {
-      onToHost(sent);
+      hosts.onToHost(sent);
     } else {
       getContext().getSelf().tell(message);
     }
   }
 
-  private Behavior<Object> onToHost(ToHost sent) {
-    Place place = place(sent.origin().shard());
-    if (place.host != null && place.hostId == sent.host()) {
-      place.host.tell(new HostActor.Deliver(sent));
-    } else if (place.isMoving && place.late.size() < setup.settings().maxHeldMessages()) {
-      place.late.add(sent);
-    } else {
-      giveBack(sent);
-    }
-    return this;
-  }
-
-  private void giveBack(ToHost sent) {
-    post(sent.origin().node(), sent.returned());
-  }
-
-  /** Gives no answer while a host that leaves may have messages. The route asks again. */
   private Behavior<Object> onFindHost(FindHost find) {
-    Origin origin = find.origin();
-    Place place = place(origin.shard());
-    if (!place.isMoving) {
-      startHost(origin.shard(), place);
-      long host = place.host == null ? RegionMessage.NO_HOST : place.hostId;
-      post(origin.node(), new HostFound(origin, host, true, place.leadership.leader()));
-      if (shards != null) {
-        seekLeader(origin.shard(), place);
-      }
+    hosts.onFindHost(find.origin());
+    if (shards != null) {
+      seekLeader(find.origin().shard(), place(find.origin().shard()));
     }
     return this;
   }
@@ -315,13 +265,13 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
    * end.
    */
   private void seekLeader(int number, Place place) {
-    if (place.leadership.isOf(setup.store().self())) {
+    Leadership leadership = hosts.leadership(number);
+    if (leadership.isOf(setup.store().self())) {
       return;
     }
     Shard shard = shard(number);
     long now = setup.store().clock().getAsLong();
-    boolean isDue =
-        place.leadership.leader().isEmpty() ? !shard.isHere() : now >= place.nextSeekNanos;
+    boolean isDue = leadership.leader().isEmpty() ? !shard.isHere() : now >= place.nextSeekNanos;
     if (isDue && !place.isSeeking) {
       place.nextSeekNanos = now + CHECK_LEADER.toNanos();
       place.isSeeking = true;
@@ -332,49 +282,6 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private Behavior<Object> onLeaderSought(LeaderSought sought) {
     place(sought.shard()).isSeeking = false;
     return this;
-  }
-
-  /**
-   * Starts the shard's host if this node leads and has none. An earlier one must have ended:
-   * entities never run twice on one node.
-   */
-  private void startHost(int shard, Place place) {
-    boolean leads = place.leadership.isOf(setup.store().self());
-    if (leads && place.host == null && !place.isLeaving && place.handOver == null) {
-      Shard group = shard(shard);
-      Tenure tenure = new Tenure(setup.settings().leases(), setup.store().clock());
-      ActorRef<HostActor.Command> host =
-          getContext()
-              .spawn(
-                  HostActor.create(
-                      new HostActor.Setup<>(
-                          setup.entity(),
-                          shard,
-                          place.leadership.term(),
-                          tenure,
-                          group.group(),
-                          new Memory(group, setup.type()),
-                          setup.store().hosted(),
-                          setup.lifetimes(),
-                          setup.settings(),
-                          setup.store().clock())),
-                  "shard-" + shard + "-" + place.leadership.term());
-      getContext().watchWith(host, new HostGone(shard));
-      place.host = host;
-      place.hostId = random.nextLong(1, Long.MAX_VALUE);
-      place.tenure = tenure;
-      shareLimit();
-    }
-  }
-
-  /** The shards that are led here have room for equally many entities, and for one at least. */
-  private void shareLimit() {
-    int most = setup.lifetimes().mostAwake();
-    if (most > 0) {
-      List<ActorRef<HostActor.Command>> hosts =
-          places.values().stream().flatMap(place -> Stream.ofNullable(place.host)).toList();
-      hosts.forEach(host -> host.tell(new HostActor.Limit(Math.max(1, most / hosts.size()))));
-    }
   }
 
   private Behavior<Object> onKnown(Known known) {
@@ -397,99 +304,12 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private Behavior<Object> onLeader(LeaderChanged changed) {
     Place place = place(changed.shard());
-    boolean isNewTerm = changed.leadership().term() != place.leadership.term();
-    boolean leads = changed.leadership().isOf(setup.store().self());
-    place.leadership = changed.leadership();
-    finishHandOver(changed.shard(), place);
-    place.handOver = null;
-    if (isNewTerm || !leads) {
-      leave(place);
-    }
-    startRemembered(changed.shard(), place);
+    hosts.onLeader(changed.shard(), changed.leadership());
     place.route.leaderIs(changed.leadership().leader());
     if (place.route.holdsMessages()) {
       seekLeader(changed.shard(), place);
     }
     return place.route.isBusy() ? tryAgainSoon() : this;
-  }
-
-  /** Remembered entities start without a message, so their host does, too. */
-  private void startRemembered(int shard, Place place) {
-    if (setup.lifetimes().areRemembered()) {
-      startHost(shard, place);
-    }
-  }
-
-  private void finishHandOver(int shard, Place place) {
-    timers.cancel(shard);
-    place.finished();
-  }
-
-  private void leave(Place place) {
-    if (place.host != null) {
-      place.host.tell(new HostActor.Leave(getContext().getSelf()));
-      place.host = null;
-      place.isMoving = true;
-      place.isLeaving = true;
-      shareLimit();
-    }
-  }
-
-  /** Takes no messages from now on, unless this node goes on leading. */
-  private Behavior<Object> onHandOver(HandOver handOver) {
-    Place place = place(handOver.shard());
-    place.finished();
-    place.handOver = handOver.finished();
-    leave(place);
-    if (place.isLeaving) {
-      HandOverTimeout timeout = new HandOverTimeout(handOver.shard(), handOver.mayRefuse());
-      timers.startSingleTimer(handOver.shard(), timeout, FINISH);
-    } else {
-      place.finished();
-    }
-    return this;
-  }
-
-  /** Entities that are still at work keep this node leading, if there is a choice. */
-  private Behavior<Object> onHandOverTimeout(HandOverTimeout timeout) {
-    Place place = place(timeout.shard());
-    if (timeout.mayRefuse()) {
-      if (place.handOver != null) {
-        place.handOver.completeExceptionally(new TimeoutException("entities are at work"));
-      }
-    } else {
-      if (place.tenure != null) {
-        place.tenure.end();
-      }
-      place.finished();
-    }
-    return this;
-  }
-
-  private Behavior<Object> onUndelivered(Undelivered undelivered) {
-    Place place = place(undelivered.shard());
-    undelivered.messages().forEach(this::giveBack);
-    endMove(place);
-    return this;
-  }
-
-  private void endMove(Place place) {
-    place.isMoving = false;
-    place.late.forEach(this::giveBack);
-    place.late.clear();
-  }
-
-  private Behavior<Object> onHostGone(HostGone gone) {
-    Place place = place(gone.shard());
-    if (place.isLeaving) {
-      finishHandOver(gone.shard(), place);
-      place.isLeaving = false;
-      endMove(place); // if it had failed before it could say what was undelivered
-    } else {
-      place.host = null; // it failed: its next message starts another
-    }
-    startRemembered(gone.shard(), place);
-    return this;
   }
 
   private Behavior<Object> tryAgain() {
