@@ -117,6 +117,7 @@ final class Route {
   void leaderIs(Optional<NodeId> now) {
     knownLeader = now.orElse(null);
     namedLeader = null;
+    hasSentSinceQuestion |= question != null; // its answer will not count
     question = null;
     whyHeld = NO_LEADER;
     advance();

@@ -179,6 +179,15 @@ class RouteTest {
   }
 
   @Test
+  void a_check_of_the_host_is_repeated_if_news_of_the_leader_has_ended_it() {
+    route.checkHost();
+    route.leaderIs(Optional.of(OLD));
+    route.checkHost();
+
+    assertThat(route.isBusy()).isTrue();
+  }
+
+  @Test
   void the_route_follows_the_leader_that_the_last_one_names_while_that_is_reachable() {
     giveBack("a-2");
     route.onHostFound(new HostFound(question(OLD), NO_HOST, true, Optional.of(NEXT)));
