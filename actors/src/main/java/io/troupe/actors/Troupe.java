@@ -199,6 +199,15 @@ public final class Troupe implements Extension {
   }
 
   /**
+   * Opens this node's journal now. Otherwise the first replica or role does that.
+   *
+   * @throws TroupeConfigurationException if Troupe does not run here, or the journal cannot be used
+   */
+  public void openJournal() {
+    node.openJournal();
+  }
+
+  /**
    * Returns where a node was last met, as Pekko writes an address; empty if it never was, or was a
    * guest and is gone.
    */

@@ -243,6 +243,20 @@ class BadInputTest {
         .orElseThrow();
   }
 
+  @Test
+  void a_node_whose_journal_cannot_be_used_is_refused_before_it_asks_for_shards() {
+    requireRefused(
+        """
+        pekko.actor.provider = cluster
+        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+        troupe { node-id = d, data-dir = "%s", sharding.founding-nodes = [a, b, c] }
+        troupe.persistence.leveldb.journal.fsync = sometimes
+        """
+            .formatted(directory),
+        "the journal cannot be used",
+        "fsync");
+  }
+
   private static void requireRefused(String settings, String... parts) {
     Config config =
         ConfigFactory.parseString(settings)

@@ -62,7 +62,7 @@ public final class Node {
   private volatile boolean hasEnded;
   private final GroupParts parts;
   private final ByteBudget requests;
-  private @Nullable RunningNode running;
+  private volatile @Nullable RunningNode running;
 
   /**
    * @throws TroupeConfigurationException if a setting is unknown or wrong
@@ -130,6 +130,15 @@ public final class Node {
     return running().directory().resolve(name);
   }
 
+  /**
+   * Opens the journal, unless it is open.
+   *
+   * @throws TroupeConfigurationException if this node does not run, or the journal cannot be used
+   */
+  public synchronized void openJournal() {
+    running().journal().plugin();
+  }
+
   /** Returns where a node was last met, as Pekko writes an address; empty if it is not known. */
   public Optional<String> addressOf(NodeId node) {
     return Optional.ofNullable(met.get(node)).map(MetNode::address);
@@ -142,7 +151,10 @@ public final class Node {
   /** Returns whether {@code node} and this one hear each other, or it is this one. */
   public boolean isReachable(NodeId node) {
     MetNode peer = met.get(node);
-    return peer == null ? self().equals(Optional.of(node)) : peer.isReachable().getAsBoolean();
+    RunningNode own = running; // without the lock, which is held while the journal opens
+    return peer == null
+        ? own != null && own.self().equals(node)
+        : peer.isReachable().getAsBoolean();
   }
 
   /**

@@ -64,6 +64,9 @@ public final class RingNode {
     boolean hasNetwork = LocalNode.hasNetwork(system);
     RingSettings settings = RingSettings.read(system.settings().config(), self.node(), hasNetwork);
     Founding wanted = Ring.founding(settings.members(), settings.keys(), settings.replicas());
+    if (self.holds()) {
+      troupe.openJournal(); // no shard must be moved to a node that cannot store it
+    }
     Path file = troupe.directory("ring");
     RingState known = read(file);
     List<NodeId> keepers =
