@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,11 +239,17 @@ final class Candidate implements RaftRole {
     return vote(context, null, nowNanos);
   }
 
-  /** The one that handed over may be no member any more, and asks nobody who leads. */
+  /**
+   * Nodes that are no members any more ask nobody who leads after a hand-over, so they are told.
+   */
   private RaftRole lead(long nowNanos) {
     Leader leader = Leader.elected(context, granted, othersUntilNanos, nowNanos);
-    if (predecessor != null && !predecessor.equals(context.self) && !leader.feeds(predecessor)) {
-      leader.inform(predecessor, nowNanos);
+    if (predecessor != null) {
+      Stream.concat(
+              Stream.of(predecessor),
+              context.membership.votersBeforeChangeIn(context.term() - 1).stream())
+          .filter(node -> !node.equals(context.self) && !leader.feeds(node))
+          .forEachOrdered(node -> leader.inform(node, nowNanos));
     }
     return leader;
   }

@@ -3,6 +3,7 @@ package io.troupe.protocols.raft;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftMessage.TimeoutNow;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +58,23 @@ final class LeadershipTransfer {
     return hasAsked;
   }
 
-  /** Begins a transfer to {@code wanted}, or else to the member that has most of the log. */
+  /**
+   * Begins a transfer to {@code wanted}, or else to the member that has most of the log. Among
+   * equals, one that has just joined comes last: it may still restore its state, and its node may
+   * have just started.
+   */
   void begin(Optional<NodeId> wanted, long nowNanos) {
     long deadline = nowNanos + context.settings.electionTimeoutNanos();
+    List<NodeId> older = context.membership.votersBeforeChangeIn(context.term());
     Optional<Peer> target =
         replication.peers().stream()
             .filter(peer -> wanted.isEmpty() || wanted.get().equals(peer.id))
             .filter(peer -> context.membership.quorums().contains(peer.id))
             .max(
-                Comparator.comparingLong(Peer::countedMatch).thenComparingLong(Peer::countedNanos));
+                Comparator.comparingLong(Peer::countedMatch)
+                    .thenComparing(
+                        peer -> older.contains(peer.id) && context.reachable.contains(peer.id))
+                    .thenComparingLong(Peer::countedNanos));
     if (underWay == null && target.isPresent()) {
       underWay = new UnderWay(target.get().id, deadline, false);
       proceed(nowNanos);

@@ -64,6 +64,12 @@ final class Membership {
     return state.log().membersAt(index).orElse(configured);
   }
 
+  /** Returns the voters before the last change, if the log has it in {@code term}; else nobody. */
+  List<NodeId> votersBeforeChangeIn(long term) {
+    long index = state.log().membersIndex();
+    return index > 1 && state.log().termAt(index) == term ? at(index - 1).voters() : List.of();
+  }
+
   /** Returns who decides, by {@link #members}. */
   QuorumSystem quorums() {
     return quorums;

@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a group changes its members (Raft §6, dissertation §4). */
 @Tag("Raft-6")
@@ -243,6 +245,43 @@ class MembersRulesTest {
     assertThat(leader.replica.role()).isEqualTo(RoleKind.FOLLOWER);
     leader.tickAfterMs(10 * ReplicaFixture.ELECTION_MS);
     assertThat(leader.replica.role()).isEqualTo(RoleKind.FOLLOWER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, b", "false, d"})
+  void a_leader_that_leaves_prefers_an_older_member_if_that_is_reachable(
+      boolean isReachable, String successor) {
+    change(B, D);
+    for (int round = 0; round < 8; round++) {
+      accept(B, C);
+      leader.tickAfterMs(1);
+      accept(D);
+    }
+    assertMembers(Members.Stage.SETTLED, List.of(B, D), List.of(B, D));
+    leader.on(new RaftInput.PeerReachable(isReachable ? B : D));
+
+    List<Output> sent = leader.on(new RaftInput.TransferLeadership(Optional.empty()));
+
+    assertThat(sent)
+        .contains(ReplicaFixture.send(new NodeId(successor), new TimeoutNow(leader.term())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void a_removed_member_hears_of_the_leader_after_the_one_that_removed_it(
+      long term, boolean isTold) {
+    ReplicaFixture target = ReplicaFixture.follower();
+    target.receive(B, entries(Members.of(List.of(A, B, C, D)), ReplicaFixture.ABC));
+    target.receive(B, ReplicaFixture.append(term, target.last(), 2));
+    target.receive(B, new TimeoutNow(term));
+    target.sync();
+
+    List<Output> elected = target.receive(C, new RaftMessage.VoteReply(term + 1, true));
+
+    assertThat(target.replica.role()).isEqualTo(RoleKind.LEADER);
+    assertThat(
+            target.only(Output.Send.class, elected).stream().anyMatch(sent -> sent.to().equals(D)))
+        .isEqualTo(isTold);
   }
 
   @Test
