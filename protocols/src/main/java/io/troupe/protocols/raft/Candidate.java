@@ -245,9 +245,8 @@ final class Candidate implements RaftRole {
   private RaftRole lead(long nowNanos) {
     Leader leader = Leader.elected(context, granted, othersUntilNanos, nowNanos);
     if (predecessor != null) {
-      Stream.concat(
-              Stream.of(predecessor),
-              context.membership.votersBeforeChangeIn(context.term() - 1).stream())
+      List<NodeId> former = context.membership.votersBeforeChangeIn(context.term() - 1);
+      Stream.concat(Stream.of(predecessor), former.stream().filter(context.reachable::contains))
           .filter(node -> !node.equals(context.self) && !leader.feeds(node))
           .forEachOrdered(node -> leader.inform(node, nowNanos));
     }

@@ -3,7 +3,6 @@ package io.troupe.protocols.raft;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftMessage.TimeoutNow;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -65,20 +64,25 @@ final class LeadershipTransfer {
    */
   void begin(Optional<NodeId> wanted, long nowNanos) {
     long deadline = nowNanos + context.settings.electionTimeoutNanos();
-    List<NodeId> older = context.membership.votersBeforeChangeIn(context.term());
     Optional<Peer> target =
         replication.peers().stream()
             .filter(peer -> wanted.isEmpty() || wanted.get().equals(peer.id))
             .filter(peer -> context.membership.quorums().contains(peer.id))
             .max(
                 Comparator.comparingLong(Peer::countedMatch)
-                    .thenComparing(
-                        peer -> older.contains(peer.id) && context.reachable.contains(peer.id))
+                    .thenComparing(peer -> isOldMember(peer.id) && isPossible(peer.id, nowNanos))
                     .thenComparingLong(Peer::countedNanos));
     if (underWay == null && target.isPresent()) {
       underWay = new UnderWay(target.get().id, deadline, false);
       proceed(nowNanos);
     }
+  }
+
+  /** Returns whether a reachable node stays a member through the last change of this term. */
+  private boolean isOldMember(NodeId node) {
+    return context.reachable.contains(node)
+        && context.membership.members().next().contains(node)
+        && context.membership.votersBeforeChangeIn(context.term()).contains(node);
   }
 
   /**

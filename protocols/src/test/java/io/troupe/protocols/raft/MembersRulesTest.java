@@ -273,6 +273,7 @@ class MembersRulesTest {
     ReplicaFixture target = ReplicaFixture.follower();
     target.receive(B, entries(Members.of(List.of(A, B, C, D)), ReplicaFixture.ABC));
     target.receive(B, ReplicaFixture.append(term, target.last(), 2));
+    target.on(new RaftInput.PeerReachable(D));
     target.receive(B, new TimeoutNow(term));
     target.sync();
 
