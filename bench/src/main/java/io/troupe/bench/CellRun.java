@@ -14,6 +14,9 @@ import picocli.CommandLine.Option;
 final class CellRun {
   static final int EXIT_LOST = 3;
 
+  /** Begins the line of the log that says why a run failed. */
+  static final String FAILED = "FAILED ";
+
   private static final long DRAIN_SECONDS_MAX = 60;
 
   @Option(names = "--warmup", required = true)
@@ -64,7 +67,12 @@ final class CellRun {
       body.run().save(resultFile);
       return 0;
     } catch (IllegalStateException e) {
-      System.err.println(name + ": " + e.getMessage() + ", " + e.getCause());
+      System.err.println(
+          FAILED
+              + name
+              + ": "
+              + e.getMessage()
+              + (e.getCause() == null ? "" : ", " + e.getCause()));
       return EXIT_LOST;
     } finally {
       if (commitSizes != null) {

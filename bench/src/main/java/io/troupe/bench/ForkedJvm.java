@@ -32,7 +32,7 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
     jvmFlags = List.copyOf(jvmFlags);
   }
 
-  /** A run that lost writes, or did not come to an end. */
+  /** A run that lost writes, or did not come to an end. The first line says why. */
   static final class RunFailed extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -64,7 +64,7 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
       int exit = child.waitFor();
       if (exit != 0) {
         throw new RunFailed(
-            name + " failed with exit code " + exit + "; the end of its log:\n" + tail(log));
+            name + " failed: " + reason(log, exit) + "\nThe end of its log:\n" + tail(log));
       }
       return MeasuredRun.load(resultFile);
     } finally {
@@ -97,6 +97,14 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
     return target == null
         ? shared
         : Path.of(target).resolve("lib-" + libraries) + "/*" + File.pathSeparator + shared;
+  }
+
+  private static String reason(Path log, int exit) throws IOException {
+    return Files.readAllLines(log).stream()
+        .filter(line -> line.startsWith(CellRun.FAILED))
+        .map(line -> line.substring(CellRun.FAILED.length()))
+        .findFirst()
+        .orElse("exit code " + exit);
   }
 
   private static String tail(Path log) throws IOException {

@@ -94,7 +94,7 @@ final class GroupsBenchmark implements Callable<Integer> {
             "Three nodes in one JVM over loopback; the groups were idle, then"
                 + " written to, "
                 + valueBytes
-                + " B each. No acknowledged write was missing.",
+                + " B each. In the runs of the table no acknowledged write was missing.",
             groups.stream().map(count -> new GroupsCell(count, outstanding)).toList(),
             systems,
             turn ->

@@ -4,6 +4,7 @@ import io.troupe.bench.LoadDriver.Measured;
 import io.troupe.bench.troupe.ManyGroups;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,6 +24,8 @@ final class GroupsCellCommand implements Callable<Integer> {
   private static final double BEFORE_STOP_SECONDS = 3;
 
   private static final long START_SECONDS_MAX = 120;
+
+  private static final Duration CATCH_UP = Duration.ofMinutes(1);
 
   private record Stop(double seconds, int notHandedOver) {}
 
@@ -95,7 +98,7 @@ final class GroupsCellCommand implements Callable<Integer> {
     }
     long loadedHeap = liveMebibytes();
     pause(AFTER_COLLECTION_SECONDS);
-    requireNone(system.missing());
+    requireNone(system.missing(CATCH_UP));
     return MeasuredRun.of(
             measured.latencies().getTotalCount(),
             measured.latencies(),

@@ -1,12 +1,17 @@
 package io.troupe.bench;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Many running groups on the same three nodes. Writes go to one group after the other. */
 public interface ReplicatedGroups extends ReplicatedSystem {
 
-  /** Returns how many writes were acknowledged and not applied. Call it without load. */
-  long missing();
+  /**
+   * Returns how many writes were acknowledged and not applied. Call it without load.
+   *
+   * @param patience the time that the groups have to catch up
+   */
+  long missing(Duration patience);
 
   /** Returns nothing: each group has values of its own. */
   @Override

@@ -18,7 +18,7 @@ final class Results<C extends Results.Load> {
   /** The runs of all rounds, by load in the order measured, then by the name of the contender. */
   private final Map<C, Map<String, List<MeasuredRun>>> all = new LinkedHashMap<>();
 
-  private final List<Turn<C>> failed = new ArrayList<>();
+  private final Map<Turn<C>, String> failed = new LinkedHashMap<>();
 
   /** A load that is put on everyone. */
   interface Load {
@@ -35,20 +35,20 @@ final class Results<C extends Results.Load> {
         .add(run);
   }
 
-  void addFailure(Turn<C> turn) {
-    failed.add(turn);
+  void addFailure(Turn<C> turn, String why) {
+    failed.put(turn, why);
   }
 
   /** Returns whether the same contender has failed under the same load, in any round. */
   boolean hasFailed(Turn<C> turn) {
-    return failed.stream()
+    return failed.keySet().stream()
         .anyMatch(other -> other.name().equals(turn.name()) && other.cell().equals(turn.cell()));
   }
 
   /** Returns a sentence for each run that failed. */
   String failures() {
-    return failed.stream()
-        .map(turn -> "\nThis run failed and was not repeated: " + turn + ".\n")
+    return failed.values().stream()
+        .map(why -> "\n" + why + ". It was not repeated.\n")
         .collect(Collectors.joining());
   }
 

@@ -1,12 +1,16 @@
 package io.troupe.bench;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
 
 /** Many groups of another library, each behind the adapter for a single group. */
 public final class RivalGroups implements ReplicatedGroups {
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+
   private final List<ReplicatedSystem> groups;
   private final Runnable closeShared;
   private final AtomicLongArray acknowledged;
@@ -42,12 +46,25 @@ public final class RivalGroups implements ReplicatedGroups {
   }
 
   @Override
-  public long missing() {
+  public long missing(Duration patience) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (missingNow() > 0 && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    }
+    return missingNow();
+  }
+
+  /** A write counts if a majority has applied it intact. */
+  private long missingNow() {
     long missing = 0;
     for (int group = 0; group < groups.size(); group++) {
-      long applied =
-          groups.get(group).applied().stream().mapToLong(AppliedValues::count).max().orElseThrow();
-      missing += Math.max(0, acknowledged.get(group) - applied);
+      long[] intact =
+          groups.get(group).applied().stream()
+              .map(AppliedValues::summary)
+              .mapToLong(node -> node.count() - node.damaged())
+              .sorted()
+              .toArray();
+      missing += Math.max(0, acknowledged.get(group) - intact[intact.length / 2]);
     }
     return missing;
   }

@@ -144,7 +144,7 @@ final class Session {
           throw failed;
         }
         System.err.println(failed.getMessage());
-        results.addFailure(turn);
+        results.addFailure(turn, String.valueOf(failed.getMessage()).split("\n", 2)[0]);
       }
     }
     return results;

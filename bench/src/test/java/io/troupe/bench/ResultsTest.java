@@ -42,9 +42,9 @@ class ResultsTest {
 
   @Test
   void a_failure_is_reported_and_counts_only_for_its_contender_and_load() {
-    results.addFailure(new Turn<>(CELL, "sofajraft", 1));
+    results.addFailure(new Turn<>(CELL, "sofajraft", 1), "it lost a write");
 
-    assertThat(results.failures()).contains("sofajraft " + CELL);
+    assertThat(results.failures()).contains("it lost a write");
     assertThat(results.hasFailed(new Turn<>(CELL, "sofajraft", 2))).isTrue();
     assertThat(results.hasFailed(new Turn<>(CELL, "troupe", 2))).isFalse();
     assertThat(results.hasFailed(new Turn<>(new Cell(16, 1), "sofajraft", 2))).isFalse();

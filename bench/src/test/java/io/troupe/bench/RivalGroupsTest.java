@@ -5,11 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.bench.jgroups.JGroupsRaftGroup;
 import io.troupe.bench.sofajraft.SofaJRaftGroup;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RivalGroupsTest {
+
+  @Test
+  void writes_that_only_the_leader_has_applied_are_missing() throws InterruptedException {
+    InMemorySystem alone =
+        new InMemorySystem(
+            (value, completion, nodes) -> {
+              InMemorySystem.applyOnAll(value, nodes.subList(0, 1));
+              completion.succeeded();
+            });
+    try (RivalGroups groups = new RivalGroups(List.of(alone), () -> {});
+        LoadDriver driver = new LoadDriver(groups)) {
+      driver.run(new Cell(128, 4), 0, 0.01);
+
+      assertThat(groups.missing(Duration.ZERO))
+          .isPositive()
+          .isEqualTo(driver.written().acknowledged());
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {SofaJRaftGroup.NAME, JGroupsRaftGroup.NAME})
@@ -21,7 +42,7 @@ class RivalGroupsTest {
       assertThat(driver.run(new Cell(128, 16), 0, 0.2).drained()).isTrue();
 
       assertThat(driver.written().acknowledged()).isPositive();
-      assertThat(groups.missing()).isZero();
+      assertThat(groups.missing(Duration.ofSeconds(30))).isZero();
     }
   }
 }

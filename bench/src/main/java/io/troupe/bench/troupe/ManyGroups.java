@@ -79,7 +79,11 @@ public final class ManyGroups implements ReplicatedGroups {
 
   /** Waits until each group has a leader, and writes to that from now on. */
   public void findLeaders() {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    findLeaders(PATIENCE);
+  }
+
+  private void findLeaders(Duration patience) {
+    long deadline = System.nanoTime() + patience.toNanos();
     for (int i = 0; i < groups.size(); i++) {
       leaders[i] = awaitLeader(i, deadline);
     }
@@ -96,7 +100,7 @@ public final class ManyGroups implements ReplicatedGroups {
         }
       }
     }
-    throw new IllegalStateException("group " + group + " has no leader within " + PATIENCE);
+    throw new IllegalStateException("group " + group + " has no leader in time");
   }
 
   /** Returns how many groups the node leads that leads most. */
@@ -138,8 +142,8 @@ public final class ManyGroups implements ReplicatedGroups {
   }
 
   @Override
-  public long missing() {
-    findLeaders();
+  public long missing(Duration patience) {
+    findLeaders(patience);
     long missing = 0;
     for (int i = 0; i < groups.size(); i++) {
       Outcome<ByteBuffer> read =
