@@ -327,9 +327,10 @@ final class Leader implements RaftRole {
     replication.onSnapshotUnavailable(to, position, nowNanos);
   }
 
-  /** Refuses the reads that only a leader can finish. */
-  void resign() {
+  /** Refuses the reads that only a leader can finish. A lease that was claimed stays valid. */
+  void resign(long nowNanos) {
     reads.refuseAll();
+    context.promiseToOwnLease(transfer.claimedUntilNanos(), nowNanos);
   }
 
   private RaftRole stepDown(String why, long nowNanos) {

@@ -58,9 +58,9 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Begins a transfer to {@code wanted}, or else to the member that has most of the log. Among
-   * equals, one that has just joined comes last: it may still restore its state, and its node may
-   * have just started.
+   * Begins a transfer to {@code wanted}, or else to the member that has most of the log. One that
+   * has just joined comes after those that have all committed entries: it may still restore its
+   * state, and its node may have just started.
    */
   void begin(Optional<NodeId> wanted, long nowNanos) {
     long deadline = nowNanos + context.settings.electionTimeoutNanos();
@@ -69,8 +69,9 @@ final class LeadershipTransfer {
             .filter(peer -> wanted.isEmpty() || wanted.get().equals(peer.id))
             .filter(peer -> context.membership.quorums().contains(peer.id))
             .max(
-                Comparator.comparingLong(Peer::countedMatch)
-                    .thenComparing(peer -> isOldMember(peer.id) && isPossible(peer.id, nowNanos))
+                Comparator.comparing(
+                        (Peer peer) -> isOldMember(peer.id) && isPossible(peer.id, nowNanos))
+                    .thenComparingLong(Peer::countedMatch)
                     .thenComparingLong(Peer::countedNanos));
     if (underWay == null && target.isPresent()) {
       underWay = new UnderWay(target.get().id, deadline, false);
@@ -136,6 +137,11 @@ final class LeadershipTransfer {
     long until = leaseUntilNanos(nowNanos);
     claimedUntilNanos = Math.max(claimedUntilNanos, until);
     return until;
+  }
+
+  /** Returns until when somebody relies on this replica to be the only leader. */
+  long claimedUntilNanos() {
+    return claimedUntilNanos;
   }
 
   /** Nobody relies on this replica to be the only leader any more. */

@@ -49,7 +49,10 @@ final class RaftContext {
   /** The leader that may rely on this replica. */
   private @Nullable NodeId reliedOnBy;
 
-  /** The time until which earlier leaders may rely on it. */
+  /** The term of that leader. */
+  private long reliedOnInTerm;
+
+  /** The time until which earlier leaders may rely on it, also if it led itself. */
   private long promisedUntilNanos = Long.MIN_VALUE;
 
   private long commitIndex;
@@ -88,7 +91,18 @@ final class RaftContext {
       withdraw();
     }
     reliedOnBy = leader;
+    reliedOnInTerm = term();
     return promises.given(leader, nowNanos);
+  }
+
+  /**
+   * This replica leads no more, but others may rely on its lease. It was a part of that lease's
+   * quorum, so its votes must say so. A quarter is added for clocks that differ in speed.
+   */
+  void promiseToOwnLease(long untilNanos, long nowNanos) {
+    if (untilNanos > nowNanos) {
+      promisedUntilNanos = Math.max(promisedUntilNanos, untilNanos + (untilNanos - nowNanos) / 4);
+    }
   }
 
   private void withdraw() {
@@ -107,10 +121,11 @@ final class RaftContext {
    * This replica helps another one to lead. Returns for how long earlier leaders may still rely on
    * it.
    *
-   * @param isTransfer whether the present leader has handed over, and relies on nobody any more
+   * @param isTransfer whether the leader of the term before has handed over, and relies on nobody
+   *     any more
    */
   long helpOther(boolean isTransfer, long nowNanos) {
-    if (isTransfer) {
+    if (isTransfer && reliedOnInTerm < term()) {
       reliedOnBy = null;
     } else {
       withdraw();

@@ -208,18 +208,18 @@ public final class RaftReplica {
     return new Output.RoleChanged(role.kind(), context.term(), role.leader(), context.why());
   }
 
-  private void become(RaftRole next) {
-    if (next != role && role instanceof Leader leader) {
-      leader.resign();
-    }
-    role = next;
-  }
-
   private final class Inputs implements RaftInput.Handler {
     private final long nowNanos;
 
     private Inputs(long nowNanos) {
       this.nowNanos = nowNanos;
+    }
+
+    private void become(RaftRole next) {
+      if (next != role && role instanceof Leader leader) {
+        leader.resign(nowNanos);
+      }
+      role = next;
     }
 
     @Override

@@ -183,8 +183,64 @@ class LeaseRulesTest {
     assertThat(promised(voter, C)).isEqualTo((SUPPORT_MS - 100) * MS);
   }
 
+  @Test
+  void a_replica_that_starts_anew_in_a_living_process_has_not_forgotten_it() {
+    long later = 10 * SUPPORT_MS * MS;
+    beat(later);
+    long support = here.given(B, later);
+
+    ReplicaFixture voter = ReplicaFixture.withLeases(here, log(1, 1));
+    voter.pass(10 * SUPPORT_MS + 100);
+
+    assertThat(promised(voter, C)).isEqualTo((SUPPORT_MS - 100) * MS);
+    assertThat(here.given(B, later)).isNotEqualTo(support);
+  }
+
+  /** It is a part of the quorum on which its lease stands, and may be the only one that votes. */
+  @Test
+  void a_deposed_leader_says_for_how_long_others_rely_on_its_lease() {
+    ReplicaFixture leader = leaderWithLease();
+    long until = leader.only(Output.ReadReady.class, leader.read(1)).get(0).leaseUntilNanos();
+    long next = leader.term() + 1;
+    leader.receive(C, new AppendAccepted(next, 0, 0));
+    leader.pass(50);
+
+    long promised = promised(leader, C, new RequestVote(next, leader.last(), false));
+
+    // Its clock may be a tenth slow, and that of the candidate a tenth fast.
+    assertThat(promised).isPositive().isGreaterThan((until - leader.nowNanos()) * 11 / 9);
+  }
+
+  @Test
+  void a_late_request_after_a_hand_over_does_not_end_the_promise_to_the_leader_of_its_term() {
+    ReplicaFixture voter = ReplicaFixture.withLeases(here, log(1, 1));
+    voter.pass(2 * SUPPORT_MS);
+    beat(voter.nowNanos());
+    voter.receive(B, new AppendEntries(2, at(2, 1), List.of(), 2, 0));
+    voter.sync();
+    promised(voter, C, new RequestVote(2, at(2, 1), true));
+    voter.pass(400);
+
+    assertThat(promised(voter, C, new RequestVote(3, at(2, 1), false)))
+        .isEqualTo((SUPPORT_MS - 400) * MS);
+  }
+
+  @Test
+  void a_vote_after_a_hand_over_makes_the_next_leader_wait_for_nobody() {
+    ReplicaFixture voter = ReplicaFixture.withLeases(here, log(1, 1));
+    voter.pass(2 * SUPPORT_MS);
+    beat(voter.nowNanos());
+    voter.receive(B, new AppendEntries(1, at(2, 1), List.of(), 2, 0));
+
+    assertThat(promised(voter, C, new RequestVote(2, at(2, 1), true))).isZero();
+  }
+
   private static long promised(ReplicaFixture voter, NodeId candidate) {
-    List<Output> outputs = voter.receive(candidate, new RequestVote(2, at(2, 1), false));
+    return promised(voter, candidate, new RequestVote(2, at(2, 1), false));
+  }
+
+  private static long promised(ReplicaFixture voter, NodeId candidate, RequestVote request) {
+    List<Output> outputs = voter.receive(candidate, request);
     outputs = outputs.isEmpty() ? outputs : concat(outputs, voter.sync());
     return voter.only(Output.Send.class, outputs).stream()
         .map(Output.Send::message)

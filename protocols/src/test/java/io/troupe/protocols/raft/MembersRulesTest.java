@@ -247,10 +247,8 @@ class MembersRulesTest {
     assertThat(leader.replica.role()).isEqualTo(RoleKind.FOLLOWER);
   }
 
-  @ParameterizedTest
-  @CsvSource({"true, b", "false, d"})
-  void a_leader_that_leaves_prefers_an_older_member_if_that_is_reachable(
-      boolean isReachable, String successor) {
+  /** The leader leaves a group that has b, and the new member d, which has answered last. */
+  private void leaveToOldAndNew() {
     change(B, D);
     for (int round = 0; round < 8; round++) {
       accept(B, C);
@@ -258,22 +256,59 @@ class MembersRulesTest {
       accept(D);
     }
     assertMembers(Members.Stage.SETTLED, List.of(B, D), List.of(B, D));
-    leader.on(new RaftInput.PeerReachable(isReachable ? B : D));
+  }
 
-    List<Output> sent = leader.on(new RaftInput.TransferLeadership(Optional.empty()));
+  private void assertHandsOverTo(NodeId successor) {
+    leader.on(new RaftInput.TransferLeadership(Optional.empty()));
+    accept(B, D);
 
-    assertThat(sent)
-        .contains(ReplicaFixture.send(new NodeId(successor), new TimeoutNow(leader.term())));
+    assertThat(leader.all(Output.Send.class))
+        .filteredOn(sent -> sent.message() instanceof TimeoutNow)
+        .extracting(Output.Send::to)
+        .containsExactly(successor);
   }
 
   @ParameterizedTest
-  @CsvSource({"1, true", "2, false"})
-  void a_removed_member_hears_of_the_leader_after_the_one_that_removed_it(
-      long term, boolean isTold) {
+  @CsvSource({"true, b", "false, d"})
+  void a_leader_that_leaves_prefers_an_older_member_if_that_is_reachable(
+      boolean isReachable, String successor) {
+    leaveToOldAndNew();
+    leader.on(new RaftInput.PeerReachable(isReachable ? B : D));
+
+    assertHandsOverTo(new NodeId(successor));
+  }
+
+  @Test
+  void the_older_member_is_preferred_also_if_the_new_one_is_a_frame_ahead() {
+    leaveToOldAndNew();
+    leader.on(new RaftInput.PeerReachable(B));
+    leader.propose(5, "late");
+    accept(D);
+
+    assertHandsOverTo(B);
+  }
+
+  @Test
+  void an_older_member_whose_replica_is_silent_on_a_live_node_is_not_preferred() {
+    leaveToOldAndNew();
+    leader.on(new RaftInput.PeerReachable(B));
+    leader.propose(5, "late");
+    for (int i = 0; i < 3; i++) {
+      leader.tickAfterMs(ReplicaFixture.ELECTION_MS / 3);
+      accept(D);
+    }
+
+    assertHandsOverTo(D);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true, true", "2, true, false", "1, false, false"})
+  void a_removed_member_that_is_reachable_hears_of_the_leader_after_the_one_that_removed_it(
+      long term, boolean isReachable, boolean isTold) {
     ReplicaFixture target = ReplicaFixture.follower();
     target.receive(B, entries(Members.of(List.of(A, B, C, D)), ReplicaFixture.ABC));
     target.receive(B, ReplicaFixture.append(term, target.last(), 2));
-    target.on(new RaftInput.PeerReachable(D));
+    target.on(new RaftInput.PeerReachable(isReachable ? D : C));
     target.receive(B, new TimeoutNow(term));
     target.sync();
 
