@@ -21,6 +21,17 @@ public sealed interface ClockFault extends Fault {
     }
   }
 
+  /**
+   * The clock of a leader that holds a lease leaps forward. Leases bear that: this one ends early.
+   * They do not bear the leap of a follower's clock, which ends a promise early.
+   */
+  record JumpOfLeaseHolder(long forwardNanos) implements ClockFault {
+    @Override
+    public void strike(FaultyWorld world) {
+      world.leaseHolder().ifPresent(node -> world.node(node).clock().jump(forwardNanos));
+    }
+  }
+
   /** A clock stands still. */
   record Freeze(Target who, long forNanos) implements ClockFault {
     @Override

@@ -13,6 +13,11 @@ public interface FaultyWorld {
   /** Returns the node that claims to lead in the largest term. */
   OptionalInt leader();
 
+  /** Returns the leader if it holds a lease, and its node has no other group. */
+  default OptionalInt leaseHolder() {
+    return OptionalInt.empty();
+  }
+
   SimulatedNetwork<?> network();
 
   VirtualTime time();

@@ -1,5 +1,7 @@
 package io.troupe.simulator;
 
+import io.troupe.protocols.NodeId;
+
 /** Nodes die, stand still, are misled, or hand over (F8, F9, F18, F22). */
 public sealed interface NodeFault extends Fault {
   /**
@@ -63,14 +65,27 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * A node is cut off from one other after the other, and the last one is told that it is lost (F1,
-   * F24). Whoever relied on that one may do so for a while.
+   * A node is cut off from all others but one, and later from that one, too (F1, F24). It may rely
+   * on the last one for a while.
    *
    * @param lastsNanos how much longer than the others the last one reaches it
-   * @param restarts whether the last one dies at that moment, and comes back at once (F8)
+   * @param delayNanos how much later than usual the messages of the last one arrive (F7)
    */
-  record LastContact(Target who, long lastsNanos, long forNanos, boolean restarts)
+  record LastContact(Target who, long lastsNanos, long delayNanos, long forNanos, End end)
       implements NodeFault {
+    /** The events at the last node when its contact ends. */
+    public enum End {
+      /** It is told that its connection was reset. */
+      IS_TOLD,
+      /** It dies, and comes back at once (F8). */
+      RESTARTS,
+      /**
+       * It is told, and is cut off itself as soon as it hears of a new term. The first node reaches
+       * the others again then, so a candidate needs its vote.
+       */
+      CHANGES_PLACES
+    }
+
     @Override
     public void strike(FaultyWorld world) {
       int node = who.in(world);
@@ -78,22 +93,39 @@ public sealed interface NodeFault extends Fault {
       if (last == node) {
         return;
       }
-      for (int other = 0; other < world.nodes().size(); other++) {
-        if (other != last && other != node) {
-          new NetworkFault.CutLink(node, other, lastsNanos + forNanos).strike(world);
-          new NetworkFault.CutLink(other, node, lastsNanos + forNanos).strike(world);
-        }
-      }
-      world.time().after(lastsNanos, () -> loseLast(world, node, last));
+      NodeId first = world.nodes().get(node);
+      NodeId contact = world.nodes().get(last);
+      SimulatedNetwork.Block others =
+          new SimulatedNetwork.Block(
+              (from, to) ->
+                  (from.equals(first) && !to.equals(contact))
+                      || (to.equals(first) && !from.equals(contact)));
+      world.network().cut(others);
+      world.time().after(lastsNanos + forNanos, () -> world.network().mend(others));
+      new NetworkFault.SlowLink(last, node, delayNanos, lastsNanos).strike(world);
+      world.time().after(lastsNanos, () -> loseLast(world, node, last, others));
     }
 
-    private void loseLast(FaultyWorld world, int node, int last) {
-      new NetworkFault.Isolate(Target.node(node), forNanos).strike(world);
-      if (restarts) {
+    private void loseLast(FaultyWorld world, int node, int last, SimulatedNetwork.Block others) {
+      new NetworkFault.CutLink(node, last, forNanos).strike(world);
+      world.time().after(delayNanos, () -> cut(world, last, node));
+      if (end == End.RESTARTS) {
         crash(world, last, Loss.NOTHING, 1);
-      } else {
-        world.hintUnreachable(last, node);
+        return;
       }
+      if (end == End.CHANGES_PLACES) {
+        world.node(last).onWrite("TermStarted", () -> changePlaces(world, last, others));
+      }
+      world.time().after(delayNanos, () -> world.hintUnreachable(last, node));
+    }
+
+    private void cut(FaultyWorld world, int from, int to) {
+      new NetworkFault.CutLink(from, to, forNanos).strike(world);
+    }
+
+    private void changePlaces(FaultyWorld world, int last, SimulatedNetwork.Block others) {
+      new NetworkFault.Isolate(Target.node(last), forNanos).strike(world);
+      world.network().mend(others);
     }
   }
 

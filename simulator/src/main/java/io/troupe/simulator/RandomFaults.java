@@ -1,5 +1,6 @@
 package io.troupe.simulator;
 
+import io.troupe.simulator.NodeFault.LastContact.End;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,14 +140,30 @@ public final class RandomFaults {
     return new FaultPlan(calm.network(), calm.schedule(), calm.disk(), faults);
   }
 
-  /** Returns a plan in which leaders lose their followers one by one, and nothing else happens. */
+  /**
+   * Returns a plan against leases. Leaders lose their followers one by one, while clocks differ in
+   * speed as much as they may, and the clock of a leader leaps.
+   */
   public FaultPlan drawLastContacts(long horizonNanos) {
     FaultPlan calm = FaultPlan.calm();
     List<FaultPlan.Timed> faults = new ArrayList<>();
-    for (long at = SHORT; at < horizonNanos; at += LONG + random.nextLong(LONG)) {
+    for (int node = 0; node < nodes; node++) {
+      int ppm = 100_000 * random.nextInt(-1, 2);
+      faults.add(
+          new FaultPlan.Timed(0, new ClockFault.Drift(Target.node(node), ppm, horizonNanos)));
+    }
+    for (long at = LONG / 2; at < horizonNanos; at += 5 * SHORT + random.nextLong(SHORT)) {
       long lasts = 2 * SHORT + random.nextLong(SHORT);
-      Fault fault = new NodeFault.LastContact(target(), lasts, 2 * SHORT, random.nextBoolean());
-      faults.add(new FaultPlan.Timed(at, fault));
+      long delay = random.nextBoolean() ? 0 : random.nextLong(SHORT / 2);
+      End end = End.values()[random.nextInt(End.values().length)];
+      Target leader = Target.leaderOr(node());
+      faults.add(
+          new FaultPlan.Timed(at, new NodeFault.LastContact(leader, lasts, delay, 2 * SHORT, end)));
+      if (random.nextInt(4) == 0) {
+        long leap = random.nextLong(random.nextBoolean() ? SHORT : ONE_HOUR);
+        long when = at + random.nextLong(lasts + SHORT);
+        faults.add(new FaultPlan.Timed(when, new ClockFault.JumpOfLeaseHolder(leap)));
+      }
     }
     return new FaultPlan(calm.network(), calm.schedule(), calm.disk(), faults);
   }

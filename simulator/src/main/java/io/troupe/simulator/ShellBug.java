@@ -21,6 +21,12 @@ public enum ShellBug {
   MIXES_SNAPSHOTS,
   /** A leader may rely on a node that has voted for another one since (R39). */
   SUPPORTS_A_DEPOSED_LEADER,
+  /** A replica that starts anew votes as if it had promised nothing. */
+  FORGETS_ITS_PROMISES,
+  /** Support counts from when the answer arrived, not from when the question left. */
+  COUNTS_SUPPORT_FROM_THE_ANSWER,
+  /** Support is relied on for all of its time, as if clocks had the same speed. */
+  IGNORES_DRIFT,
   /** Work that relies on a leader goes on when that hands over. */
   RELIES_ON_A_LEADER_THAT_HANDS_OVER
 }

@@ -17,6 +17,7 @@ import java.util.Set;
 /** Does the part of a gateway that tells a replica which other nodes live: for one process. */
 final class NodeSupport {
   static final long BEAT_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long SUPPORT_NANOS = 6 * BEAT_NANOS;
   private static final Beat GREETING = new Beat(1, 0, 1);
 
   /** A process of another node. */
@@ -24,6 +25,7 @@ final class NodeSupport {
     private final int process;
     private final Support support;
     private final Reachability reachability;
+    private long heardNanos;
 
     private Link(int process, Support support, long nowNanos) {
       this.process = process;
@@ -40,7 +42,7 @@ final class NodeSupport {
   NodeSupport(RaftNode node) {
     this.node = node;
     this.process = node.processes();
-    this.table = new SupportTable(6 * BEAT_NANOS, process, node.nowNanos());
+    this.table = new SupportTable(SUPPORT_NANOS, process, node.nowNanos());
   }
 
   boolean isOfThisProcess() {
@@ -57,7 +59,14 @@ final class NodeSupport {
 
       @Override
       public long receivedUntil(NodeId peer, long number) {
-        return table.receivedUntil(peer, number);
+        long until = table.receivedUntil(peer, number);
+        Link link = links.get(peer);
+        if (until == Long.MIN_VALUE || link == null) {
+          return until;
+        } else if (bugs.contains(ShellBug.COUNTS_SUPPORT_FROM_THE_ANSWER)) {
+          return link.heardNanos + SUPPORT_NANOS / 5 * 4;
+        }
+        return bugs.contains(ShellBug.IGNORES_DRIFT) ? until + SUPPORT_NANOS / 5 : until;
       }
 
       @Override
@@ -69,7 +78,8 @@ final class NodeSupport {
 
       @Override
       public long withdrawAll() {
-        return table.withdrawAll();
+        long until = table.withdrawAll();
+        return bugs.contains(ShellBug.FORGETS_ITS_PROMISES) ? node.nowNanos() : until;
       }
     };
   }
@@ -100,6 +110,7 @@ final class NodeSupport {
     }
     if (link.process == sent.process() && sent.to() == process) {
       link.support.onBeat(sent.beat(), node.nowNanos());
+      link.heardNanos = node.nowNanos();
     }
   }
 

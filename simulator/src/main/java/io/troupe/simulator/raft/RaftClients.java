@@ -37,9 +37,9 @@ final class RaftClients {
   }
 
   /** Proposes or reads something. */
-  void operate() {
+  void operate(boolean mayPropose) {
     RaftNode node = choose();
-    if (random.nextInt(4) > 0) {
+    if (mayPropose && random.nextInt(4) > 0) {
       propose(node);
     } else {
       node.current().ifPresent(life -> read(node, life));

@@ -37,6 +37,11 @@ final class RaftGroup extends SimulatedGroup<RaftNode, Post> {
   }
 
   @Override
+  public OptionalInt leaseHolder() {
+    return leader().stream().filter(node -> node(node).hasLease()).findFirst();
+  }
+
+  @Override
   public void hintUnreachable(int node, int peer) {
     node(node).losesConnectionTo(nodes().get(peer));
   }

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * @param moves whether the group moves to other nodes all the time
  * @param horizonNanos how long clients and faults go on, in virtual time
  * @param operationIntervalNanos mean time between two operations of clients
- * @param hasQuietTimes whether clients do nothing half of the time, so that the group comes to rest
+ * @param load what the clients do
  * @param leases whether leaders may be certain of being the only one
  */
 public record RaftScenario(
@@ -27,11 +27,21 @@ public record RaftScenario(
     boolean moves,
     long horizonNanos,
     long operationIntervalNanos,
-    boolean hasQuietTimes,
+    Load load,
     boolean leases,
     RaftSettings settings,
     FaultPlan plan)
     implements Scenario {
+  /** The ways in which clients use a group. */
+  public enum Load {
+    /** They write and read all the time. */
+    STEADY,
+    /** They do nothing half of the time, so that the group comes to rest. */
+    QUIET_TIMES,
+    /** They only read, so that a node that was cut off can still be elected. */
+    READS
+  }
+
   /** The writes after which a crash is interesting. */
   private static final List<String> DURABLE_STEPS =
       List.of(
@@ -59,7 +69,8 @@ public record RaftScenario(
     long horizon = Duration.ofMillis(recipe.horizonMillis()).toNanos();
     FaultPlan plan =
         storm ? randomFaults.drawStorm(horizon, "VoteCast") : randomFaults.draw(horizon);
-    if (root.stream("last contacts").nextInt(8) == 0) {
+    boolean isAgainstLeases = root.stream("last contacts").nextInt(8) == 0;
+    if (isAgainstLeases) {
       plan = randomFaults.drawLastContacts(horizon);
     }
     boolean moves = replicas > 3 && shape.nextBoolean() && plan.disksThatForget() < 2;
@@ -69,10 +80,17 @@ public record RaftScenario(
         moves,
         Duration.ofMillis(recipe.untilMillis()).toNanos(),
         interval * recipe.every(),
-        root.stream("quiet times").nextInt(4) == 0,
-        plan.keepsClocks() && root.stream("leases").nextBoolean(),
+        load(root.stream("quiet times"), isAgainstLeases),
+        isAgainstLeases || (plan.keepsClocks() && root.stream("leases").nextBoolean()),
         settings(root.stream("settings")),
         recipe.reduce(plan));
+  }
+
+  private static Load load(RandomGenerator random, boolean isAgainstLeases) {
+    if (random.nextInt(4) == 0) {
+      return Load.QUIET_TIMES;
+    }
+    return isAgainstLeases && random.nextInt(3) > 0 ? Load.READS : Load.STEADY;
   }
 
   /** Returns a group of three without faults. */
@@ -83,7 +101,7 @@ public record RaftScenario(
         false,
         Duration.ofMillis(Recipe.HORIZON_MILLIS).toNanos(),
         Duration.ofMillis(10).toNanos(),
-        false,
+        Load.STEADY,
         false,
         settings(new Seed(seed).stream("settings")),
         FaultPlan.calm());
@@ -100,7 +118,7 @@ public record RaftScenario(
         moves,
         horizonNanos,
         operationIntervalNanos,
-        hasQuietTimes,
+        load,
         leases && otherPlan.keepsClocks(),
         settings,
         otherPlan);
@@ -138,7 +156,8 @@ public record RaftScenario(
         + " ms with an operation every "
         + operationIntervalNanos / 1_000_000
         + " ms"
-        + (hasQuietTimes ? ", with quiet times" : "")
+        + ", load "
+        + load
         + (leases ? ", leases" : "")
         + "\n"
         + settings

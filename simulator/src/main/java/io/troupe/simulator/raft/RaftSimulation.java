@@ -96,10 +96,10 @@ public final class RaftSimulation {
 
   private void operate() {
     boolean isQuiet = run.world().time().nowNanos() / QUIET_NANOS % 2 == 1;
-    if (isQuiet && scenario.hasQuietTimes()) {
+    if (isQuiet && scenario.load() == RaftScenario.Load.QUIET_TIMES) {
       return;
     }
-    clients.operate();
+    clients.operate(scenario.load() != RaftScenario.Load.READS);
     if (scenario.moves() && clients.random().nextInt(OPERATIONS_BETWEEN_MOVES) == 0) {
       // Of three nodes, one renewed and one lost would leave no majority.
       operator.moveGroup(scenario.plan().disksThatForget() == 0);

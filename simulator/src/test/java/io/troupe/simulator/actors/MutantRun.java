@@ -26,6 +26,12 @@ public final class MutantRun {
     return scenario.moves() ? violationOf(() -> RaftSimulation.run(scenario)) : "";
   }
 
+  /** Returns what a run of a group with leases finds, of the protocol alone; or an empty string. */
+  public static String violationOfLeases(long seed) {
+    RaftScenario scenario = RaftScenario.draw(seed);
+    return scenario.leases() ? violationOf(() -> RaftSimulation.run(scenario)) : "";
+  }
+
   private static String violationOf(Runnable run) {
     try {
       run.run();

@@ -123,6 +123,12 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfMembers", firstSeed, 3_000);
   }
 
+  @Test
+  void a_deposed_leader_that_forgets_its_own_lease_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Leader", "resign", "promiseToOwnLease");
+    requireFound(bug, "violationOfLeases", 270, 3_000, "I17");
+  }
+
   private static void requireFound(OmittedCall bug, String run, int firstSeed, int seeds)
       throws ReflectiveOperationException {
     requireFound(bug, run, firstSeed, seeds, ".+");

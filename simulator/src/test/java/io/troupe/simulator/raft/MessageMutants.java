@@ -62,6 +62,20 @@ final class MessageMutants {
     }
   }
 
+  /** It stands as if it had been told to, like one that obeys a TimeoutNow which was given up. */
+  static final class CallsEveryElectionAHandOver extends Sabotaged {
+    CallsEveryElectionAHandOver(SimulatedReplica real) {
+      super(real);
+    }
+
+    @Override
+    RaftMessage message(RaftMessage message) {
+      return message instanceof RaftMessage.RequestVote request
+          ? new RaftMessage.RequestVote(request.term(), request.last(), true)
+          : message;
+    }
+  }
+
   /** Nobody's log is found too old to be voted for (Raft §5.4.1). */
   static final class VotesForAnyLog extends Mishearing {
     VotesForAnyLog(SimulatedReplica real) {
@@ -89,7 +103,8 @@ final class MessageMutants {
     @Override
     RaftMessage heard(RaftMessage message) {
       return message instanceof RaftMessage.VoteReply reply
-          ? new RaftMessage.VoteReply(Math.max(reply.term(), real.term()), reply.granted())
+          ? new RaftMessage.VoteReply(
+              Math.max(reply.term(), real.term()), reply.granted(), reply.promisedNanos())
           : message;
     }
   }

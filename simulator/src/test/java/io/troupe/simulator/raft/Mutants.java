@@ -43,16 +43,29 @@ final class Mutants {
               "L2"),
           Mutant.of("grants every vote", MessageMutants.GrantsEveryVote::new, "I9", "I1"),
           Mutant.of("hides who relies on it", MessageMutants.HidesWhoReliesOnIt::new, "I17", "I18")
-              .foundBy(5177),
+              .foundBy(5213),
           Mutant.of("supports a deposed leader", ShellBug.SUPPORTS_A_DEPOSED_LEADER, "I17", "I18")
               .foundBy(66),
           Mutant.of(
               "relies on a leader that hands over",
               ShellBug.RELIES_ON_A_LEADER_THAT_HANDS_OVER,
               "I17"),
+          Mutant.of("forgets its promises", ShellBug.FORGETS_ITS_PROMISES, "I17", "I18"),
+          Mutant.of(
+              "counts support from the answer",
+              ShellBug.COUNTS_SUPPORT_FROM_THE_ANSWER,
+              "I17",
+              "I18"),
+          Mutant.of("ignores drift", ShellBug.IGNORES_DRIFT, "I17", "I18"),
+          Mutant.of(
+                  "calls every election a hand-over",
+                  MessageMutants.CallsEveryElectionAHandOver::new,
+                  "I17",
+                  "I18")
+              .foundBy(266),
           Mutant.of("votes for any log", MessageMutants.VotesForAnyLog::new, "I10", "I4"),
-          Mutant.of("counts old votes", MessageMutants.CountsOldVotes::new, "I1", "I4", "I17")
-              .foundBy(168),
+          Mutant.of("counts old votes", MessageMutants.CountsOldVotes::new, "I1", "I4")
+              .foundBy(268),
           Mutant.of("acknowledges too much", MessageMutants.AcknowledgesTooMuch::new, "I12", "I11"),
           Mutant.of(
               "accepts what it rejects", MessageMutants.AcceptsWhatItRejects::new, "I12", "I11"),
@@ -61,9 +74,9 @@ final class Mutants {
                   "confirms reads by old answers",
                   MessageMutants.ConfirmsReadsByOldAnswers::new,
                   "I18")
-              .foundBy(1738),
+              .foundBy(2160),
           Mutant.of("never steps down", MessageMutants.NeverStepsDown::new, "L2", "I18")
-              .foundBy(150),
+              .foundBy(329),
           Mutant.of("applies out of order", MessageMutants.AppliesOutOfOrder::new, "I8", "I5"),
           Mutant.of("reads without a quorum", ClientMutants.ReadsWithoutQuorum::new, "I18"),
           Mutant.of("refuses what it appended", ClientMutants.RefusesWhatItAppended::new, "I21"),
@@ -123,7 +136,7 @@ final class Mutants {
           Mutant.of("reads anywhere", ClientMutants.ReadsAnywhere::new, "I18"),
           Mutant.of("compacts too much", DurabilityMutants.CompactsTooMuch::new, "I15"),
           Mutant.of("answers after the batch", ShellBug.ANSWERS_AFTER_THE_BATCH, "L1"),
-          Mutant.of("mixes two leaders' snapshots", ShellBug.MIXES_SNAPSHOTS, "I20").foundBy(63));
+          Mutant.of("mixes two leaders' snapshots", ShellBug.MIXES_SNAPSHOTS, "I20").foundBy(471));
 
   private Mutants() {}
 }

@@ -93,7 +93,7 @@ class PartialConnectivityTest {
                       false,
                       calm.horizonNanos(),
                       calm.operationIntervalNanos(),
-                      false,
+                      RaftScenario.Load.STEADY,
                       false,
                       calm.settings(),
                       plan);
