@@ -89,6 +89,9 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
 
   private record Recalled(Memory.Entities entities, LeaderConfirmation answer) implements Command {}
 
+  /** The pause of a remembered entity that has stopped by itself is over. */
+  private record Restart(String entityId) implements Command {}
+
   private record StopNow() implements Command {}
 
   /**
@@ -144,6 +147,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
       timers.startTimerWithFixedDelay(new StopIdle(), idleTimeout.dividedBy(2));
     }
     if (setup.lifetimes().areRemembered()) {
+      setup.memory().beginRecall();
       onRecall(new Recall(() -> setup.memory().read("")));
     }
   }
@@ -166,6 +170,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
         .onMessage(StopIdle.class, idle -> stopIdle())
         .onMessage(Recall.class, this::onRecall)
         .onMessage(Recalled.class, this::onRecalled)
+        .onMessage(Restart.class, this::onRestart)
         .onMessage(Leave.class, this::onLeave)
         .onMessage(StopNow.class, now -> stopNow())
         .onSignal(PostStop.class, stop -> forgetAll())
@@ -208,6 +213,12 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
         : CompletableFuture.completedStage(Done.getInstance());
   }
 
+  private Behavior<Command> onRestart(Restart restart) {
+    Memory.Entities stopped = new Memory.Entities(List.of(restart.entityId()), true);
+    setup.memory().beginRecall();
+    return onRecall(new Recall(() -> CompletableFuture.completedStage(stopped)));
+  }
+
   private Behavior<Command> onRecall(Recall recall) {
     getContext()
         .pipeToSelf(
@@ -229,7 +240,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
       return this;
     }
     List<String> ids = recalled.entities().ids();
-    ids.forEach(entities::start);
+    setup.memory().recalled(recalled.entities()).forEach(entities::start);
     return recalled.entities().isEnd()
         ? this
         : onRecall(new Recall(() -> setup.memory().read(ids.get(ids.size() - 1))));
@@ -327,6 +338,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   }
 
   private ActorRef<M> start(String entityId) {
+    timers.cancel(new Restart(entityId));
     setup.hosted().started(persistenceId(entityId), setup.term());
     EntityContext<M> place = new EntityContext<>(setup.entity().typeKey(), entityId, shard);
     Behavior<M> behavior = Behaviors.setup(context -> setup.entity().createBehavior().apply(place));
@@ -366,10 +378,17 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
     EntityActors.Ending ending = entities.ended(stopped.entityId());
     if (isLeaving) {
       return entities.ids().isEmpty() ? Behaviors.stopped() : this;
-    } else if (setup.lifetimes().areRemembered() && ending != EntityActors.Ending.GOES_ON) {
+    } else if (setup.lifetimes().areRemembered()
+        && ending != EntityActors.Ending.GOES_ON
+        && !isAskedFor(stopped.entityId())) {
       remain(stopped.entityId(), ending == EntityActors.Ending.PASSIVATED);
     }
     return this;
+  }
+
+  /** Such a message starts its entity again, and nothing remembers it anew. */
+  private boolean isAskedFor(String entityId) {
+    return asked.stream().anyMatch(sent -> sent.message().entityId().equals(entityId));
   }
 
   /** An entity that was passivated is forgotten; one that has stopped by itself starts again. */
@@ -389,9 +408,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
                 }
               });
     } else {
-      Memory.Entities stopped = new Memory.Entities(List.of(entityId), true);
-      Recall restart = new Recall(() -> CompletableFuture.completedStage(stopped));
-      timers.startSingleTimer(restart, restart, setup.lifetimes().restartBackoff());
+      timers.startSingleTimer(new Restart(entityId), setup.lifetimes().restartBackoff());
     }
   }
 

@@ -8,7 +8,9 @@ import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.ReadRemembered;
 import io.troupe.sharding.store.proto.Remember;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -29,6 +31,11 @@ final class Memory {
   private final String type;
   private CompletionStage<Done> last = CompletableFuture.completedStage(Done.getInstance());
 
+  /** The entities that were forgotten during a recall, which may still name them. */
+  private final Set<String> forgotten = new HashSet<>();
+
+  private int recalls;
+
   Memory(Shard shard, String type) {
     this.shard = shard;
     this.type = type;
@@ -36,11 +43,30 @@ final class Memory {
 
   /** Remembers entities; completes when the shard has stored that. */
   CompletionStage<Done> add(Collection<String> entityIds) {
+    entityIds.forEach(forgotten::remove);
     return change(entityIds, false);
   }
 
   CompletionStage<Done> forget(String entityId) {
+    if (recalls > 0) {
+      forgotten.add(entityId);
+    }
     return change(List.of(entityId), true);
+  }
+
+  /** Begins to look for entities that must start. Their last part goes to {@link #recalled}. */
+  void beginRecall() {
+    recalls++;
+  }
+
+  /** Returns those of the entities found that were not forgotten since their recall began. */
+  List<String> recalled(Entities found) {
+    List<String> ids = found.ids().stream().filter(id -> !forgotten.contains(id)).toList();
+    recalls -= found.isEnd() ? 1 : 0;
+    if (recalls == 0) {
+      forgotten.clear();
+    }
+    return ids;
   }
 
   private CompletionStage<Done> change(Collection<String> entityIds, boolean isForgotten) {

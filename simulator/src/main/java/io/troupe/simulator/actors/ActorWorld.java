@@ -216,6 +216,13 @@ abstract class ActorWorld<P> implements FaultyWorld {
     }
   }
 
+  /** Lets time pass, 90 s at most. */
+  final void pass(Duration duration) {
+    boolean[] isOver = new boolean[1];
+    time.after(duration.toNanos(), () -> isOver[0] = true);
+    await("time stands still", () -> isOver[0]);
+  }
+
   /** Lets the actors do all that they can do now. */
   final void runAll() {
     turns.runAll();

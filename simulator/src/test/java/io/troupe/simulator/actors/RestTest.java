@@ -110,11 +110,6 @@ class RestTest {
       test.accept(this);
     }
 
-    private void pass(Duration duration) {
-      long end = time().nowNanos() + duration.toNanos();
-      await("time stands still", () -> time().nowNanos() >= end);
-    }
-
     private ActorRef<ReplicaCommand> replicaAt(int node) {
       return ActorRefResolver.get(Objects.requireNonNull(all().get(node).life()).system())
           .resolveActorRef("pekko://%s/system/troupe/group-%s/replica".formatted(NAME, NAME));

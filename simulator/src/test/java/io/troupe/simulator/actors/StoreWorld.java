@@ -1,0 +1,82 @@
+package io.troupe.simulator.actors;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.simulator.FaultPlan;
+import io.troupe.simulator.Recipe;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/** A sharded store of real actors that a test leads step by step, once its shards are at rest. */
+final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
+  private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Test");
+  private static final Duration FOUNDING = Duration.ofSeconds(10);
+
+  private final Function<EntityContext<String>, Behavior<String>> entities;
+  private final Consumer<StoreWorld> test;
+
+  /**
+   * @param nodes how many there are; the first three are the founders
+   * @param target the group that {@link #leader} is about
+   */
+  StoreWorld(
+      int nodes,
+      String target,
+      String settings,
+      Function<EntityContext<String>, Behavior<String>> entities,
+      Consumer<StoreWorld> test) {
+    super(
+        new Setup(
+            "StoreWorld",
+            Recipe.of(1),
+            settings,
+            nodes,
+            new GroupId(target),
+            FOUNDING.toNanos(),
+            FaultPlan.calm(),
+            ConfigFactory.parseString(
+                    "troupe.sharding { founding-nodes = [n1, n2, n3], shards = 2 }\n" + settings)
+                .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
+        Optional.empty());
+    this.entities = entities;
+    this.test = test;
+  }
+
+  @Override
+  ActorRef<ShardingEnvelope<String>> start(NodeId node, ActorSystem<?> system) {
+    return ReplicatedSharding.get(system).init(Entity.of(TYPE, entities::apply));
+  }
+
+  @Override
+  void begin() {}
+
+  @Override
+  void renew(ActorNode<ActorRef<ShardingEnvelope<String>>> node) {}
+
+  @Override
+  void recover() {
+    test.accept(this);
+  }
+
+  ActorNode.Life<ActorRef<ShardingEnvelope<String>>> life(int node) {
+    return Objects.requireNonNull(all().get(node).life());
+  }
+
+  /** Sends a message to an entity from the first node. */
+  void tell(String entityId, String message) {
+    life(0).part().tell(new ShardingEnvelope<>(entityId, message));
+    runAll();
+  }
+}
