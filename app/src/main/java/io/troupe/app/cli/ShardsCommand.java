@@ -94,6 +94,12 @@ final class ShardsCommand {
       })
   int drain(@Parameters(paramLabel = "NODE") String node) throws CommandFailure {
     api().changeShards("drain", node);
+    api().shards().nodes().stream()
+        .filter(other -> !other.isReachable() && !other.isDrained())
+        .map(
+            other ->
+                other.node() + " is away: shards that need it wait until it is back or drained")
+        .forEach(out()::println);
     int most = Math.max(1, left(node));
     AtomicInteger left = new AtomicInteger(most);
     try (Screen screen = new Screen(out(), Launcher.hasTerminal())) {

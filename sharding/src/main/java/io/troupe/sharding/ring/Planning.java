@@ -45,7 +45,7 @@ final class Planning {
    *
    * @param state of a cluster that is founded
    * @param movesAtOnce how many shards may be moving, beside those that are {@linkplain #isLost
-   *     lost}
+   *     lost} or {@linkplain #waitsForNode wait for a node}
    */
   static Optional<RingCommand> next(
       RingState state, int movesAtOnce, Predicate<NodeId> isReachable) {
@@ -66,26 +66,47 @@ final class Planning {
     return RingCommand.newBuilder().setPublish(Ring.record(first)).build();
   }
 
-  /** Nodes stay keepers as long as they are members. */
   private Optional<RingCommand> keepers() {
-    Set<String> names = new HashSet<>(members.stream().map(it -> it.node().value()).toList());
-    List<String> staying = state.getKeepersList().stream().filter(names::contains).toList();
-    int most = Math.min(KEEPERS, names.size());
-    int wanted = most > 2 && most % 2 == 0 ? most - 1 : most;
-    if (staying.isEmpty()) {
+    if (members.stream().noneMatch(this::isKeeper)) {
       return Optional.empty(); // nobody could tell the new ones
     }
-    List<String> next = new ArrayList<>(staying.subList(0, Math.min(wanted, staying.size())));
-    names.stream()
-        .sorted()
-        .filter(name -> !next.contains(name))
-        .limit(wanted - next.size())
-        .forEach(next::add);
-    next.sort(Comparator.naturalOrder());
+    int most = Math.min(KEEPERS, members.size());
+    List<RingMember> chosen = chooseKeepers(most > 2 && most % 2 == 0 ? most - 1 : most);
+    if (chosen.size() == KEEPERS && !survivesAnyRack(chosen) && survivesAnyRack(chooseKeepers(3))) {
+      chosen = chooseKeepers(3);
+    }
+    List<String> next = chosen.stream().map(member -> member.node().value()).sorted().toList();
     return next.equals(state.getKeepersList())
         ? Optional.empty()
         : Optional.of(
             RingCommand.newBuilder().setKeepers(Keepers.newBuilder().addAllNodes(next)).build());
+  }
+
+  /** Racks take turns. Apart from that, keepers stay, and new ones are nodes that are there. */
+  private List<RingMember> chooseKeepers(int count) {
+    List<RingMember> chosen = new ArrayList<>();
+    Comparator<RingMember> bestFirst =
+        Comparator.comparingLong((RingMember member) -> inRackOf(member, chosen))
+            .thenComparing(member -> !isKeeper(member))
+            .thenComparing(member -> !isKeeper(member) && !isReachable.test(member.node()))
+            .thenComparing(RingMember::node);
+    while (chosen.size() < count) {
+      chosen.add(
+          members.stream().filter(member -> !chosen.contains(member)).min(bestFirst).orElseThrow());
+    }
+    return chosen;
+  }
+
+  private boolean isKeeper(RingMember member) {
+    return state.getKeepersList().contains(member.node().value());
+  }
+
+  private static long inRackOf(RingMember member, List<RingMember> among) {
+    return among.stream().filter(other -> other.rack().equals(member.rack())).count();
+  }
+
+  private static boolean survivesAnyRack(List<RingMember> keepers) {
+    return keepers.stream().allMatch(keeper -> inRackOf(keeper, keepers) <= keepers.size() / 2);
   }
 
   /** Shards with a replica on a node that is no member any more go first. */
@@ -99,12 +120,15 @@ final class Planning {
     Set<NodeId> names = new HashSet<>(members.stream().map(RingMember::node).toList());
     ShardTable expected = new ShardTable(state.getTable().getEpoch(), Ring.keys(founding), rows);
     List<List<NodeId>> planned = planner().next(members, expected).table().replicas();
-    int room =
-        Math.max(
-            0, movesAtOnce - (int) moving.stream().filter(shard -> !isLost(shard, names)).count());
+    long room =
+        movesAtOnce
+            - moving.stream()
+                .filter(shard -> !isLost(shard, names) && !waitsForNode(shard, planned.get(shard)))
+                .count();
     List<Integer> changed =
         IntStream.range(0, rows.size())
             .filter(shard -> !planned.get(shard).equals(rows.get(shard)))
+            .filter(shard -> moving.contains(shard) || !waitsForNode(shard, planned.get(shard)))
             .boxed()
             .sorted(Comparator.comparing(shard -> names.containsAll(rows.get(shard))))
             .toList();
@@ -119,6 +143,12 @@ final class Planning {
     return next.getMovesCount() == 0
         ? Optional.empty()
         : Optional.of(RingCommand.newBuilder().setBegin(next).build());
+  }
+
+  /** Returns whether a shard cannot get these nodes, because a new one among them is away. */
+  private boolean waitsForNode(int shard, List<NodeId> wanted) {
+    List<NodeId> nodes = Ring.nodes(state.getTable().getRows(shard));
+    return !wanted.stream().allMatch(isReachable.or(nodes::contains));
   }
 
   /**

@@ -47,7 +47,11 @@ final class Ring {
 
   /** Returns the founding nodes. */
   static List<NodeId> nodes(Founding founding) {
-    return founding.getMembersList().stream().map(member -> new NodeId(member.getNode())).toList();
+    return nodes(founding.getMembersList());
+  }
+
+  static List<NodeId> nodes(List<Member> members) {
+    return members.stream().map(member -> new NodeId(member.getNode())).toList();
   }
 
   static List<NodeId> nodes(Row row) {

@@ -124,7 +124,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private boolean isChangingPart;
 
-  /** The number of ticks for which members have been away in a row, if this node leads. */
+  /** The number of ticks for which members have been away in a row. The next leader counts, too. */
   private final Map<String, Integer> away = new HashMap<>();
 
   private RingCoordinatorActor(
@@ -186,7 +186,6 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** Plans at the next tick: other groups may be changing their leaders now, and need the CPU. */
   private Behavior<Event> onLeader(Leadership now) {
     leadership = now;
-    away.clear();
     return this;
   }
 
@@ -214,10 +213,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     if (state.hasTable()) {
       join();
       changePart();
+      replaceWhoIsAway();
     }
     lead();
     if (leads() && state.hasTable()) {
-      replaceWhoIsAway();
       getContext()
           .pipeToSelf(
               setup.ring().status(),
@@ -259,7 +258,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .ifPresent(holder -> write(RingCommand.newBuilder().setJoin(holder).build()));
   }
 
-  /** Ticks are counted, not time, so that the pause of this node is not taken for theirs. */
+  /**
+   * Ticks are counted, not time, so that the pause of this node is not taken for theirs. Without a
+   * leader none counts, as this node may be the one that is cut off.
+   */
   private void replaceWhoIsAway() {
     long patience = setup.settings().replaceAfter().toSeconds() / INTERVAL.toSeconds();
     List<String> members = state.getMembersList().stream().map(Member::getNode).toList();
@@ -268,9 +270,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       int ticks = away.getOrDefault(node, 0) + 1;
       if (setup.troupe().isReachable(new NodeId(node))) {
         away.remove(node);
-      } else {
+      } else if (leadership.leader().isPresent()) {
         away.put(node, ticks);
-        if (ticks >= patience) {
+        if (leads() && ticks >= patience) {
           giveAway(node, ticks == patience);
         }
       }

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.troupe.actors.Group;
 import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -43,12 +45,15 @@ public final class RingNode {
 
   private final ActorRef<RingCoordinatorActor.Event> coordinator;
   private final Group<RingCommand, RingQuery, RingState> ring;
+  private final Predicate<NodeId> isReachable;
 
   private RingNode(
       ActorRef<RingCoordinatorActor.Event> coordinator,
-      Group<RingCommand, RingQuery, RingState> ring) {
+      Group<RingCommand, RingQuery, RingState> ring,
+      Predicate<NodeId> isReachable) {
     this.coordinator = coordinator;
     this.ring = ring;
+    this.isReachable = isReachable;
   }
 
   /**
@@ -98,7 +103,8 @@ public final class RingNode {
                     (itself, state, isCurrent) -> {
                       write(file, state);
                       onPlacement.accept(
-                          new RingNode(itself, ring), Placement.of(state, isCurrent));
+                          new RingNode(itself, ring, troupe::isReachable),
+                          Placement.of(state, isCurrent));
                     })),
             "troupe-ring",
             Props.empty());
@@ -125,7 +131,10 @@ public final class RingNode {
    *     MembersChangeException} that says why it cannot be
    */
   public CompletionStage<Placement> drain(NodeId node) {
-    return write(RingCommand.newBuilder().setDrain(node.value()).build())
+    return ring.read(RingQuery.getDefaultInstance())
+        .thenApply(RingNode::stateIn)
+        .thenAccept(state -> requireRoom(node, state))
+        .thenCompose(hasRoom -> write(RingCommand.newBuilder().setDrain(node.value()).build()))
         .thenApply(
             state -> {
               if (state.getDrainedList().contains(node.value())) {
@@ -133,6 +142,20 @@ public final class RingNode {
               }
               throw new MembersChangeException(whyNotDrained(node, Placement.of(state, true)));
             });
+  }
+
+  /** Nodes that are away are no room for the shards of one that is there. */
+  private void requireRoom(NodeId node, RingState state) {
+    List<NodeId> members = Ring.nodes(state.getMembersList());
+    List<NodeId> away = members.stream().filter(isReachable.negate()).toList();
+    int replicas = state.getFounding().getReplicas();
+    boolean isThere = members.contains(node) && !away.contains(node);
+    if (isThere && Ring.canSpareOne(state) && members.size() - away.size() <= replicas) {
+      throw new MembersChangeException(
+          ("node %s cannot be drained: a shard needs %d nodes, and %s are away. Start them, or add"
+                  + " another one first")
+              .formatted(node, replicas, away));
+    }
   }
 
   private static String whyNotDrained(NodeId node, Placement placement) {
@@ -155,18 +178,19 @@ public final class RingNode {
   }
 
   private CompletionStage<RingState> write(RingCommand command) {
-    return ring.write(command)
-        .thenApply(
-            outcome ->
-                outcome.match(
-                    committed -> committed.reply(),
-                    rejected -> {
-                      throw new MembersChangeException("nothing is changed: " + rejected.message());
-                    },
-                    unknown -> {
-                      throw new MembersChangeException(
-                          "it is not known whether this was done: " + unknown.message());
-                    }));
+    return ring.write(command).thenApply(RingNode::stateIn);
+  }
+
+  private static RingState stateIn(Outcome<RingState> outcome) {
+    return outcome.match(
+        committed -> committed.reply(),
+        rejected -> {
+          throw new MembersChangeException("nothing is changed: " + rejected.message());
+        },
+        unknown -> {
+          throw new MembersChangeException(
+              "it is not known whether this was done: " + unknown.message());
+        });
   }
 
   private static ReplicatedGroup<RingCommand, RingQuery, RingState> description(

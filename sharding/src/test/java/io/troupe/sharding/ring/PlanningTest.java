@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ring group's machine and what its leader plans, without a group. */
 class PlanningTest {
@@ -46,9 +48,21 @@ class PlanningTest {
     return machine.query(RingQuery.getDefaultInstance());
   }
 
+  /** Returns nodes whose rack is the first letter of their name. */
+  private static List<RingMember> inRacks(String... names) {
+    return members(names).stream()
+        .map(member -> member.in(new Rack(member.node().value().substring(0, 1))))
+        .toList();
+  }
+
   private void found(String... names) {
-    Founding founding = Ring.founding(members(names), KeySpace.of(SHARDS), 3);
-    for (String name : names) {
+    found(members(names));
+  }
+
+  private void found(List<RingMember> founders) {
+    Founding founding = Ring.founding(founders, KeySpace.of(SHARDS), 3);
+    for (RingMember founder : founders) {
+      String name = founder.node().value();
       write(
           RingCommand.newBuilder()
               .setPropose(Proposal.newBuilder().setNode(name).setFounding(founding)));
@@ -83,11 +97,18 @@ class PlanningTest {
     return Placement.of(state(), true).nodesOf(shard).stream().filter(this::isReachable).count();
   }
 
-  /** Returns the moves of the shards that have a majority. */
+  /** Returns the moves of the shards that have a majority, and whose new nodes are there. */
   private List<Move> possibleMoves() {
     return state().getMovesList().stream()
         .filter(move -> replicasLeft(move.getShard()) >= 2)
+        .filter(move -> coming(move).stream().allMatch(this::isReachable))
         .toList();
+  }
+
+  private Set<NodeId> coming(Move move) {
+    Set<NodeId> coming = new HashSet<>(Ring.nodes(move.getRow()));
+    coming.removeAll(Placement.of(state(), true).nodesOf(move.getShard()));
+    return coming;
   }
 
   private int heldBy(String node) {
@@ -106,9 +127,7 @@ class PlanningTest {
     plan();
     while (!possibleMoves().isEmpty()) {
       Move move = possibleMoves().get(random.nextInt(possibleMoves().size()));
-      Set<NodeId> coming = new HashSet<>(Ring.nodes(move.getRow()));
-      coming.removeAll(Placement.of(state(), true).nodesOf(move.getShard()));
-      copies += coming.size();
+      copies += coming(move).size();
       write(RingCommand.newBuilder().setFinish(move));
       plan();
     }
@@ -259,6 +278,52 @@ class PlanningTest {
     settle(new Random(1));
 
     assertThat(holders()).containsExactlyInAnyOrder("a", "b", "c");
+  }
+
+  @Test
+  void moves_to_a_node_that_is_away_hold_up_no_others_and_go_on_when_it_is_back() {
+    found("a", "b", "c");
+    join("d");
+    plan();
+    away.add("d");
+
+    join("e");
+    settle(new Random(1));
+
+    assertThat(heldBy("e")).isGreaterThan(MOVES);
+    assertThat(state().getMovesCount()).isLessThanOrEqualTo(MOVES);
+
+    away.clear();
+    settle(new Random(1));
+    assertThat(Stream.of("a", "b", "c", "d", "e").map(this::heldBy)).containsOnly(18, 19);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a1 a2 a3 b1 b2 b3 c1 c2 c3, 5", "a1 a2 b1 c1, 3", "a1 a2 a3 b1 c1, 3"})
+  void the_ring_keeps_its_majority_when_any_one_of_three_racks_is_lost(String nodes, int keepers) {
+    found(inRacks(nodes.split(" ")));
+
+    assertThat(state().getKeepersList()).hasSize(keepers);
+    for (String rack : List.of("a", "b", "c")) {
+      away.clear();
+      Stream.of(nodes.split(" ")).filter(node -> node.startsWith(rack)).forEach(away::add);
+      assertThat(health().canMove()).as("without rack " + rack).isTrue();
+    }
+  }
+
+  @Test
+  void keepers_stay_while_they_are_members_and_a_new_one_is_a_node_that_is_there() {
+    found("c", "d", "e", "f", "g");
+    join("a");
+    join("b");
+    away.add("a");
+    plan();
+    assertThat(state().getKeepersList()).containsExactly("c", "d", "e", "f", "g");
+
+    drain("c");
+    plan();
+
+    assertThat(state().getKeepersList()).containsExactly("b", "d", "e", "f", "g");
   }
 
   @Test
