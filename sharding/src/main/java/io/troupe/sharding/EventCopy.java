@@ -19,6 +19,7 @@ import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
@@ -66,7 +67,7 @@ public final class EventCopy {
    *
    * @param ids how many persistence ids there are
    * @param events how many events were copied now
-   * @param refused the ids that cannot be copied, and why
+   * @param refused the ids that cannot be copied in full, and why; their events are not counted
    */
   public record Copied(long ids, long events, SortedMap<String, String> refused) {
     private static final Copied NOTHING = new Copied(0, 0, new TreeMap<>());
@@ -108,41 +109,74 @@ public final class EventCopy {
         system.systemActorOf(EventCopyActor.props(id, tags), "event-copy-" + UUID.randomUUID());
     return ask(writer, new EventCopyActor.GetLast())
         .thenCompose(
-            last ->
-                isSameUpTo(id, last)
-                    .thenCompose(
-                        isSame ->
-                            isSame
-                                ? copyBehind(id, last, writer)
-                                : CompletableFuture.completedStage(
-                                    Copied.refused(id, "it has other events here"))))
+            last -> requireSame(id, last).thenCompose(same -> copyBehind(id, last, writer)))
+        .thenApply(events -> new Copied(1, events, new TreeMap<>()))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof Refusal refusal
+                    ? CompletableFuture.completedStage(Copied.refused(id, refusal.why))
+                    : CompletableFuture.failedStage(failure))
         .whenComplete((copied, failure) -> writer.tell(PoisonPill.getInstance(), writer));
   }
 
-  /** Returns whether the last event here is the one that has this number there. */
-  private CompletionStage<Boolean> isSameUpTo(String id, long last) {
+  /** Refuses an id unless its last event here is the one that has this number there. */
+  private CompletionStage<Void> requireSame(String id, long last) {
     return Stream.of(from, replicated)
         .map(journal -> journal.currentEventsByPersistenceId(id, last, last))
         .reduce(Source::concat)
         .orElseThrow()
         .map(event -> ByteBuffer.wrap(serialization.serialize(event.event()).get()))
         .runWith(Sink.seq(), system)
-        .thenApply(both -> last == 0 || (both.size() == 2 && both.get(0).equals(both.get(1))));
+        .thenAccept(
+            both -> {
+              if (last > 0 && both.size() != 2) {
+                throw new Refusal("its event " + last + " is in only one of the journals");
+              } else if (last > 0 && !both.get(0).equals(both.get(1))) {
+                throw new Refusal("it has other events here");
+              }
+            });
   }
 
-  private CompletionStage<Copied> copyBehind(String id, long last, ActorRef writer) {
+  /** Returns how many events were copied. */
+  private CompletionStage<Long> copyBehind(String id, long last, ActorRef writer) {
     return from.currentEventsByPersistenceId(id, last + 1, Long.MAX_VALUE)
+        .zipWithIndex()
+        .map(each -> requireNumber(each.first(), last + 1 + each.second()))
         .grouped(EVENTS_AT_ONCE)
         .mapAsync(1, events -> ask(writer, new EventCopyActor.Write(events)))
         .runWith(Sink.fold(0L, Long::sum), system)
         .thenApply(
-            events ->
-                events < 0 // then no batch could be written
-                    ? Copied.refused(id, "its first events were deleted")
-                    : new Copied(1, events, new TreeMap<>()));
+            events -> {
+              if (last + events == 0) {
+                throw new Refusal("all of its events were deleted");
+              }
+              return events;
+            });
+  }
+
+  private static EventEnvelope requireNumber(EventEnvelope event, long expected) {
+    if (event.sequenceNr() != expected) {
+      throw new Refusal(
+          expected == 1
+              ? "its first events were deleted"
+              : "its event " + (expected - 1) + " is followed by " + event.sequenceNr());
+    }
+    return event;
   }
 
   private CompletionStage<Long> ask(ActorRef writer, Object message) {
     return Patterns.ask(writer, message, PATIENCE).thenApply(Long.class::cast);
+  }
+
+  /** The events of a persistence id cannot be copied with their numbers. */
+  private static final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String why;
+
+    private Refusal(String why) {
+      super(why);
+      this.why = why;
+    }
   }
 }

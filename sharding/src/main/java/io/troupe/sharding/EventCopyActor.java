@@ -13,13 +13,13 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 
 /** Writes the events of one persistence id for {@link EventCopy}. Reads none back. */
 final class EventCopyActor extends AbstractPersistentActor {
-  /** The answer to {@link Write} if events before the first one are neither here nor there. */
-  static final long BEGINNING_IS_MISSING = -1;
-
   /** Asks for the sequence number of the last event that is here. */
   record GetLast() {}
 
-  /** Asks to write these events; the answer is how many there were. */
+  /**
+   * Asks to write these events, which follow the last one without a gap; the answer is how many
+   * there were.
+   */
   record Write(List<EventEnvelope> events) {}
 
   private final String id;
@@ -70,10 +70,6 @@ final class EventCopyActor extends AbstractPersistentActor {
 
   private void write(Write write) {
     List<EventEnvelope> events = write.events();
-    if (events.get(0).sequenceNr() != lastSequenceNr() + 1) {
-      getSender().tell(BEGINNING_IS_MISSING, getSelf());
-      return;
-    }
     ActorRef asker = getSender();
     unwritten = events.size();
     persistAll(

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -19,16 +21,20 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The present journal is an embedded one here. */
 class EventCopyTest {
@@ -166,6 +172,39 @@ class EventCopyTest {
     assertThat(copy())
         .isEqualTo(new Copied(2, 1, new TreeMap<>(Map.of("old", "its first events were deleted"))));
     assertThat(events(replicated(), "old")).isEmpty();
+  }
+
+  /** A journal that lacks one event. A write that was rejected leaves such a gap. */
+  private record WithGap(long last, long missing)
+      implements CurrentPersistenceIdsQuery, CurrentEventsByPersistenceIdQuery {
+    @Override
+    public Source<String, NotUsed> currentPersistenceIds() {
+      return Source.single("anna");
+    }
+
+    @Override
+    public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
+        String id, long from, long to) {
+      return Source.from(
+              LongStream.rangeClosed(Math.max(1, from), Math.min(last, to)).boxed().toList())
+          .filter(number -> number != missing)
+          .map(number -> EventEnvelope.apply(Offset.noOffset(), id, number, "e" + number, 0));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, 3, its event 2 is followed by 4",
+    "150, 101, its event 100 is followed by 102",
+    "1, 1, all of its events were deleted"
+  })
+  void who_lacks_an_event_is_named_each_time(long last, long missing, String why) {
+    for (int run = 0; run < 2; run++) {
+      Copied copied =
+          Nodes.get(EventCopy.run(kit.system(), new WithGap(last, missing), event -> Set.of()));
+
+      assertThat(copied.refused()).isEqualTo(Map.of("anna", why));
+    }
   }
 
   @Test
