@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -74,20 +73,17 @@ final class Rounds<S, E> {
         .mapConcat(items -> items);
   }
 
+  /** An empty round goes through the stream, too, so that a stream that has ended reads no more. */
   private CompletionStage<Optional<Pair<S, List<E>>>> next(S at, News news, Duration refresh) {
-    CompletionStage<Done> later = news.next();
+    CompletableFuture<Done> later = news.next(refresh);
     return reader
         .read(at)
         .thenCompose(
-            round ->
-                round.isEnd() && round.items().isEmpty()
-                    ? later
-                        .toCompletableFuture()
-                        .copy()
-                        .completeOnTimeout(
-                            Done.getInstance(), refresh.toMillis(), TimeUnit.MILLISECONDS)
-                        .thenCompose(done -> next(round.next(), news, refresh))
-                    : CompletableFuture.completedStage(
-                        Optional.of(Pair.create(round.next(), round.items()))));
+            round -> {
+              if (!round.isEnd() || !round.items().isEmpty()) {
+                later.complete(Done.getInstance());
+              }
+              return later.thenApply(done -> Optional.of(Pair.create(round.next(), round.items())));
+            });
   }
 }

@@ -1,7 +1,12 @@
 package io.troupe.sharding.store;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 
 /**
@@ -9,23 +14,26 @@ import org.apache.pekko.Done;
  * for them all the time. Thread-safe.
  */
 public final class News {
-  private CompletableFuture<Done> next = new CompletableFuture<>();
+  /** One for each live query, at most. */
+  private final Set<CompletableFuture<Done>> waiting = ConcurrentHashMap.newKeySet();
 
   /**
-   * Returns what completes at the next news after this call. Who calls this, then reads, and waits
-   * if there was nothing, misses nothing that comes to this node.
+   * Returns what completes at the next news after this call, or after {@code most}. Who calls this,
+   * then reads, and waits if there was nothing, misses nothing that comes to this node. Who does
+   * not wait completes it.
    */
-  public synchronized CompletionStage<Done> next() {
+  public CompletableFuture<Done> next(Duration most) {
+    CompletableFuture<Done> next = new CompletableFuture<>();
+    waiting.add(next);
+    CompletionStage<Done> ended =
+        next.completeOnTimeout(Done.getInstance(), most.toMillis(), TimeUnit.MILLISECONDS);
+    ended.thenRun(() -> waiting.remove(next));
     return next;
   }
 
   void tell() {
-    renew().complete(Done.getInstance());
-  }
-
-  private synchronized CompletableFuture<Done> renew() {
-    CompletableFuture<Done> now = next;
-    next = new CompletableFuture<>();
-    return now;
+    if (!waiting.isEmpty()) {
+      List.copyOf(waiting).forEach(next -> next.complete(Done.getInstance()));
+    }
   }
 }

@@ -205,10 +205,10 @@ public final class Shard {
    * Returns a page of what this node has, if it has a replica, which may lack the newest writes.
    */
   public CompletionStage<Page> readHere(Query query) {
-    if (!isHere) {
-      return read(query);
-    }
-    return whole(query, Item.getDefaultInstance(), next -> held(() -> group.readLocal(next)));
+    return whole(
+        query,
+        Item.getDefaultInstance(),
+        next -> held(() -> isHere ? group.readLocal(next) : group.read(next)));
   }
 
   /**
