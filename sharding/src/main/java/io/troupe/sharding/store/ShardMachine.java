@@ -75,6 +75,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.written = applied;
     if (applied == 0) {
       transfer.deleteAll(); // what a deletion or a restoration that was interrupted has left
+      counters.read();
     }
   }
 

@@ -4,10 +4,12 @@ import static io.troupe.sharding.store.Commands.passOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.store.Commands.Writer;
+import io.troupe.sharding.store.proto.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +44,29 @@ class OffsetsTest {
     assertThat(red).hasSize(300).isSorted().doesNotHaveDuplicates();
     assertThat(one.offsets("blue", 0)).isEqualTo(red.subList(0, 100));
     assertThat(one.offsets("red", red.get(41))).isEqualTo(red.subList(42, 300));
+  }
+
+  @Test
+  void w6_the_event_of_a_writer_whose_clock_is_a_day_behind_is_the_later_one() {
+    one.apply(WRITER.append("a", 1, 1, "red"));
+    long first = one.offsets("red", 0).get(0);
+    Command.Builder late = WRITER.append("b", 1, 1, "red").toBuilder();
+    late.getAppendBuilder().setClock(late.getAppend().getClock() - TimeUnit.DAYS.toMicros(1));
+
+    one.apply(late.build());
+
+    assertThat(one.offsets("red", first)).hasSize(1);
+  }
+
+  @Test
+  void a_replica_that_begins_anew_after_half_a_deletion_gives_the_offsets_of_any_other() {
+    one.apply(WRITER.append("a", 1, 100, "red"));
+    List<Long> offsets = one.offsets("red", 0);
+
+    one.deleteHalf();
+    one.apply(WRITER.append("a", 1, 100, "red"));
+
+    assertThat(one.offsets("red", 0)).isEqualTo(offsets);
   }
 
   @Test

@@ -92,11 +92,12 @@ final class OneShard implements AutoCloseable {
     machine = newMachine();
   }
 
-  /** Begins to delete the shard, and starts anew without a log after a crash in between. */
-  void deleteHalf() throws IOException {
+  /** Begins to delete the shard, and starts a new machine without a log on what is left. */
+  void deleteHalf() {
+    machine.durableIndex(); // writes what waits in memory
     database.write(new StateDatabase.Changes().delete(new ShardKeys(number).applied()));
     log.clear();
-    reopen();
+    machine = newMachine();
   }
 
   Page read(Query.Builder query) {

@@ -66,7 +66,7 @@ class ShardMachineTest {
   }
 
   @Test
-  void nothing_is_left_of_a_shard_whose_deletion_was_interrupted() throws IOException {
+  void nothing_is_left_of_a_shard_whose_deletion_was_interrupted() {
     requireDone(shard.apply(FIRST.append(ID, 1, 2)));
 
     shard.deleteHalf();
