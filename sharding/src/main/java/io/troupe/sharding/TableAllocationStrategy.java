@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
@@ -7,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -27,13 +30,15 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Places the shards of Pekko's own Cluster Sharding by Troupe's table. Every node gets its weighted
- * share, rounded up or down, and when nodes come or go, as few shards move as can be. Types of
- * entities with the same number of shards have equal shards on the same nodes, as long as all nodes
- * have all types.
+ * share, and when nodes come or go, as few shards move as can be. Types of entities with the same
+ * number of shards have equal shards on the same nodes, as long as all nodes have all types.
  *
  * <pre>{@code
  * Entity.of(KEY, Account::create).withAllocationStrategy(TableAllocationStrategy.of(system))
  * }</pre>
+ *
+ * <p>With a prime number of shards a share is rounded up or down. Else it can be off by as many
+ * more as are missing to the next prime: 9 for 1,000.
  *
  * <p>A node says its weight by a role of the Pekko Cluster, from {@code weight-1}, which is the
  * default, to {@code weight-100}.
@@ -157,9 +162,8 @@ public final class TableAllocationStrategy
   }
 
   /** Returns a name for a process: nodes of stock Cluster Sharding have nothing that lasts. */
-  private static NodeId nodeAt(Address address) {
-    String name = (address.host().get() + "-" + address.port().get()).replaceAll("[^\\w.-]", "_");
-    return new NodeId(name.substring(Math.max(0, name.length() - 64)));
+  static NodeId nodeAt(Address address) {
+    return new NodeId(UUID.nameUUIDFromBytes(address.hostPort().getBytes(UTF_8)).toString());
   }
 
   /** The regions that may hold shards, and what they hold. */

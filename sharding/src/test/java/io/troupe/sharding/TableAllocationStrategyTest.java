@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -66,6 +67,15 @@ class TableAllocationStrategyTest {
     } finally {
       kit.shutdownTestKit();
     }
+  }
+
+  @Test
+  void long_host_names_that_differ_at_their_beginning_are_different_nodes() {
+    String domain = ".bank-headless.production-payments-europe.svc.cluster.local";
+
+    assertThat(TableAllocationStrategy.nodeAt(new Address("pekko", "s", "bank-0" + domain, 25520)))
+        .isNotEqualTo(
+            TableAllocationStrategy.nodeAt(new Address("pekko", "s", "bank-1" + domain, 25520)));
   }
 
   @Test
