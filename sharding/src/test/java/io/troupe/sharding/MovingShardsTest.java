@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Deposit;
+import io.troupe.sharding.Account.Deposited;
 import io.troupe.sharding.Account.GetBalance;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.ShardedStore;
@@ -19,6 +21,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.typed.EventEnvelope;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +57,14 @@ class MovingShardsTest {
         () -> Optional.of(shards(nodes, node)).filter(there));
   }
 
+  private static List<EventEnvelope<Deposited>> events(Nodes nodes, int node, Offset after) {
+    return get(
+        PersistenceQuery.get(nodes.system(node))
+            .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+            .<Deposited>currentEventsBySlices(Account.TYPE.name(), 0, 1023, after)
+            .runWith(Sink.seq(), nodes.system(node)));
+  }
+
   private static long heldBy(NodeId node, List<Shard> shards) {
     return shards.stream().filter(shard -> shard.nodes().contains(node)).count();
   }
@@ -62,6 +76,7 @@ class MovingShardsTest {
         ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
       }
       deposit(nodes, 0);
+      Offset beforeMoves = events(nodes, 0, Offset.noOffset()).get(ACCOUNTS - 1).offset();
 
       int fourth = nodes.startHolder("node-4");
       ReplicatedSharding.get(nodes.system(fourth)).init(Account.entity());
@@ -82,6 +97,11 @@ class MovingShardsTest {
       Set<NodeId> holders = new HashSet<>();
       shards(nodes, fourth).forEach(shard -> holders.addAll(shard.nodes()));
       assertThat(holders).hasSize(3).doesNotContain(leaving);
+      assertThat(events(nodes, fourth, beforeMoves))
+          .as("W9: the events behind an offset that another node gave out before the moves")
+          .extracting(EventEnvelope::sequenceNr)
+          .hasSize(2 * ACCOUNTS)
+          .containsOnly(2L, 3L);
     }
   }
 
