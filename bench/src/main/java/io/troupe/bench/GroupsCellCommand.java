@@ -23,7 +23,8 @@ final class GroupsCellCommand implements Callable<Integer> {
   /** The load has run for so long again when a node stops. */
   private static final double BEFORE_STOP_SECONDS = 3;
 
-  private static final long START_SECONDS_MAX = 120;
+  /** A start is given up after so long, and a further 20 ms for each group. */
+  private static final long START_SECONDS_MAX = 100;
 
   private static final Duration CATCH_UP = Duration.ofMinutes(1);
 
@@ -79,11 +80,11 @@ final class GroupsCellCommand implements Callable<Integer> {
     FutureTask<ReplicatedGroups> start =
         new FutureTask<>(() -> Systems.groupsOf(name).start(spec, groups));
     new Thread(start, "start-groups").start();
+    long patience = START_SECONDS_MAX + groups / 50;
     try {
-      return start.get(START_SECONDS_MAX, TimeUnit.SECONDS);
+      return start.get(patience, TimeUnit.SECONDS);
     } catch (TimeoutException late) {
-      throw new IllegalStateException(
-          "the groups did not start in " + START_SECONDS_MAX + " s", late);
+      throw new IllegalStateException("the groups did not start in " + patience + " s", late);
     } catch (ExecutionException failed) {
       throw new IllegalStateException("the groups did not start", failed.getCause());
     }

@@ -135,6 +135,8 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
     RaftOptions options = leader.node().getRaftOptions();
     SortedMap<String, String> settings = new TreeMap<>();
     settings.put("log", "RocksDB, sync=" + options.isSync());
+    settings.put(
+        "electionTimeoutMs", String.valueOf(leader.node().getOptions().getElectionTimeoutMs()));
     settings.put("applyBatch", String.valueOf(options.getApplyBatch()));
     settings.put("disruptorBufferSize", String.valueOf(options.getDisruptorBufferSize()));
     settings.put("maxAppendBufferSize", String.valueOf(options.getMaxAppendBufferSize()));
