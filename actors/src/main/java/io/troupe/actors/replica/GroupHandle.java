@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -44,6 +45,7 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   private final Surroundings surroundings;
   private final List<Consumer<Leadership>> leaderWatchers = new ArrayList<>();
   private final List<LeaderUser> toFinish = new ArrayList<>();
+  private final AtomicLong changes = new AtomicLong();
   private volatile Leadership leadership = new Leadership(0, Optional.empty());
 
   public GroupHandle(
@@ -131,6 +133,7 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   public void leaderChanged(Leadership now) {
     synchronized (leaderWatchers) {
       leadership = now;
+      changes.incrementAndGet();
       leaderWatchers.forEach(watcher -> tell(watcher, now));
     }
   }
@@ -157,7 +160,13 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
   public void beforeHandOver(LeaderUser user) {
     synchronized (leaderWatchers) {
       toFinish.add(user);
+      changes.incrementAndGet();
     }
+  }
+
+  @Override
+  public long changes() {
+    return changes.get();
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +38,7 @@ final class HandOver {
         begin(Optional.of(offer.target()), true);
       }
     } else if (command instanceof ReplicaCommand.UsersFinished finished) {
-      if (finished.mayHandOver()) {
-        transfer(finished.target());
-      } else {
-        goOn();
-      }
+      onFinished(finished);
     } else if (command instanceof ReplicaCommand.HandOverTimeout) {
       replica.setup.users().leaderChanged(replica.leadership());
       end();
@@ -64,17 +61,31 @@ final class HandOver {
       end();
     } else if (!isRunning) {
       isRunning = true;
-      replica
-          .setup
-          .users()
+      LeadershipUsers users = replica.setup.users();
+      ActorRef<ReplicaCommand> self = replica.setup.replica();
+      long changes = users.changes();
+      users
           .finish(mayRefuse)
           .whenComplete(
               (done, failure) ->
-                  replica
-                      .setup
-                      .replica()
-                      .tell(
-                          new ReplicaCommand.UsersFinished(target, failure == null || !mayRefuse)));
+                  self.tell(
+                      new ReplicaCommand.UsersFinished(
+                          target, mayRefuse, failure != null, changes)));
+    }
+  }
+
+  /** A transfer ends the lease at once, so all must have finished since the last change (I30). */
+  private void onFinished(ReplicaCommand.UsersFinished finished) {
+    if (!isRunning) {
+      return;
+    }
+    if (finished.changes() != replica.setup.users().changes()) {
+      isRunning = false;
+      begin(finished.target(), finished.mayRefuse());
+    } else if (finished.mayRefuse() && finished.hasFailed()) {
+      goOn();
+    } else {
+      transfer(finished.target());
     }
   }
 

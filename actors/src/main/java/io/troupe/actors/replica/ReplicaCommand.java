@@ -161,8 +161,13 @@ public sealed interface ReplicaCommand extends Awaited
   /** The same, but only if {@code target} could lead at once. */
   record OfferLeadership(NodeId target) implements ReplicaCommand {}
 
-  /** Nothing runs any more because this replica leads: {@code target} may do so. */
-  record UsersFinished(Optional<NodeId> target, boolean mayHandOver) implements ReplicaCommand {}
+  /**
+   * Those who relied on this leader have finished, or one has failed to.
+   *
+   * @param changes the {@link LeadershipUsers#changes} before they were asked
+   */
+  record UsersFinished(Optional<NodeId> target, boolean mayRefuse, boolean hasFailed, long changes)
+      implements ReplicaCommand {}
 
   /** Another replica should lead by now. */
   record HandOverTimeout() implements ReplicaCommand {}

@@ -4,20 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.simulator.FaultPlan;
+import io.troupe.simulator.NetworkFault;
 import io.troupe.simulator.NetworkProfile;
 import io.troupe.simulator.NodeFault;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Sometimes;
+import io.troupe.simulator.Target;
 import io.troupe.simulator.group.SimulationResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
 
 /** Leadership goes round among the nodes while clients at all of them write and read. */
 class HandOverTest {
   private static final long MILLI = Duration.ofMillis(1).toNanos();
   private static final long FIRST = 2_000 * MILLI;
+  private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int HAND_OVERS = 50;
 
   /** The next leader's first message often arrives before the last one's refusals. */
@@ -51,6 +56,59 @@ class HandOverTest {
     assertThat(trace.toString().lines().filter(HandOverTest::isLateOutcome))
         .isNotEmpty()
         .allMatch(outcome -> outcome.contains("Committed"));
+  }
+
+  @Test
+  void a_user_that_begins_while_others_finish_is_waited_for_too() {
+    new GroupWorld(
+            "",
+            new StringBuilder(),
+            world -> {
+              int leader = world.leader().orElseThrow();
+              CompletableFuture<Done> first = beginHandOver(world, leader);
+              CompletableFuture<Done> late = new CompletableFuture<>();
+              world.groupAt(leader).beforeHandOver(mayRefuse -> late);
+
+              first.complete(Done.getInstance());
+              world.pass(SECOND);
+              assertThat(world.leader()).hasValue(leader);
+
+              late.complete(Done.getInstance());
+              world.pass(SECOND);
+              assertThat(world.leader()).hasValue((leader + 1) % 3);
+            })
+        .run();
+  }
+
+  @Test
+  void users_that_were_asked_in_an_earlier_term_do_not_let_go_of_this_one() {
+    new GroupWorld(
+            "",
+            new StringBuilder(),
+            world -> {
+              int leader = world.leader().orElseThrow();
+              CompletableFuture<Done> finished = beginHandOver(world, leader);
+              new NetworkFault.Isolate(Target.node(leader), 2 * SECOND.toNanos()).strike(world);
+              world.pass(SECOND.multipliedBy(4));
+              assertThat(world.leader().orElseThrow()).isNotEqualTo(leader);
+              world.transferLeadership(world.leader().orElseThrow(), leader);
+              world.pass(SECOND);
+
+              finished.complete(Done.getInstance());
+              world.pass(SECOND);
+
+              assertThat(world.leader()).hasValue(leader);
+            })
+        .run();
+  }
+
+  /** Returns what the hand-over to the next node waits for. */
+  private static CompletableFuture<Done> beginHandOver(GroupWorld world, int leader) {
+    CompletableFuture<Done> finished = new CompletableFuture<>();
+    world.groupAt(leader).beforeHandOver(mayRefuse -> finished);
+    world.transferLeadership(leader, (leader + 1) % 3);
+    world.pass(SECOND);
+    return finished;
   }
 
   /** Returns whether a client had an outcome after the first hand-over had begun. */
