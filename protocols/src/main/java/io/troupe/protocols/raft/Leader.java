@@ -226,7 +226,11 @@ final class Leader implements RaftRole {
 
   /** Begins a change of members, or replaces one whose new members have not caught up. */
   void changeMembers(RaftInput.ChangeMembers change, long nowNanos) {
-    Optional<Refusal> refusal = refusal(nowNanos).or(() -> reconfiguration.refusal(change));
+    Optional<Refusal> refusal =
+        refusal(nowNanos)
+            .or(
+                () ->
+                    reconfiguration.refusal(change, transfer.isClaimedByEarlierMembers(nowNanos)));
     if (refusal.isPresent()) {
       context.outbox.emit(new Output.ProposalRefused(change.id(), refusal.get()));
       return;

@@ -18,8 +18,14 @@ final class Reconfiguration {
     this.replication = replication;
   }
 
-  /** Returns why {@code change} cannot be begun now, if it cannot. */
-  Optional<Refusal> refusal(RaftInput.ChangeMembers change) {
+  /**
+   * Returns why {@code change} cannot be begun now, if it cannot.
+   *
+   * @param hasOldLease whether somebody relies on a lease from before the last entry about members.
+   *     A renewal takes a voter away at once, and after two the others can decide without that
+   *     lease's quorum
+   */
+  Optional<Refusal> refusal(RaftInput.ChangeMembers change, boolean hasOldLease) {
     Members members = context.membership.members();
     if (members.isDestroyed()) {
       return Optional.of(new NoSuchChange("the group was destroyed"));
@@ -29,6 +35,10 @@ final class Reconfiguration {
       String why = "the log has entries of the lost group until a snapshot is taken; try again";
       return Optional.of(new NoSuchChange(why));
     } else if (!isCommitted() || members.stage() == Members.Stage.JOINT) {
+      return Optional.of(new ChangeInProgress(members));
+    } else if (change.renewed().isPresent()
+        && hasOldLease
+        && members.stage() == Members.Stage.LEARNING) {
       return Optional.of(new ChangeInProgress(members));
     } else if (change.renewed().isPresent()) {
       return mayRenew(members, change.renewed().get())

@@ -9,8 +9,10 @@ import java.util.Optional;
 public final class SupportTable implements Promises {
   private final long durationNanos;
   private final long firstNumber;
-  private final long startedNanos;
   private final Map<NodeId, Support> nodes = new HashMap<>();
+
+  /** The time until which support lasts that was given by or to an earlier life of a node. */
+  private long forgottenUntilNanos;
 
   /**
    * @param durationNanos how long support lasts; the same on all nodes
@@ -19,12 +21,14 @@ public final class SupportTable implements Promises {
   public SupportTable(long durationNanos, long incarnation, long nowNanos) {
     this.durationNanos = durationNanos;
     this.firstNumber = incarnation << 16;
-    this.startedNanos = nowNanos;
+    this.forgottenUntilNanos = nowNanos + durationNanos;
   }
 
-  /** Begins anew with a life of another node. */
+  /** Begins anew with a life of another node. The last one may still run, and rely on this node. */
   public synchronized Support meet(NodeId node, long nowNanos) {
     long number = Optional.ofNullable(nodes.get(node)).map(Support::next).orElse(firstNumber + 1);
+    find(node)
+        .ifPresent(old -> forgottenUntilNanos = Math.max(forgottenUntilNanos, old.withdraw()));
     Support support = new Support(durationNanos, number, nowNanos);
     nodes.put(node, support);
     return support;
@@ -42,12 +46,12 @@ public final class SupportTable implements Promises {
 
   @Override
   public synchronized long withdraw(NodeId node) {
-    return find(node).map(Support::withdraw).orElse(startedNanos + durationNanos);
+    return Math.max(forgottenUntilNanos, find(node).map(Support::withdraw).orElse(Long.MIN_VALUE));
   }
 
   @Override
   public synchronized long withdrawAll() {
-    long until = startedNanos + durationNanos;
+    long until = forgottenUntilNanos;
     for (Support support : nodes.values()) {
       until = Math.max(until, support.withdraw());
     }

@@ -101,6 +101,20 @@ class LeaseRulesTest {
   }
 
   @Test
+  void a_second_voter_is_not_renewed_while_somebody_relies_on_a_lease_from_before_the_first() {
+    ReplicaFixture leader = leaderWithLease(new LogEvent[0]);
+    leader.read(1);
+    leader.on(new RaftInput.ChangeMembers(2, List.of(), Optional.of(C)));
+    leader.sync();
+    leader.accept(B, leader.last().index());
+    assertThat(leader.replica.commitIndex()).isEqualTo(leader.last().index());
+
+    List<Output> second = leader.on(new RaftInput.ChangeMembers(3, List.of(), Optional.of(B)));
+
+    assertThat(leader.only(Output.ProposalRefused.class, second)).hasSize(1);
+  }
+
+  @Test
   void a_leader_whose_hand_over_fails_begins_a_new_term_as_it_gets_no_lease_in_this_one() {
     ReplicaFixture leader = leaderWithLease();
     long term = leader.term();

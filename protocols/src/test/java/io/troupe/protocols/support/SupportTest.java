@@ -2,6 +2,7 @@ package io.troupe.protocols.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -43,6 +44,17 @@ class SupportTest {
     assertThat(here.receivedUntil(here.received())).isEqualTo(100 + RELIABLE);
     assertThat(there.given(500 + DURATION - 1)).isPositive();
     assertThat(there.given(500 + DURATION)).isZero();
+  }
+
+  @Test
+  void support_that_was_given_is_not_forgotten_when_another_process_comes_under_the_same_name() {
+    NodeId name = new NodeId("there");
+    SupportTable table = new SupportTable(DURATION, 1, 0);
+    table.meet(name, 0).onBeat(there.beat(5_000), 5_000);
+
+    table.meet(name, 5_100);
+
+    assertThat(table.withdraw(name)).isEqualTo(5_000 + DURATION);
   }
 
   @Test
