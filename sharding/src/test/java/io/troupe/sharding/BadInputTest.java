@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.DurableFile;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
+import io.troupe.sharding.ring.proto.RingState;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.ShardedStore.Shards;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -287,6 +291,24 @@ class BadInputTest {
         pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
         """,
         "troupe.sharding.founding-nodes is empty, and so is pekko.cluster.seed-nodes");
+  }
+
+  /** Such as the volume of the same node of a cluster for tests. */
+  @Test
+  void a_node_with_the_directory_of_another_store_says_so_and_ends() throws IOException {
+    try (Nodes nodes = new Nodes(directory, 1, "")) {
+      get(ShardedStore.get(nodes.system(0)).shards());
+      Path file = Troupe.get(nodes.system(0)).directory("ring");
+      nodes.stop(0);
+      RingState own = RingState.parseFrom(DurableFile.readAll(file));
+      DurableFile.write(file, own.toBuilder().setFoundedMillis(1).setVersion(99).build()::writeTo);
+      nodes.restart(0);
+
+      LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
+          .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(0)));
+
+      get(nodes.system(0).getWhenTerminated());
+    }
   }
 
   @Test

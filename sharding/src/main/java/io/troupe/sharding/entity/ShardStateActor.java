@@ -2,7 +2,6 @@ package io.troupe.sharding.entity;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.ShardedStore.Shards;
 import java.time.Duration;
@@ -117,10 +116,7 @@ final class ShardStateActor {
   }
 
   private List<NodeId> nodes() {
-    return store.placement().stream()
-        .flatMap(placement -> placement.members().stream())
-        .map(RingMember::node)
-        .toList();
+    return store.placement().stream().flatMap(placement -> placement.nodes().stream()).toList();
   }
 
   private Optional<String> addressOf(NodeId node) {

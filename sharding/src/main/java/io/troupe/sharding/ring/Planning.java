@@ -28,6 +28,9 @@ final class Planning {
   /** So many nodes keep the ring group's state, if there are as many. */
   private static final int KEEPERS = 5;
 
+  /** So many keep it otherwise, and where one rack would have most of five. */
+  private static final int FEW_KEEPERS = 3;
+
   private final RingState state;
   private final Founding founding;
   private final List<RingMember> members;
@@ -66,33 +69,44 @@ final class Planning {
     return RingCommand.newBuilder().setPublish(Ring.record(first)).build();
   }
 
+  /** New keepers are nodes that are there, and so are most of all keepers after a change. */
   private Optional<RingCommand> keepers() {
+    List<RingMember> candidates =
+        members.stream()
+            .filter(member -> isKeeper(member) || isReachable.test(member.node()))
+            .toList();
     if (members.stream().noneMatch(this::isKeeper)) {
       return Optional.empty(); // nobody could tell the new ones
+    } else if (candidates.size() < Math.min(FEW_KEEPERS, members.size())) {
+      return Optional.empty();
     }
-    int most = Math.min(KEEPERS, members.size());
-    List<RingMember> chosen = chooseKeepers(most > 2 && most % 2 == 0 ? most - 1 : most);
-    if (chosen.size() == KEEPERS && !survivesAnyRack(chosen) && survivesAnyRack(chooseKeepers(3))) {
-      chosen = chooseKeepers(3);
+    List<RingMember> chosen = choose(FEW_KEEPERS, candidates);
+    List<RingMember> more = choose(KEEPERS, candidates);
+    if (more.size() == KEEPERS && (survivesAnyRack(more) || !survivesAnyRack(chosen))) {
+      chosen = more;
     }
-    List<String> next = chosen.stream().map(member -> member.node().value()).sorted().toList();
-    return next.equals(state.getKeepersList())
+    List<NodeId> next = chosen.stream().map(RingMember::node).sorted().toList();
+    List<String> names = next.stream().map(NodeId::value).toList();
+    return names.equals(state.getKeepersList()) || !Ring.hasMajority(next, isReachable)
         ? Optional.empty()
         : Optional.of(
-            RingCommand.newBuilder().setKeepers(Keepers.newBuilder().addAllNodes(next)).build());
+            RingCommand.newBuilder().setKeepers(Keepers.newBuilder().addAllNodes(names)).build());
   }
 
-  /** Racks take turns. Apart from that, keepers stay, and new ones are nodes that are there. */
-  private List<RingMember> chooseKeepers(int count) {
+  /** Racks take turns. Apart from that, keepers stay, and first those that are there. */
+  private List<RingMember> choose(int most, List<RingMember> candidates) {
     List<RingMember> chosen = new ArrayList<>();
     Comparator<RingMember> bestFirst =
         Comparator.comparingLong((RingMember member) -> inRackOf(member, chosen))
             .thenComparing(member -> !isKeeper(member))
-            .thenComparing(member -> !isKeeper(member) && !isReachable.test(member.node()))
+            .thenComparing(member -> !isReachable.test(member.node()))
             .thenComparing(RingMember::node);
-    while (chosen.size() < count) {
+    while (chosen.size() < Math.min(most, candidates.size())) {
       chosen.add(
-          members.stream().filter(member -> !chosen.contains(member)).min(bestFirst).orElseThrow());
+          candidates.stream()
+              .filter(member -> !chosen.contains(member))
+              .min(bestFirst)
+              .orElseThrow());
     }
     return chosen;
   }

@@ -14,6 +14,7 @@ import io.troupe.sharding.ring.proto.RingCommand;
 import io.troupe.sharding.ring.proto.RingQuery;
 import io.troupe.sharding.ring.proto.RingState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -159,7 +160,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onState(RingState next) {
-    if (next.getVersion() <= state.getVersion()) {
+    if (isOfOtherStore(next)) {
+      return refuse(next);
+    } else if (next.getVersion() <= state.getVersion()) {
       return this;
     }
     boolean isFoundedNow = next.hasFounding() && !state.hasFounding();
@@ -175,6 +178,23 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     publish();
     lead();
     return this;
+  }
+
+  private boolean isOfOtherStore(RingState other) {
+    return state.getFoundedMillis() != 0
+        && other.getFoundedMillis() != 0
+        && state.getFoundedMillis() != other.getFoundedMillis();
+  }
+
+  /** Ends this node: its replicas and its table are not those of the cluster that it has joined. */
+  private Behavior<Event> refuse(RingState cluster) {
+    LOG.error(
+        "This node ends. Its troupe.data-dir belongs to a store that was founded at {}, but the"
+            + " store of its cluster was founded at {}. Give it its own directory, or an empty one",
+        Instant.ofEpochMilli(state.getFoundedMillis()),
+        Instant.ofEpochMilli(cluster.getFoundedMillis()));
+    getContext().getSystem().terminate();
+    return Behaviors.ignore();
   }
 
   private void publish() {
@@ -253,7 +273,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private void join() {
     setup
         .holder()
-        .filter(holder -> !isDrained(state))
+        .filter(holder -> isCurrent && !isDrained(state))
         .filter(holder -> !state.getMembersList().contains(holder))
         .ifPresent(holder -> write(RingCommand.newBuilder().setJoin(holder).build()));
   }
@@ -338,7 +358,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     List<NodeId> keepers = state.getKeepersList().stream().map(NodeId::new).toList();
     boolean isOther =
         status.map(GroupStatus::members).filter(it -> !it.next().equals(keepers)).isPresent();
-    if (leads() && isOther) {
+    if (leads() && isOther && Ring.hasMajority(keepers, setup.troupe()::isReachable)) {
       setup
           .ring()
           .changeMembers(keepers)
@@ -349,7 +369,13 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> write(RingCommand command) {
-    setup.ring().write(command, getContext().getSelf(), outcome -> new Answered(reply(outcome)));
+    long now = setup.troupe().surroundings().currentTimeMillis();
+    setup
+        .ring()
+        .write(
+            command.toBuilder().setMillis(now).build(),
+            getContext().getSelf(),
+            outcome -> new Answered(reply(outcome)));
     return this;
   }
 
@@ -370,6 +396,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onAnswer(Optional<RingState> answer) {
+    if (answer.filter(this::isOfOtherStore).isPresent()) {
+      return refuse(answer.orElseThrow());
+    }
     boolean isFirst = answer.isPresent() && !isCurrent;
     long before = state.getVersion();
     isCurrent |= answer.isPresent();

@@ -42,7 +42,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
     RingState next =
         switch (command.getBodyCase()) {
           case PROPOSE -> propose(command.getPropose());
-          case PUBLISH -> publish(command.getPublish());
+          case PUBLISH -> publish(command.getPublish(), command.getMillis());
           case JOIN -> join(command.getJoin());
           case DRAIN -> drain(command.getDrain());
           case ADMIT -> admit(command.getAdmit());
@@ -85,13 +85,14 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
   }
 
   /** The founding nodes hold the shards, and keep this state. */
-  private RingState publish(Table table) {
+  private RingState publish(Table table, long millis) {
     if (!state.hasFounding() || state.hasTable()) {
       return state;
     }
     List<Member> members = state.getFounding().getMembersList();
     return state.toBuilder()
         .setTable(table)
+        .setFoundedMillis(millis)
         .addAllMembers(members)
         .addAllKeepers(members.stream().map(Member::getNode).toList())
         .build();
@@ -164,7 +165,10 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
   @Override
   public RingState query(RingQuery query) {
     return query.getKnown() > 0 && query.getKnown() == state.getVersion()
-        ? RingState.newBuilder().setVersion(state.getVersion()).build()
+        ? RingState.newBuilder()
+            .setVersion(state.getVersion())
+            .setFoundedMillis(state.getFoundedMillis())
+            .build()
         : state;
   }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlanningTest {
   private static final int SHARDS = 31;
   private static final int MOVES = 4;
+  private static final long FOUNDED_MILLIS = 1_000;
 
   private final RingMachine machine = new RingMachine(state -> {});
   private final Set<String> away = new HashSet<>();
@@ -41,7 +42,7 @@ class PlanningTest {
   }
 
   private RingState write(RingCommand.Builder command) {
-    return machine.apply(command.build(), ++index);
+    return machine.apply(command.setMillis(FOUNDED_MILLIS).build(), ++index);
   }
 
   private RingState state() {
@@ -324,6 +325,53 @@ class PlanningTest {
     plan();
 
     assertThat(state().getKeepersList()).containsExactly("b", "d", "e", "f", "g");
+  }
+
+  @Test
+  void of_five_keepers_three_stay_that_are_there() {
+    found("a", "b", "c", "d", "e");
+    away.add("a");
+
+    drain("e");
+    plan();
+
+    assertThat(state().getKeepersList()).containsExactly("b", "c", "d");
+  }
+
+  @Test
+  void a_node_that_is_away_becomes_no_keeper_for_the_sake_of_its_rack() {
+    found(inRacks("a1", "a2", "b1", "b2", "c1", "c2"));
+    away.add("c2");
+
+    drain("c1");
+    plan();
+    assertThat(state().getKeepersList()).doesNotContain("c1", "c2");
+
+    away.clear();
+    plan();
+    assertThat(state().getKeepersList()).contains("c2");
+  }
+
+  @Test
+  void keepers_do_not_change_to_such_of_which_most_are_away() {
+    found(inRacks("a1", "a2", "a3", "b1", "b2", "c1"));
+    List<String> before = state().getKeepersList();
+    away.addAll(List.of("b1", "c1"));
+
+    drain("b2");
+    plan();
+
+    assertThat(state().getKeepersList()).isEqualTo(before);
+  }
+
+  @Test
+  void the_short_answer_to_a_node_that_is_up_to_date_names_the_store() {
+    found("a", "b", "c");
+
+    RingState answer = machine.query(RingQuery.newBuilder().setKnown(state().getVersion()).build());
+
+    assertThat(answer.hasTable()).isFalse();
+    assertThat(answer.getFoundedMillis()).isEqualTo(FOUNDED_MILLIS);
   }
 
   @Test
