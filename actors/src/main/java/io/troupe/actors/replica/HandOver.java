@@ -1,5 +1,6 @@
 package io.troupe.actors.replica;
 
+import io.troupe.actors.replica.ReplicaCommand.HandOverRound;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;
@@ -24,6 +25,7 @@ final class HandOver {
   private final Replica replica;
   private final List<CompletableFuture<Done>> waiting = new ArrayList<>();
   private boolean isRunning;
+  private long lastRound;
 
   HandOver(Replica replica) {
     this.replica = replica;
@@ -58,35 +60,42 @@ final class HandOver {
   private void begin(Optional<NodeId> target, boolean mayRefuse) {
     boolean isAlone = replica.members().all().equals(List.of(replica.setup.self()));
     if (replica.role() != RoleKind.LEADER || isAlone) {
-      end();
+      giveUp();
     } else if (!isRunning) {
       isRunning = true;
       LeadershipUsers users = replica.setup.users();
       ActorRef<ReplicaCommand> self = replica.setup.replica();
-      long changes = users.changes();
+      HandOverRound round = new HandOverRound(++lastRound, target, mayRefuse, users.changes());
       users
           .finish(mayRefuse)
           .whenComplete(
               (done, failure) ->
-                  self.tell(
-                      new ReplicaCommand.UsersFinished(
-                          target, mayRefuse, failure != null, changes)));
+                  self.tell(new ReplicaCommand.UsersFinished(round, failure != null)));
     }
   }
 
   /** A transfer ends the lease at once, so all must have finished since the last change (I30). */
   private void onFinished(ReplicaCommand.UsersFinished finished) {
-    if (!isRunning) {
+    HandOverRound round = finished.round();
+    if (!isRunning || round.number() != lastRound) {
       return;
     }
-    if (finished.changes() != replica.setup.users().changes()) {
+    if (round.changes() != replica.setup.users().changes()) {
       isRunning = false;
-      begin(finished.target(), finished.mayRefuse());
-    } else if (finished.mayRefuse() && finished.hasFailed()) {
+      begin(round.target(), round.mayRefuse());
+    } else if (round.mayRefuse() && finished.hasFailed()) {
       goOn();
     } else {
-      transfer(finished.target());
+      transfer(round.target());
     }
+  }
+
+  /** Users that have finished go on if they hear that this replica leads. */
+  private void giveUp() {
+    if (replica.role() == RoleKind.LEADER) {
+      replica.setup.users().leaderChanged(replica.leadership());
+    }
+    end();
   }
 
   /** Leads on, unless a hand-over that cannot be refused was asked for meanwhile. */

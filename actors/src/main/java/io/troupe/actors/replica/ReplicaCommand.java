@@ -161,13 +161,15 @@ public sealed interface ReplicaCommand extends Awaited
   /** The same, but only if {@code target} could lead at once. */
   record OfferLeadership(NodeId target) implements ReplicaCommand {}
 
+  /** Those who relied on this leader when {@code round} began have finished, or one has failed. */
+  record UsersFinished(HandOverRound round, boolean hasFailed) implements ReplicaCommand {}
+
   /**
-   * Those who relied on this leader have finished, or one has failed to.
+   * One time that the users of a leader are asked to finish.
    *
    * @param changes the {@link LeadershipUsers#changes} before they were asked
    */
-  record UsersFinished(Optional<NodeId> target, boolean mayRefuse, boolean hasFailed, long changes)
-      implements ReplicaCommand {}
+  record HandOverRound(long number, Optional<NodeId> target, boolean mayRefuse, long changes) {}
 
   /** Another replica should lead by now. */
   record HandOverTimeout() implements ReplicaCommand {}

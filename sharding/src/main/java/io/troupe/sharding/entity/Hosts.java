@@ -206,7 +206,7 @@ final class Hosts {
     place.finished();
     place.handOver = handOver.finished();
     leave(place);
-    if (place.isLeaving) {
+    if (place.isLeaving && place.tenure != null && !place.tenure.hasEnded()) {
       HandOverTimeout timeout = new HandOverTimeout(handOver.shard(), handOver.mayRefuse());
       timers.startSingleTimer(handOver.shard(), timeout, FINISH);
     } else {
