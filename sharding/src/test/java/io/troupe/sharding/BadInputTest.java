@@ -18,6 +18,7 @@ import io.troupe.sharding.store.ShardedStore.Shards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
@@ -297,18 +298,37 @@ class BadInputTest {
   @Test
   void a_node_with_the_directory_of_another_store_says_so_and_ends() throws IOException {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
-      get(ShardedStore.get(nodes.system(0)).shards());
-      Path file = Troupe.get(nodes.system(0)).directory("ring");
-      nodes.stop(0);
-      RingState own = RingState.parseFrom(DurableFile.readAll(file));
-      DurableFile.write(file, own.toBuilder().setFoundedMillis(1).setVersion(99).build()::writeTo);
-      nodes.restart(0);
-
-      LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
-          .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(0)));
+      restartInOtherStore(nodes, known -> known, "This node ends");
 
       get(nodes.system(0).getWhenTerminated());
     }
+  }
+
+  @Test
+  void a_node_that_hears_of_another_store_from_few_of_its_keepers_says_so_and_stays()
+      throws IOException {
+    try (Nodes nodes = new Nodes(directory, 1, "")) {
+      restartInOtherStore(
+          nodes, known -> known.addKeepers("x").addKeepers("y"), "They are ignored");
+
+      init(nodes, 0);
+      assertThat(Nodes.ask(account(nodes, 0), GetBalance::new)).isZero();
+    }
+  }
+
+  /** Changes the store that the node knows from its file, so that the ring answers for another. */
+  private static void restartInOtherStore(
+      Nodes nodes, UnaryOperator<RingState.Builder> change, String consequence) throws IOException {
+    get(ShardedStore.get(nodes.system(0)).shards());
+    Path file = Troupe.get(nodes.system(0)).directory("ring");
+    nodes.stop(0);
+    RingState.Builder known = RingState.parseFrom(DurableFile.readAll(file)).toBuilder();
+    DurableFile.write(
+        file, change.apply(known.setFoundedMillis(1).setVersion(99)).build()::writeTo);
+    nodes.restart(0);
+    LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
+        .withMessageRegex(consequence)
+        .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(0)));
   }
 
   @Test

@@ -155,7 +155,7 @@ public final class RandomFaults {
     for (long at = LONG / 2; at < horizonNanos; at += 5 * SHORT + random.nextLong(SHORT)) {
       long lasts = 2 * SHORT + random.nextLong(SHORT);
       long delay = random.nextBoolean() ? 0 : random.nextLong(SHORT / 2);
-      End end = End.values()[random.nextInt(End.values().length)];
+      End end = List.of(End.values()).get(random.nextInt(End.values().length));
       Target leader = Target.leaderOr(node());
       faults.add(
           new FaultPlan.Timed(at, new NodeFault.LastContact(leader, lasts, delay, 2 * SHORT, end)));

@@ -46,7 +46,7 @@ public record Placement(
         state.getMovesList().stream()
             .collect(Collectors.toMap(Move::getShard, move -> Ring.nodes(move.getRow()))),
         state.getMembersList().stream().map(Ring::member).toList(),
-        state.getKeepersList().stream().map(NodeId::new).toList(),
+        Ring.keepers(state),
         state.getDrainedList().stream().map(NodeId::new).toList(),
         IntStream.range(0, state.getTable().getRowsCount())
             .filter(shard -> state.getTable().getRows(shard).getMoved())

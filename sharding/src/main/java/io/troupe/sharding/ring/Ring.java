@@ -54,6 +54,10 @@ final class Ring {
     return members.stream().map(member -> new NodeId(member.getNode())).toList();
   }
 
+  static List<NodeId> keepers(RingState state) {
+    return state.getKeepersList().stream().map(NodeId::new).toList();
+  }
+
   static List<NodeId> nodes(Row row) {
     return row.getNodesList().stream().map(NodeId::new).toList();
   }

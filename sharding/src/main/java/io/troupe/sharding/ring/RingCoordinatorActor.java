@@ -114,6 +114,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** Whether the ring group has answered since this node started. */
   private boolean isCurrent;
 
+  private boolean hasMetOtherStore;
   private int attempts;
   private String reported = "";
 
@@ -161,7 +162,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private Behavior<Event> onState(RingState next) {
     if (isOfOtherStore(next)) {
-      return refuse(next);
+      return onOtherStore(next);
     } else if (next.getVersion() <= state.getVersion()) {
       return this;
     }
@@ -186,15 +187,29 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         && state.getFoundedMillis() != other.getFoundedMillis();
   }
 
-  /** Ends this node: its replicas and its table are not those of the cluster that it has joined. */
-  private Behavior<Event> refuse(RingState cluster) {
-    LOG.error(
-        "This node ends. Its troupe.data-dir belongs to a store that was founded at {}, but the"
-            + " store of its cluster was founded at {}. Give it its own directory, or an empty one",
-        Instant.ofEpochMilli(state.getFoundedMillis()),
-        Instant.ofEpochMilli(cluster.getFoundedMillis()));
-    getContext().getSystem().terminate();
-    return Behaviors.ignore();
+  /**
+   * Ends this node if most of the keepers that it knows keep another store. Otherwise it may be the
+   * node that answered which has the wrong directory.
+   */
+  private Behavior<Event> onOtherStore(RingState other) {
+    boolean ends =
+        !isCurrent && Ring.hasMajority(Ring.keepers(state), Ring.keepers(other)::contains);
+    if (ends || !hasMetOtherStore) {
+      LOG.error(
+          "The troupe.data-dir of this node belongs to a store that was founded at {}, but {}"
+              + " answer for one that was founded at {}. {}",
+          Instant.ofEpochMilli(state.getFoundedMillis()),
+          Ring.keepers(other),
+          Instant.ofEpochMilli(other.getFoundedMillis()),
+          ends
+              ? "This node ends: give it its own directory, or an empty one"
+              : "They are ignored: check the directories of this node and of those");
+    }
+    hasMetOtherStore = true;
+    if (ends) {
+      getContext().getSystem().terminate();
+    }
+    return ends ? Behaviors.ignore() : this;
   }
 
   private void publish() {
@@ -318,7 +333,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   /** Becomes a keeper of the ring group's state, or ceases to be one. */
   private void changePart() {
-    List<NodeId> keepers = state.getKeepersList().stream().map(NodeId::new).toList();
+    List<NodeId> keepers = Ring.keepers(state);
     boolean shallKeep = keepers.contains(setup.self());
     List<NodeId> others = keepers.stream().filter(node -> !node.equals(setup.self())).toList();
     if (isChangingPart || (shallKeep == isKeeper && (isKeeper || called.equals(others)))) {
@@ -355,7 +370,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   /** Has the ring group move to its new keepers. */
   private Behavior<Event> onStatus(Optional<GroupStatus> status) {
-    List<NodeId> keepers = state.getKeepersList().stream().map(NodeId::new).toList();
+    List<NodeId> keepers = Ring.keepers(state);
     boolean isOther =
         status.map(GroupStatus::members).filter(it -> !it.next().equals(keepers)).isPresent();
     if (leads() && isOther && Ring.hasMajority(keepers, setup.troupe()::isReachable)) {
@@ -397,7 +412,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private Behavior<Event> onAnswer(Optional<RingState> answer) {
     if (answer.filter(this::isOfOtherStore).isPresent()) {
-      return refuse(answer.orElseThrow());
+      return onOtherStore(answer.orElseThrow());
     }
     boolean isFirst = answer.isPresent() && !isCurrent;
     long before = state.getVersion();

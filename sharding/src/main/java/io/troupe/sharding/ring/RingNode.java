@@ -76,7 +76,7 @@ public final class RingNode {
     RingState known = read(file);
     List<NodeId> keepers =
         known.hasTable()
-            ? known.getKeepersList().stream().map(NodeId::new).toList()
+            ? Ring.keepers(known)
             : Ring.nodes(known.hasFounding() ? known.getFounding() : wanted);
     boolean isKeeper = keepers.contains(self.node()) || troupe.hasReplica(new GroupId(NAME));
     // The group's machine may speak before its handle is there; the actor needs the handle.

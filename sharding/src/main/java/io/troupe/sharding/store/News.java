@@ -22,6 +22,7 @@ public final class News {
    * then reads, and waits if there was nothing, misses nothing that comes to this node. Who does
    * not wait completes it.
    */
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
   public CompletableFuture<Done> next(Duration most) {
     CompletableFuture<Done> next = new CompletableFuture<>();
     waiting.add(next);
