@@ -130,8 +130,10 @@ public final class SimulatedNetwork<M> {
   /** Ends all faults; what was sent before still arrives as it was going to. */
   public void heal() {
     blocks.clear();
+    if (!slowNanos.isEmpty() || !profile.equals(NetworkProfile.RELIABLE)) {
+      lastArrival.clear(); // new messages may overtake those that a fault has delayed
+    }
     slowNanos.clear();
-    lastArrival.clear();
     profile = NetworkProfile.RELIABLE;
     schedule = new Schedule.AtRandom();
   }
