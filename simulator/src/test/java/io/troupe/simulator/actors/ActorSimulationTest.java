@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.simulator.Coverage;
@@ -37,6 +38,7 @@ class ActorSimulationTest {
   void real_actors_keep_their_promises_under_faults() {
     Coverage coverage = run(FIRST_SEED, SEEDS);
 
+    assumeTrue(GIVEN.isEmpty(), "not everything happens in one scenario");
     assertThat(coverage.missing())
         .doesNotContain(
             Sometimes.LEADER_ELECTED,

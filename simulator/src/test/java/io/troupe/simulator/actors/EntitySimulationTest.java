@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Recipe;
@@ -27,6 +28,7 @@ class EntitySimulationTest {
   void entities_keep_their_promises_under_faults() {
     Coverage coverage = run(1, SEEDS);
 
+    assumeTrue(GIVEN.isEmpty(), "not everything happens in one scenario");
     assertThat(coverage.missing())
         .doesNotContain(
             Sometimes.LEADER_ELECTED,
