@@ -87,7 +87,7 @@ class StateMachineFailureTest {
     try (TestNode node = new TestNode(directory, "")) {
       node.write("+a");
       ActorRefResolver.get(node.kit.system())
-          .<ReplicaCommand>resolveActorRef("pekko://test/system/troupe/group-ledger/replica")
+          .<ReplicaCommand>resolveActorRef("pekko://test/system/troupe/keeper/group-ledger:replica")
           .tell(new ReplicaCommand.LogPersisted(1_000_000)); // a write that was never issued
 
       assertThat(TestNode.failure(node.group))

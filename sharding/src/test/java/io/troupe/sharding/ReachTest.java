@@ -114,7 +114,7 @@ class ReachTest {
               .orElseThrow();
 
       Adapter.toClassic(leader)
-          .actorSelection("/system/troupe/group-" + group.id() + "/replica")
+          .actorSelection("/system/troupe/keeper/group-" + group.id() + ":replica")
           .tell(new ReplicaCommand.Failed("a test", new IOException("broken"), true), null);
 
       long balance =

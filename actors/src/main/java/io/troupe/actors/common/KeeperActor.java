@@ -2,10 +2,14 @@ package io.troupe.actors.common;
 
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
@@ -14,11 +18,12 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the actors running that do a node's part in one group, synod or name of registers. One that
+ * Keeps the actors running that do a node's part in all its groups, synods and registers. One that
  * the journal failed starts anew after a {@link RestartPause}, and reads its journal back. One
  * whose failure would repeat itself stays stopped, which is logged once. The others go on: they
  * share no memory.
@@ -29,20 +34,13 @@ import org.slf4j.LoggerFactory;
 public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(KeeperActor.class);
 
-  /**
-   * The actor that a keeper keeps running.
-   *
-   * @param id for the log, as {@code group accounts}
-   */
-  public record Setup(String id, NodeId self, LongSupplier nanoTime, List<Part> parts) {}
-
   /** One of the actors. Its methods are called by the keeper and return at once. */
   public interface Part {
-    /** Returns the name of the actor, which {@link KeeperCommand.Failed} gives as well. */
+    /** Returns what the actor is in its group, synod or registers, as {@code replica}. */
     String name();
 
-    /** Starts the actor as a child of the keeper, under its name. */
-    ActorRef<?> start(ActorContext<?> keeper);
+    /** Starts the actor as a child of the keeper, under {@code actorName}. */
+    ActorRef<?> start(ActorContext<?> keeper, String actorName);
 
     /** The actor has stopped, and may start again. */
     void stopped();
@@ -51,15 +49,33 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
     void failed(String what, Throwable cause);
   }
 
+  /** The parts that were started under one id. */
+  private static final class Started {
+    private final String id;
+    private final List<Kept> parts = new ArrayList<>(1);
+
+    /** Completes when all parts have stopped; null until they are told to end. */
+    private @Nullable CompletableFuture<Done> ended;
+
+    private Started(String id) {
+      this.id = id;
+    }
+  }
+
   /** A part and how it fares. */
   private static final class Kept {
+    private final Started owner;
     private final Part part;
+    private final String name;
     private final RestartPause pause = new RestartPause();
+    private @Nullable ActorRef<?> actor;
     private long startedNanos;
-    private boolean isStopped;
+    private boolean hasFailed;
 
-    private Kept(Part part) {
+    private Kept(Started owner, Part part) {
+      this.owner = owner;
       this.part = part;
+      this.name = owner.id.replace(' ', '-') + ":" + part.name();
     }
   }
 
@@ -68,34 +84,35 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
     private static final long serialVersionUID = 1L;
   }
 
-  private final Setup setup;
+  private final NodeId self;
+  private final LongSupplier nanoTime;
   private final TimerScheduler<KeeperCommand> timers;
-  private final Map<String, Kept> all = new LinkedHashMap<>();
+  private final Map<String, Started> byId = new LinkedHashMap<>();
+  private final Map<String, Kept> byName = new LinkedHashMap<>();
+  private @Nullable String whyStopped;
 
   private KeeperActor(
-      ActorContext<KeeperCommand> context, TimerScheduler<KeeperCommand> timers, Setup setup) {
+      ActorContext<KeeperCommand> context,
+      TimerScheduler<KeeperCommand> timers,
+      NodeId self,
+      LongSupplier nanoTime) {
     super(context);
-    this.setup = setup;
     this.timers = timers;
-    setup.parts().forEach(part -> all.put(part.name(), new Kept(part)));
-    all.values().forEach(this::start);
+    this.self = self;
+    this.nanoTime = nanoTime;
   }
 
-  /** Makes a keeper's setup, given where the actors report their failures. */
-  public interface Plan {
-    Setup setup(ActorRef<KeeperCommand> keeper);
-  }
-
-  public static Behavior<KeeperCommand> create(Plan plan) {
+  public static Behavior<KeeperCommand> create(NodeId self, LongSupplier nanoTime) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(
-                timers -> new KeeperActor(context, timers, plan.setup(context.getSelf()))));
+            Behaviors.withTimers(timers -> new KeeperActor(context, timers, self, nanoTime)));
   }
 
   @Override
   public Receive<KeeperCommand> createReceive() {
     return newReceiveBuilder()
+        .onMessage(KeeperCommand.Start.class, this::onStart)
+        .onMessage(KeeperCommand.End.class, this::onEnd)
         .onMessage(KeeperCommand.Failed.class, this::onFailed)
         .onMessage(KeeperCommand.Restart.class, this::onRestart)
         .onMessage(KeeperCommand.Stop.class, this::onStop)
@@ -103,9 +120,57 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
         .build();
   }
 
+  private Behavior<KeeperCommand> onStart(KeeperCommand.Start start) {
+    Started started = new Started(start.id());
+    if (byId.putIfAbsent(start.id(), started) != null) {
+      LOG.error("{} is started twice on node {}; the second start is ignored", start.id(), self);
+      return this;
+    }
+    start.parts().forEach(part -> started.parts.add(new Kept(started, part)));
+    for (Kept kept : started.parts) {
+      byName.put(kept.name, kept);
+      if (whyStopped == null) {
+        start(kept);
+      } else {
+        giveUp(kept, whyStopped, new StoppedFromOutside());
+      }
+    }
+    return this;
+  }
+
   private void start(Kept kept) {
-    getContext().watch(kept.part.start(getContext()));
-    kept.startedNanos = setup.nanoTime().getAsLong();
+    kept.actor = kept.part.start(getContext(), kept.name);
+    kept.startedNanos = nanoTime.getAsLong();
+    getContext().watch(kept.actor);
+  }
+
+  private void stop(Kept kept) {
+    timers.cancel(kept.name);
+    if (kept.actor != null) {
+      getContext().stop(kept.actor);
+    }
+  }
+
+  private Behavior<KeeperCommand> onEnd(KeeperCommand.End end) {
+    Started started = byId.get(end.id());
+    if (started == null) {
+      end.done().complete(Done.getInstance());
+    } else if (started.ended != null) {
+      started.ended.thenAccept(end.done()::complete);
+    } else {
+      started.ended = end.done();
+      started.parts.forEach(this::stop);
+      forgetIfEnded(started, end.done());
+    }
+    return this;
+  }
+
+  private void forgetIfEnded(Started started, CompletableFuture<Done> ended) {
+    if (started.parts.stream().allMatch(kept -> kept.actor == null)) {
+      byId.remove(started.id);
+      started.parts.forEach(kept -> byName.remove(kept.name));
+      ended.complete(Done.getInstance());
+    }
   }
 
   private Behavior<KeeperCommand> onRestart(KeeperCommand.Restart message) {
@@ -114,34 +179,39 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
   }
 
   private Behavior<KeeperCommand> onFailed(KeeperCommand.Failed failure) {
-    Kept kept = named(failure.name());
+    Kept kept = byName.get(failure.actor().path().name());
+    if (kept == null || kept.owner.ended != null) {
+      return this;
+    }
     if (failure.isFinal()) {
-      stop(kept, failure.what(), failure.cause());
+      timers.cancel(kept.name);
+      giveUp(kept, failure.what(), failure.cause());
     } else {
       LOG.error(
           "{}: {}; the {} starts again from its journal after a pause",
-          setup.id(),
+          kept.owner.id,
           failure.what(),
-          failure.name(),
+          kept.part.name(),
           failure.cause());
     }
     return this;
   }
 
   private Behavior<KeeperCommand> onStop(KeeperCommand.Stop stop) {
-    timers.cancelAll();
-    for (Kept kept : all.values()) {
-      stop(kept, stop.why(), new StoppedFromOutside());
-      getContext().getChild(kept.part.name()).ifPresent(getContext()::stop);
+    whyStopped = stop.why();
+    for (Kept kept : byName.values()) {
+      giveUp(kept, stop.why(), new StoppedFromOutside());
+      stop(kept);
     }
     return this;
   }
 
-  private void stop(Kept kept, String why, Throwable cause) {
-    if (!kept.isStopped) {
-      kept.isStopped = true;
-      String who = all.size() == 1 ? setup.id() : "the " + kept.part.name() + " of " + setup.id();
-      String what = who + " stops on node " + setup.self() + ": " + why;
+  private void giveUp(Kept kept, String why, Throwable cause) {
+    if (!kept.hasFailed) {
+      kept.hasFailed = true;
+      String id = kept.owner.id;
+      String who = kept.owner.parts.size() == 1 ? id : "the " + kept.part.name() + " of " + id;
+      String what = who + " stops on node " + self + ": " + why;
       if (cause instanceof StoppedFromOutside) {
         LOG.error(what);
       } else {
@@ -155,23 +225,23 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
   }
 
   private Behavior<KeeperCommand> onTerminated(Terminated terminated) {
-    String name = terminated.getRef().path().name();
-    Kept kept = named(name);
+    Kept kept = named(terminated.getRef().path().name());
+    kept.actor = null;
+    if (kept.owner.ended != null) {
+      forgetIfEnded(kept.owner, kept.owner.ended);
+      return this;
+    }
     kept.part.stopped();
-    if (!kept.isStopped) {
-      long lived = setup.nanoTime().getAsLong() - kept.startedNanos;
-      Duration pause = kept.pause.after(Duration.ofNanos(lived));
-      LOG.info("{}: the {} starts again in {} s", setup.id(), name, pause.toSeconds());
-      timers.startSingleTimer(name, new KeeperCommand.Restart(name), pause);
+    if (!kept.hasFailed) {
+      Duration pause = kept.pause.after(Duration.ofNanos(nanoTime.getAsLong() - kept.startedNanos));
+      LOG.info(
+          "{}: the {} starts again in {} s", kept.owner.id, kept.part.name(), pause.toSeconds());
+      timers.startSingleTimer(kept.name, new KeeperCommand.Restart(kept.name), pause);
     }
     return this;
   }
 
   private Kept named(String name) {
-    Kept kept = all.get(name);
-    if (kept == null) {
-      throw new IllegalArgumentException(setup.id() + " has no " + name);
-    }
-    return kept;
+    return Objects.requireNonNull(byName.get(name), () -> "no actor is kept as " + name);
   }
 }

@@ -6,6 +6,7 @@ import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.gateway.GatewayCommand;
+import io.troupe.actors.replica.Deadlines;
 import io.troupe.actors.replica.GuestActor;
 import io.troupe.actors.replica.JournalQueue;
 import io.troupe.actors.replica.LeadershipUsers;
@@ -26,10 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Scheduler;
 
 /**
  * Makes a node's part in a group: a replica, or an actor that calls the replicas of other nodes.
- * All replicas of the node share the memory for their logs, and its budgets.
+ * All replicas of the node share the memory for their logs, its budgets, and one queue of
+ * deadlines.
  */
 final class GroupParts {
   /** The logs of all replicas take at most this part of the heap. */
@@ -46,11 +49,13 @@ final class GroupParts {
   private final LogBudget logBudget;
   private final JournalQueue journalQueue;
   private final ByteBudget snapshotBudget;
+  private final Deadlines deadlines;
   private final Refills refills = new Refills();
   private final LogMemory logMemory =
       new LogMemory(Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS);
 
-  GroupParts(TroupeSettings settings, Surroundings surroundings) {
+  GroupParts(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
+    this.deadlines = new Deadlines(scheduler, surroundings::nanoTime);
     this.settings = settings;
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
@@ -81,6 +86,7 @@ final class GroupParts {
                 logBudget,
                 journalQueue,
                 snapshotBudget,
+                deadlines,
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 gateway,
                 keeper));
@@ -101,6 +107,7 @@ final class GroupParts {
                 settingsHere,
                 untyped(group).queries(),
                 surroundings,
+                deadlines,
                 users::leaderChanged,
                 gateway));
   }

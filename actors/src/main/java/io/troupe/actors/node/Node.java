@@ -11,7 +11,6 @@ import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
-import io.troupe.actors.common.KeeperActor;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.MetNode;
 import io.troupe.actors.replica.GroupHandle;
@@ -74,7 +73,7 @@ public final class Node {
         others.map(setup -> setup.of(system)).orElseGet(() -> new ThisMachine(system));
     this.settings = TroupeSettings.from(system.settings().config(), surroundings.address());
     this.requests = new ByteBudget(settings.budget().requestBytes());
-    this.parts = new GroupParts(settings, surroundings);
+    this.parts = new GroupParts(settings, surroundings, system.scheduler());
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.nodeId().ifPresent(self -> run(self, settings.dataDir(), /* isGuest= */ false));
   }
@@ -349,14 +348,7 @@ public final class Node {
         .tell(
             new NodeCommand.Start(
                 id,
-                gateway ->
-                    KeeperActor.create(
-                        keeper ->
-                            new KeeperActor.Setup(
-                                id.toString(),
-                                node.self(),
-                                surroundings::nanoTime,
-                                List.of(handle.part(part.behavior(handle, gateway, keeper)))))));
+                (gateway, keeper) -> List.of(handle.part(part.behavior(handle, gateway, keeper)))));
     return Done.getInstance();
   }
 

@@ -1,15 +1,12 @@
 package io.troupe.actors.node;
 
 import io.troupe.actors.common.DeadLetterActor;
+import io.troupe.actors.common.KeeperActor;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.gateway.GatewayActor;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.replica.ReplicaEraser;
-import io.troupe.actors.wire.Addressee;
-import java.util.HashMap;
-import java.util.Map;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -20,12 +17,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /system/troupe}: the root of Troupe in one ActorSystem. Keeps the gateway and the groups;
+ * {@code /system/troupe}: the root of Troupe in one ActorSystem. Has the gateway and the keeper;
  * where Pekko Cluster runs, tells the gateway of its members.
  */
 final class NodeActor extends AbstractBehavior<NodeCommand> {
@@ -37,8 +33,8 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private final ActorRef<GatewayCommand> gateway;
-  private final Map<Addressee, ActorRef<KeeperCommand>> keepers = new HashMap<>();
-  private @Nullable String duplicate;
+  private final ActorRef<KeeperCommand> keeper;
+  private boolean isDuplicate;
 
   private NodeActor(ActorContext<NodeCommand> context, GatewayPlan plan) {
     super(context);
@@ -49,6 +45,11 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
         context
             .spawn(GatewayActor.create(setup), "gateway", TroupeDispatcher.SELECTOR)
             .unsafeUpcast();
+    this.keeper =
+        context.spawn(
+            KeeperActor.create(setup.self(), setup.surroundings()::nanoTime),
+            "keeper",
+            TroupeDispatcher.SELECTOR);
     String path = self.path().toStringWithoutAddress() + "/";
     context.spawn(DeadLetterActor.create(path), "dead-letters", TroupeDispatcher.SELECTOR);
     if (context
@@ -81,7 +82,6 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     return newReceiveBuilder()
         .onMessage(NodeCommand.Start.class, this::onStart)
         .onMessage(NodeCommand.End.class, this::onEnd)
-        .onMessage(NodeCommand.Ended.class, this::onEnded)
         .onMessage(NodeCommand.Erase.class, this::onErase)
         .onMessage(NodeCommand.Found.class, this::onFound)
         .onMessage(NodeCommand.DuplicateFound.class, this::onDuplicateFound)
@@ -89,31 +89,14 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private Behavior<NodeCommand> onStart(NodeCommand.Start start) {
-    ActorRef<KeeperCommand> keeper =
-        getContext()
-            .spawn(
-                start.keeper().apply(gateway), start.id().actorName(), TroupeDispatcher.SELECTOR);
-    keepers.put(start.id(), keeper);
-    if (duplicate != null) {
-      keeper.tell(new KeeperCommand.Stop(duplicate));
-    }
+    keeper.tell(
+        new KeeperCommand.Start(start.id().toString(), start.plan().parts(gateway, keeper)));
     return this;
   }
 
   private Behavior<NodeCommand> onEnd(NodeCommand.End end) {
     gateway.tell(new GatewayCommand.Forget(end.id()));
-    ActorRef<KeeperCommand> keeper = keepers.remove(end.id());
-    if (keeper == null) {
-      end.done().complete(Done.getInstance());
-    } else {
-      getContext().watchWith(keeper, new NodeCommand.Ended(end.done()));
-      getContext().stop(keeper);
-    }
-    return this;
-  }
-
-  private Behavior<NodeCommand> onEnded(NodeCommand.Ended ended) {
-    ended.done().complete(Done.getInstance());
+    keeper.tell(new KeeperCommand.End(end.id().toString(), end.done()));
     return this;
   }
 
@@ -128,7 +111,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private Behavior<NodeCommand> onDuplicateFound(NodeCommand.DuplicateFound found) {
-    if (duplicate != null) {
+    if (isDuplicate) {
       return this;
     }
     String what =
@@ -137,8 +120,8 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
             + " already has this node's id: give each node its own troupe.node-id, and each cluster"
             + " its own name, that of its ActorSystems";
     LOG.error(what);
-    duplicate = what;
-    keepers.values().forEach(keeper -> keeper.tell(new KeeperCommand.Stop(what)));
+    isDuplicate = true;
+    keeper.tell(new KeeperCommand.Stop(what));
     return this;
   }
 }

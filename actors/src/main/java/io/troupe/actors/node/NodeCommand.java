@@ -1,24 +1,24 @@
 package io.troupe.actors.node;
 
+import io.troupe.actors.common.KeeperActor;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.replica.ReplicaEraser;
 import io.troupe.actors.wire.Addressee;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 
 /** The messages to the root of Troupe in an ActorSystem. */
 sealed interface NodeCommand {
-  /**
-   * Start this node's part in a group, a synod or registers; each is started once.
-   *
-   * @param keeper makes the behavior of its keeper
-   */
-  record Start(Addressee id, Function<ActorRef<GatewayCommand>, Behavior<KeeperCommand>> keeper)
-      implements NodeCommand {}
+  /** Start this node's part in a group, a synod or registers; each is started once. */
+  record Start(Addressee id, Plan plan) implements NodeCommand {}
+
+  /** Makes the actors of such a part, given those that they talk to. */
+  interface Plan {
+    List<KeeperActor.Part> parts(ActorRef<GatewayCommand> gateway, ActorRef<KeeperCommand> keeper);
+  }
 
   /**
    * End this node's part in a group, a synod or registers. It can be started again afterwards.
@@ -29,9 +29,6 @@ sealed interface NodeCommand {
 
   /** Delete what a replica, which does not run any more, has stored on this node. */
   record Erase(ReplicaEraser.Setup what) implements NodeCommand {}
-
-  /** All actors of such a part have stopped. */
-  record Ended(CompletableFuture<Done> done) implements NodeCommand {}
 
   /** An older node with this node's id was found at {@code address}. */
   record DuplicateFound(String address) implements NodeCommand {}

@@ -147,15 +147,11 @@ final class PaxosStart {
       node.tell(
           new NodeCommand.Start(
               id,
-              gateway -> {
+              (gateway, keeper) -> {
                 RoleMail mail = new RoleMail(self, gateway);
                 gateway.tell(new GatewayCommand.Register(id, mail));
-                return KeeperActor.create(
-                    keeper -> {
-                      plan.accept(new RoleContext(id.name(), self, surroundings, mail, keeper));
-                      return new KeeperActor.Setup(
-                          id.toString(), self, surroundings::nanoTime, parts);
-                    });
+                plan.accept(new RoleContext(id.name(), self, surroundings, mail, keeper));
+                return parts;
               }));
     }
 
@@ -168,7 +164,7 @@ final class PaxosStart {
             new RolePart(
                 role,
                 callers,
-                keeper -> Adapter.toTyped(Adapter.actorOf(keeper, actor, role.toString()))));
+                (keeper, name) -> Adapter.toTyped(Adapter.actorOf(keeper, actor, name))));
       }
     }
 
@@ -177,7 +173,7 @@ final class PaxosStart {
           new RolePart(
               role,
               callers,
-              keeper -> keeper.spawn(actor, role.toString(), TroupeDispatcher.SELECTOR)));
+              (keeper, name) -> keeper.spawn(actor, name, TroupeDispatcher.SELECTOR)));
     }
   }
 }

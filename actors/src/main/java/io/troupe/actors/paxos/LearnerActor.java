@@ -10,6 +10,7 @@ import io.troupe.protocols.paxos.PaxosRole;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -43,11 +44,12 @@ public final class LearnerActor extends SynodRole {
                       new LearnerActor(setup, learned, new Timed(setup.context(), timers));
                   setup.context().mail().open(PaxosRole.LEARNER, context.getSelf());
                   learner.wakeUp();
-                  return Behaviors.receiveMessage(learner::stepOrStop);
+                  return Behaviors.receiveMessage(
+                      message -> learner.stepOrStop(message, context.getSelf()));
                 }));
   }
 
-  private Behavior<Object> stepOrStop(Object message) {
+  private Behavior<Object> stepOrStop(Object message, ActorRef<Object> self) {
     try {
       receive(message);
       return Behaviors.same();
@@ -56,8 +58,7 @@ public final class LearnerActor extends SynodRole {
     } catch (RuntimeException | Error broken) {
       RoleContext context = setup.context();
       context.mail().close(PaxosRole.LEARNER);
-      String name = PaxosRole.LEARNER.toString();
-      context.keeper().tell(new KeeperCommand.Failed(name, "the learner broke", broken, true));
+      context.keeper().tell(new KeeperCommand.Failed(self, "the learner broke", broken, true));
       return Behaviors.stopped();
     }
   }

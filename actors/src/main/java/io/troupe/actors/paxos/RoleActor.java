@@ -177,7 +177,9 @@ final class RoleActor<M, E> {
 
     @Override
     protected void fail(String what, Throwable cause, boolean isFinal) {
-      context.keeper().tell(new KeeperCommand.Failed(name(), what, cause, isFinal));
+      context
+          .keeper()
+          .tell(new KeeperCommand.Failed(Adapter.toTyped(getSelf()), what, cause, isFinal));
     }
 
     private Role role() {

@@ -4,7 +4,7 @@ import io.troupe.actors.common.Awaited;
 import io.troupe.actors.common.Callers;
 import io.troupe.actors.common.KeeperActor;
 import io.troupe.protocols.paxos.PaxosRole;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -12,10 +12,12 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * A role as its keeper needs it. Callers talk to the proposer; to them, a failure of any role
  * counts.
  *
- * @param start starts the role's actor as a child of the keeper
+ * @param start starts the role's actor as a child of the keeper, under a name
  */
 public record RolePart(
-    PaxosRole role, Callers<Awaited, ?> callers, Function<ActorContext<?>, ActorRef<Object>> start)
+    PaxosRole role,
+    Callers<Awaited, ?> callers,
+    BiFunction<ActorContext<?>, String, ActorRef<Object>> start)
     implements KeeperActor.Part {
   @Override
   public String name() {
@@ -23,8 +25,8 @@ public record RolePart(
   }
 
   @Override
-  public ActorRef<?> start(ActorContext<?> keeper) {
-    ActorRef<Object> started = start.apply(keeper);
+  public ActorRef<?> start(ActorContext<?> keeper, String actorName) {
+    ActorRef<Object> started = start.apply(keeper, actorName);
     if (role == PaxosRole.PROPOSER) {
       callers.started(started.narrow());
     }

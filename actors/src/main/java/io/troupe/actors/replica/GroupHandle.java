@@ -265,13 +265,13 @@ public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUse
     return new KeeperActor.Part() {
       @Override
       public String name() {
-        return ReplicaActor.NAME;
+        return "replica";
       }
 
       @Override
-      public ActorRef<?> start(ActorContext<?> keeper) {
+      public ActorRef<?> start(ActorContext<?> keeper, String actorName) {
         ActorRef<ReplicaCommand> started =
-            keeper.spawn(behavior, name(), TroupeDispatcher.SELECTOR);
+            keeper.spawn(behavior, actorName, TroupeDispatcher.SELECTOR);
         callers.started(started);
         return started;
       }

@@ -9,7 +9,6 @@ import io.troupe.actors.wire.CarriedOutcome;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftInput;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -27,7 +26,6 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +43,14 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
       ReplicaSettings settings,
       Codec<Object> queries,
       Surroundings surroundings,
+      Deadlines deadlines,
       Consumer<Leadership> onLeadership,
       ActorRef<GatewayCommand> gateway) {}
 
   private final Setup setup;
-  private final TimerScheduler<ReplicaCommand> timers;
+  private final Deadlines.Alarm alarm;
   private final Forwarding forwarding;
+  private boolean isAlarmSet;
   private NodeId guess;
   private @Nullable NodeId leader;
 
@@ -59,11 +59,11 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
 
   private final Set<NodeId> reachable = new LinkedHashSet<>();
 
-  private GuestActor(
-      ActorContext<ReplicaCommand> context, TimerScheduler<ReplicaCommand> timers, Setup setup) {
+  private GuestActor(ActorContext<ReplicaCommand> context, Setup setup) {
     super(context);
     this.setup = setup;
-    this.timers = timers;
+    ActorRef<ReplicaCommand> self = context.getSelf();
+    this.alarm = setup.deadlines().newAlarm(() -> self.tell(new ReplicaCommand.Tick()));
     this.guess = setup.voters().get(0);
     this.forwarding =
         new Forwarding(
@@ -78,13 +78,11 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
         .gateway()
         .tell(
             new GatewayCommand.Register(
-                Addressee.group(setup.group()),
-                new ReplicaMail(context.getSelf(), setup.gateway())));
+                Addressee.group(setup.group()), new ReplicaMail(self, setup.gateway())));
   }
 
   public static Behavior<ReplicaCommand> create(Setup setup) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new GuestActor(context, timers, setup)));
+    return Behaviors.setup(context -> new GuestActor(context, setup));
   }
 
   @Override
@@ -95,6 +93,7 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
             PostStop.class,
             signal -> {
               forwarding.stop();
+              alarm.cancel();
               return this;
             })
         .build();
@@ -125,7 +124,7 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
     } else {
       command.giveUp(noReplica());
     }
-    setTimer();
+    setAlarm();
     return this;
   }
 
@@ -163,6 +162,7 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   }
 
   private void onTick() {
+    isAlarmSet = false;
     if (forwarding.expire(setup.surroundings().nanoTime())) {
       guess(after(guess));
     }
@@ -191,12 +191,10 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
     }
   }
 
-  private void setTimer() {
-    if (forwarding.isBusy() && !timers.isTimerActive(ReplicaCommand.Tick.class)) {
-      timers.startSingleTimer(
-          ReplicaCommand.Tick.class,
-          new ReplicaCommand.Tick(),
-          Duration.ofNanos(setup.settings().raft().heartbeatIntervalNanos()));
+  private void setAlarm() {
+    if (forwarding.isBusy() && !isAlarmSet) {
+      isAlarmSet = true;
+      alarm.set(setup.surroundings().nanoTime() + setup.settings().raft().heartbeatIntervalNanos());
     }
   }
 }

@@ -4,7 +4,6 @@ import io.troupe.actors.replica.ReplicaCommand.HandOverRound;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +25,7 @@ final class HandOver {
   private final List<CompletableFuture<Done>> waiting = new ArrayList<>();
   private boolean isRunning;
   private long lastRound;
+  private long dueNanos = Long.MAX_VALUE;
 
   HandOver(Replica replica) {
     this.replica = replica;
@@ -41,11 +41,20 @@ final class HandOver {
       }
     } else if (command instanceof ReplicaCommand.UsersFinished finished) {
       onFinished(finished);
-    } else if (command instanceof ReplicaCommand.HandOverTimeout) {
-      replica.setup.users().leaderChanged(replica.leadership());
-      end();
     } else {
       LOG.error("group {}: no replica expects {}", replica.setup.group(), command);
+    }
+  }
+
+  /** Returns when a transfer is given up: never, unless one is under way. */
+  long dueNanos() {
+    return dueNanos;
+  }
+
+  void tick(long nowNanos) {
+    if (nowNanos >= dueNanos) {
+      replica.setup.users().leaderChanged(replica.leadership());
+      end();
     }
   }
 
@@ -109,18 +118,14 @@ final class HandOver {
   }
 
   private void transfer(Optional<NodeId> target) {
-    long timeout = replica.setup.settings().raft().electionTimeoutNanos();
-    replica
-        .setup
-        .timers()
-        .startSingleTimer(new ReplicaCommand.HandOverTimeout(), Duration.ofNanos(timeout));
+    dueNanos = replica.now() + replica.setup.settings().raft().electionTimeoutNanos();
     replica.step(new RaftInput.TransferLeadership(target));
   }
 
   /** Another replica leads, or none could be found that does. */
   void end() {
     isRunning = false;
-    replica.setup.timers().cancel(new ReplicaCommand.HandOverTimeout());
+    dueNanos = Long.MAX_VALUE;
     waiting.forEach(done -> done.complete(Done.getInstance()));
     waiting.clear();
   }

@@ -21,7 +21,6 @@ import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RoleKind;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * The state that the behaviors of one replica share: the protocol, and the carrying out of its
@@ -58,7 +56,7 @@ final class Replica {
       ActorRef<MachineCommand> machine,
       MachineBacklog backlog,
       LazySnapshotActor snapshots,
-      TimerScheduler<ReplicaCommand> timers,
+      Deadlines.Alarm alarm,
       LeadershipUsers users,
       Refills refills,
       ActorRef<ReplicaCommand> replica,
@@ -86,8 +84,8 @@ final class Replica {
   private long ledNanos;
 
   private final Map<NodeId, Integer> fed = new HashMap<>();
-  private boolean timerSet;
-  private long timerDueNanos;
+  private boolean isAlarmSet;
+  private long alarmNanos;
 
   Replica(Setup setup, Forwarding forwarding, RaftReplica raft) {
     this.setup = setup;
@@ -106,7 +104,7 @@ final class Replica {
     long now = now();
     log.started(now);
     outputs.carryOut(raft.start(incarnation, now));
-    setTimer(now);
+    setAlarm(now);
   }
 
   /** Gives the protocol an input and carries out what comes of it. */
@@ -120,7 +118,7 @@ final class Replica {
     }
     setup.surroundings().stepped(setup.group(), setup.self(), input, todo);
     outputs.carryOut(todo);
-    setTimer(now);
+    setAlarm(now);
   }
 
   void persisted(long write) {
@@ -140,8 +138,9 @@ final class Replica {
 
   /** Time may have come for the protocol or for waiting requests. */
   void tick() {
-    timerSet = false;
+    isAlarmSet = false;
     long now = now();
+    handOver.tick(now);
     forwarding.expire(now);
     pendingFrames.expire(
         now - setup.settings().requestTimeoutNanos(), "not committed in time; it still may be");
@@ -335,6 +334,7 @@ final class Replica {
     outputs.endRefill();
     setup.overflow().end();
     setup.logShare().leave();
+    setup.alarm().cancel();
     resign();
   }
 
@@ -361,7 +361,7 @@ final class Replica {
           Reason.NO_LEADER, setup.self() + " does not lead", raft.leader().or(search::guess));
     } else {
       forwarding.hold(request);
-      setTimer(now());
+      setAlarm(now());
     }
   }
 
@@ -371,7 +371,7 @@ final class Replica {
       hold(request);
     } else {
       forwarding.forward(request, leader);
-      setTimer(now());
+      setAlarm(now());
     }
   }
 
@@ -416,26 +416,24 @@ final class Replica {
 
   /** Asks for a tick within a heartbeat interval, also if the group is at rest. */
   void tickSoon() {
-    long now = now();
-    setTimer(now + setup.settings().raft().heartbeatIntervalNanos(), now);
+    tickBy(now() + setup.settings().raft().heartbeatIntervalNanos());
   }
 
-  private void setTimer(long nowNanos) {
-    long due = Math.min(raft.wakeAtNanos(), offerDueNanos());
+  private void setAlarm(long nowNanos) {
+    long due = Math.min(raft.wakeAtNanos(), Math.min(offerDueNanos(), handOver.dueNanos()));
     if (forwarding.isBusy()) {
       due = Math.min(due, nowNanos + setup.settings().raft().heartbeatIntervalNanos());
     }
-    setTimer(due, nowNanos);
+    tickBy(due);
   }
 
-  /** One timer, set anew only when it is needed earlier: deadlines mostly move away. */
-  private void setTimer(long due, long nowNanos) {
-    if (timerSet && timerDueNanos - due <= 0) {
+  /** Sets the alarm anew only when it is needed earlier: deadlines mostly move away. */
+  private void tickBy(long due) {
+    if (isAlarmSet && alarmNanos - due <= 0) {
       return;
     }
-    timerSet = true;
-    timerDueNanos = due;
-    long millis = Math.max(1, (due - nowNanos + 999_999) / 1_000_000);
-    setup.timers().startSingleTimer(new ReplicaCommand.Tick(), Duration.ofMillis(millis));
+    isAlarmSet = true;
+    alarmNanos = due;
+    setup.alarm().set(due);
   }
 }

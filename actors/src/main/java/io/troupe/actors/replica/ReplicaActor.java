@@ -25,7 +25,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaActor {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaActor.class);
-
-  /** The name of the actor under its keeper. */
-  static final String NAME = "replica";
 
   /** The setup of a replica, from its node and its group. */
   public record Setup(
@@ -54,6 +50,7 @@ public final class ReplicaActor {
       LogBudget logBudget,
       JournalQueue journalQueue,
       ByteBudget snapshotBudget,
+      Deadlines deadlines,
       Promises promises,
       ActorRef<GatewayCommand> gateway,
       ActorRef<KeeperCommand> keeper) {
@@ -68,20 +65,18 @@ public final class ReplicaActor {
   public static Behavior<ReplicaCommand> create(Setup setup) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.withStash(
-                        setup.settings().maxPendingCommands() + 1024,
-                        stash -> {
-                          try {
-                            BrokenReplicaException.requireNone(setup.brokenMark());
-                          } catch (BrokenReplicaException broken) {
-                            setup.keeper().tell(failed(broken).toKeeper());
-                            return Behaviors.stopped();
-                          }
-                          Replica.Setup parts = spawnParts(context, timers, setup);
-                          return recovering(context, stash, setup, parts, false);
-                        })));
+            Behaviors.withStash(
+                setup.settings().maxPendingCommands() + 1024,
+                stash -> {
+                  try {
+                    BrokenReplicaException.requireNone(setup.brokenMark());
+                  } catch (BrokenReplicaException broken) {
+                    setup.keeper().tell(failed(broken).toKeeper(context.getSelf()));
+                    return Behaviors.stopped();
+                  }
+                  Replica.Setup parts = spawnParts(context, setup);
+                  return recovering(context, stash, setup, parts, false);
+                }));
   }
 
   /** Returns under which id the journal has a replica's log. */
@@ -96,7 +91,7 @@ public final class ReplicaActor {
   /** Stops this replica because a part of it cannot go on. */
   static Behavior<ReplicaCommand> failed(Replica replica, ReplicaCommand.Failed failure) {
     replica.stop();
-    replica.setup.keeper().tell(failure.toKeeper());
+    replica.setup.keeper().tell(failure.toKeeper(replica.setup.replica()));
     return Behaviors.stopped();
   }
 
@@ -155,7 +150,7 @@ public final class ReplicaActor {
             ReplicaCommand.Failed.class,
             failure -> {
               giveUp(stash);
-              setup.keeper().tell(failure.toKeeper());
+              setup.keeper().tell(failure.toKeeper(context.getSelf()));
               return Behaviors.stopped();
             })
         .onMessage(
@@ -225,8 +220,7 @@ public final class ReplicaActor {
         });
   }
 
-  private static Replica.Setup spawnParts(
-      ActorContext<ReplicaCommand> context, TimerScheduler<ReplicaCommand> timers, Setup setup) {
+  private static Replica.Setup spawnParts(ActorContext<ReplicaCommand> context, Setup setup) {
     ActorRef<ReplicaCommand> self = context.getSelf();
     setup
         .gateway()
@@ -283,7 +277,7 @@ public final class ReplicaActor {
         machine,
         backlog,
         snapshots,
-        timers,
+        setup.deadlines().newAlarm(() -> self.tell(new ReplicaCommand.Tick())),
         setup.users(),
         setup.refills(),
         self,

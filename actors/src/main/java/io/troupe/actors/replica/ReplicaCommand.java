@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages to a replica actor. */
 public sealed interface ReplicaCommand extends Awaited
@@ -41,7 +42,6 @@ public sealed interface ReplicaCommand extends Awaited
         ReplicaCommand.HandOver,
         ReplicaCommand.OfferLeadership,
         ReplicaCommand.UsersFinished,
-        ReplicaCommand.HandOverTimeout,
         ReplicaCommand.Failed {
 
   @Override
@@ -171,9 +171,6 @@ public sealed interface ReplicaCommand extends Awaited
    */
   record HandOverRound(long number, Optional<NodeId> target, boolean mayRefuse, long changes) {}
 
-  /** Another replica should lead by now. */
-  record HandOverTimeout() implements ReplicaCommand {}
-
   /**
    * The log or the machine cannot go on.
    *
@@ -181,8 +178,8 @@ public sealed interface ReplicaCommand extends Awaited
    */
   record Failed(String what, Throwable cause, boolean isFinal) implements ReplicaCommand {
     /** Returns the same as the replica's keeper takes it. */
-    KeeperCommand toKeeper() {
-      return new KeeperCommand.Failed(ReplicaActor.NAME, what, cause, isFinal);
+    KeeperCommand toKeeper(ActorRef<ReplicaCommand> replica) {
+      return new KeeperCommand.Failed(replica, what, cause, isFinal);
     }
   }
 }

@@ -30,11 +30,6 @@ public record Addressee(Kind kind, GroupId name) {
     return "troupe-" + kindName() + ":" + name + ":" + role + ":" + node;
   }
 
-  /** Returns a name for the actor that keeps it. */
-  public String actorName() {
-    return kindName() + "-" + name;
-  }
-
   private String kindName() {
     return kind.name().toLowerCase(Locale.ROOT);
   }

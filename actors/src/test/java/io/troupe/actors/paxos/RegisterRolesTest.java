@@ -84,7 +84,7 @@ class RegisterRolesTest {
     acceptor.tell(received(new RegisterMessage.Prepare(KEY, HIGH)));
 
     KeeperCommand.Failed failed = keeper.expectMessageClass(KeeperCommand.Failed.class);
-    assertThat(failed.name()).isEqualTo("acceptor");
+    assertThat(failed.actor()).isEqualTo(acceptor);
     assertThat(failed.what()).contains("the journal could not write event 1 of r-acceptor");
     keeper.expectTerminated(acceptor);
     gateway.expectNoMessage(Duration.ofMillis(1));

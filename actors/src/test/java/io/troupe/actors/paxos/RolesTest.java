@@ -106,7 +106,7 @@ class RolesTest {
     acceptor.tell(received(new PaxosMessage.Prepare(HIGH)));
 
     KeeperCommand.Failed failed = keeper.expectMessageClass(KeeperCommand.Failed.class);
-    assertThat(failed.name()).isEqualTo("acceptor");
+    assertThat(failed.actor()).isEqualTo(acceptor);
     assertThat(failed.what()).contains("the journal could not write event 1 of acceptor");
     assertThat(failed.cause()).hasMessageContaining("told to");
     assertThat(failed.isFinal()).isFalse();

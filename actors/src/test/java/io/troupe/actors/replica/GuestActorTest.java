@@ -39,6 +39,7 @@ class GuestActorTest {
                   settings(),
                   queries(),
                   clock,
+                  new Deadlines(new ManualScheduler(), clock::nanoTime),
                   leadership -> {},
                   gateway.getRef())));
 

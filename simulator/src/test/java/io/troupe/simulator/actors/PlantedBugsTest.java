@@ -20,7 +20,8 @@ class PlantedBugsTest {
     return Stream.of(
         arguments(new OmittedCall("KeeperActor", "onTerminated", "startSingleTimer"), 2),
         arguments(new OmittedCall("GroupHandle$1", "start", "started"), 2),
-        arguments(new OmittedCall("Replica", "setTimer", "startSingleTimer"), 1),
+        arguments(new OmittedCall("Replica", "tickBy", "set"), 1),
+        arguments(new OmittedCall("Deadlines", "takeDue", "setTimer"), 1),
         arguments(new OmittedCall("Replica", "tick", "expire"), 4),
         arguments(new OmittedCall("Replica", "stop", "giveUp"), 2),
         arguments(new OmittedCall("Replica", "stop", "stop"), 4),
