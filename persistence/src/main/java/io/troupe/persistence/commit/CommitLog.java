@@ -139,6 +139,7 @@ final class CommitLog implements AutoCloseable {
     mover.dropUnneeded();
     mover.noteNewest(lastNumber);
     highWater.recordSynced(fsync);
+    mover.catchUp();
   }
 
   /** Makes an empty log. It is durable when this returns. */

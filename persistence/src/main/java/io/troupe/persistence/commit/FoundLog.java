@@ -1,5 +1,6 @@
 package io.troupe.persistence.commit;
 
+import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.JournalDamage;
@@ -134,6 +135,7 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
         CommitLog.sync(file.getValue());
       }
     }
+    Directories.sync(directory); // the newest file may have got its name just before the crash
   }
 
   /**

@@ -75,9 +75,9 @@ final class Mover {
   private final long logFileBytes;
   private final ArrayDeque<Moved> moved = new ArrayDeque<>();
   private final BlockingQueue<Path> unneeded = new ArrayBlockingQueue<>(UNNEEDED_FILES);
-  private final Semaphore waiting = new Semaphore(WAITING_FILES);
   private final BackgroundThread thread = new BackgroundThread("troupe-journal-mover");
 
+  private Semaphore waiting = new Semaphore(WAITING_FILES);
   private volatile long moveBegan = System.nanoTime();
   private volatile long lastMoveNanos;
   private volatile @Nullable Throwable failure;
@@ -95,6 +95,18 @@ final class Mover {
   void addUnneeded(LogPart file) {
     file.release();
     moved.add(new Moved(file, 0, NONE));
+  }
+
+  /**
+   * Moves the files that are not young at a start. LevelDB has lost what was in no table, and a
+   * stop leaves moves undone. Call this once, before the log goes on.
+   */
+  void catchUp() {
+    int old = Math.max(0, recent.files() - (JournalSettings.YOUNG_FILES + 1));
+    waiting = new Semaphore(WAITING_FILES - old);
+    for (int i = 0; i < old; i++) {
+      thread.execute(this::moveOldest);
+    }
   }
 
   /**
@@ -194,6 +206,7 @@ final class Mover {
             .sum();
     if (sameLog >= FILES_BETWEEN_TABLES * logFileBytes) {
       database.makeTable();
+      noteNewest(recent.last()); // its new log is empty
     }
   }
 

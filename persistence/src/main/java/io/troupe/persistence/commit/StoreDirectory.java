@@ -93,6 +93,7 @@ public final class StoreDirectory implements AutoCloseable {
     FoundDatabase found = FoundDatabase.check(databaseFiles, mark.databaseLog());
     FoundLog log = FoundLog.check(directory.resolve(CommitLog.DIRECTORY), mark);
     log.requireFits(databaseFiles);
+    CommitLog.sync(highWater); // files are deleted on its word
     log.tidy(cuts);
     Database database = found.open(cuts, settings.databaseOptions());
     try {

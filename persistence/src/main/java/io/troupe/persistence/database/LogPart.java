@@ -155,10 +155,15 @@ public final class LogPart {
     users++;
   }
 
-  /** Takes one away who has read from the file. When nobody is left, the file is closed. */
+  /**
+   * Takes one away who has read from the file. When nobody is left, the file is closed and its
+   * index is freed.
+   */
   public synchronized void release() {
     users--;
     if (users == 0) {
+      sorted.clear();
+      changes.clear();
       try {
         file.close();
       } catch (IOException e) {

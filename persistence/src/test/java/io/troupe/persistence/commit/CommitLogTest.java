@@ -143,6 +143,20 @@ class CommitLogTest {
     }
   }
 
+  /** Each start reads from the log again what LevelDB had in no table. */
+  @Test
+  void the_log_stays_small_however_often_the_journal_is_opened() throws Exception {
+    Path journal = newJournal();
+    for (int i = 0; i < 25; i++) {
+      EventStore store = EventStore.open(settings(journal, true, true));
+      write(store, "id", 1 + 48 * i, 48 + 48 * i);
+      store.close();
+    }
+
+    assertThat(files(journal)).hasSizeLessThan(35);
+    assertSound(journal);
+  }
+
   /** LevelDB makes a table when its buffer is full, and hardly gets anything here. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

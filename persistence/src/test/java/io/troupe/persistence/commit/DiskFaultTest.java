@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
@@ -168,6 +169,28 @@ class DiskFaultTest {
 
     Outcome after = new Outcome(crashed.resolve("journal"), Optional.empty(), both);
     assertKept(after, "seed " + SEED);
+  }
+
+  /** A process that was killed leaves both readable, and perhaps neither on the disk. */
+  @Test
+  void a_start_syncs_the_high_water_before_it_changes_the_log_and_then_the_names_of_the_log()
+      throws Exception {
+    Path root = Files.createDirectories(directory.resolve("disk"));
+    run(root, RecordedDisk.Fault.NONE, 5);
+    List<String> syncs = new CopyOnWriteArrayList<>();
+
+    run(
+        root,
+        (operation, name) -> {
+          if (operation instanceof DiskOp.Sync || operation instanceof DiskOp.SyncDirectory) {
+            syncs.add(name.toString());
+          }
+          return Optional.empty();
+        },
+        0);
+
+    syncs.removeIf(name -> !name.matches("journal/(high-water|log.*)"));
+    assertThat(syncs).startsWith("journal/high-water").contains("journal/log");
   }
 
   private static DiskOp.Write lastWriteOfLog(List<DiskOp> operations) {

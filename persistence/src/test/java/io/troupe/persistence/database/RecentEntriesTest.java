@@ -80,6 +80,23 @@ class RecentEntriesTest {
     return found;
   }
 
+  /** The file itself is kept until LevelDB has made a table, which may be dozens of files later. */
+  @Test
+  void the_index_of_an_old_file_is_freed_when_its_last_reader_has_left() throws IOException {
+    append(new Puts().putNumbers(key(1), 7));
+    LogPart old = recent.oldest();
+    beginFile();
+    Cursor.Source index = old.entries(last);
+
+    try (RecentEntries.View reader = recent.view()) {
+      recent.removeOldest();
+      assertThat(reader.find(key(1))).isNotNull();
+    }
+
+    index.seek(key(1));
+    assertThat(index.key()).isNull();
+  }
+
   /** Values are cut by the ends of the log's blocks, or longer than some. */
   @Test
   void whatever_was_written_in_whichever_file_the_newest_value_is_read() throws IOException {
