@@ -2,6 +2,7 @@ package io.troupe.bench;
 
 import io.troupe.bench.troupe.GroupFailover;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,17 +27,25 @@ final class FailoverBenchmark implements Callable<Integer> {
   @Option(names = "--kills", description = "One node after the other.")
   private int kills = 6;
 
+  @Option(
+      names = "--asked",
+      description = "Of the groups that a killed node led, so many are written to at once.")
+  private int asked = 1_000;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public Integer call() throws Exception {
-    if (groups < ClusterSpec.NODES || kills < 1) {
+    if (groups < ClusterSpec.NODES || kills < 1 || asked < 1) {
       throw Session.wrong(
-          spec, "--groups, --kills", groups + ", " + kills, "must be at least 3 and 1");
+          spec,
+          "--groups, --kills, --asked",
+          List.of(groups, kills, asked),
+          "must be at least 3, 1 and 1");
     }
     Path scratch = ForkedJvm.scratch("failover");
     try (GroupFailover failover = new GroupFailover(scratch, groups)) {
-      return failover.run(kills) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+      return failover.run(kills, asked) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
   }
 }

@@ -30,4 +30,7 @@ public interface FaultyWorld {
 
   /** Asks {@code node} to hand leadership to {@code target}. */
   void transferLeadership(int node, int target);
+
+  /** Asks {@code node} to make these the voters, if its node has no other group. */
+  default void changeMembers(int node, List<NodeId> voters) {}
 }

@@ -1,8 +1,12 @@
 package io.troupe.simulator;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.Beat;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** Messages do not arrive, arrive late, or once more (F1-F7). */
 public sealed interface NetworkFault extends Fault {
@@ -110,6 +114,47 @@ public sealed interface NetworkFault extends Fault {
           }
         }
       }
+    }
+  }
+
+  /**
+   * A leader among five nodes exchanges both its followers for two that lose its beats, and so
+   * promise it nothing. Then it is cut off, while somebody may still rely on the lease that the old
+   * followers gave it (I17).
+   *
+   * @param afterNanos the time from the beginning of the exchange until the leader is cut off
+   */
+  record MoveAwayFromLease(long afterNanos) implements NetworkFault {
+    /** Each phase is longer than a promise. */
+    private static final long PHASE_NANOS = 900_000_000;
+
+    @Override
+    public void strike(FaultyWorld world) {
+      world.leader().ifPresent(leader -> move(world, leader));
+    }
+
+    private void move(FaultyWorld world, int leader) {
+      List<NodeId> nodes = new ArrayList<>(world.nodes());
+      Collections.rotate(nodes, -leader);
+      List<NodeId> next = List.of(nodes.get(0), nodes.get(3), nodes.get(4));
+      SimulatedNetwork.Block beats =
+          new SimulatedNetwork.Block(
+              (from, to) -> from.equals(next.get(0)) && next.contains(to),
+              Beat.class.getSimpleName());
+      world.network().cut(beats);
+      world.changeMembers(leader, nodes.subList(0, 3));
+      world.time().after(PHASE_NANOS, () -> world.changeMembers(leader, next));
+      world
+          .time()
+          .after(
+              PHASE_NANOS + afterNanos,
+              () -> {
+                world.network().mend(beats);
+                new Isolate(Target.node(leader), PHASE_NANOS).strike(world);
+                IntStream.range(0, nodes.size())
+                    .filter(node -> node != leader)
+                    .forEach(node -> world.hintUnreachable(node, leader));
+              });
     }
   }
 

@@ -168,6 +168,17 @@ public final class RandomFaults {
     return new FaultPlan(calm.network(), calm.schedule(), calm.disk(), faults);
   }
 
+  /** Returns a plan for five nodes, in which the group moves away from leases again and again. */
+  public FaultPlan drawMovesAwayFromLeases(long horizonNanos) {
+    FaultPlan calm = FaultPlan.calm();
+    List<FaultPlan.Timed> faults = new ArrayList<>();
+    for (long at = LONG / 2; at + LONG < horizonNanos; at += LONG) {
+      faults.add(
+          new FaultPlan.Timed(at, new NetworkFault.MoveAwayFromLease(random.nextLong(SHORT))));
+    }
+    return new FaultPlan(calm.network(), calm.schedule(), calm.disk(), faults);
+  }
+
   /**
    * Returns a plan in which nodes come back with copies of their disks that are out of date.
    * Nothing else goes wrong: such a disk has forgotten what it promised, and no group of three

@@ -16,6 +16,8 @@ import java.util.random.RandomGenerator;
  * would arrive.
  */
 public final class SimulatedNetwork<M> {
+  private static final String ALL_KINDS = "";
+
   private static final int MILLION = 1_000_000;
 
   /** The number of messages of each kind and receiver that may arrive once more. */
@@ -39,9 +41,16 @@ public final class SimulatedNetwork<M> {
    */
   public static final class Block {
     private final BiPredicate<NodeId, NodeId> cuts;
+    private final String kind;
 
     public Block(BiPredicate<NodeId, NodeId> cuts) {
+      this(cuts, ALL_KINDS);
+    }
+
+    /** Makes a block that lets all messages pass but those of one kind. */
+    public Block(BiPredicate<NodeId, NodeId> cuts, String kind) {
       this.cuts = cuts;
+      this.kind = kind;
     }
   }
 
@@ -77,7 +86,7 @@ public final class SimulatedNetwork<M> {
   }
 
   public void send(NodeId from, NodeId to, M message) {
-    if (isCut(from, to) || hits(profile.lossPpm())) {
+    if (isCut(from, to, message) || hits(profile.lossPpm())) {
       coverage.count(Sometimes.MESSAGE_LOST);
       return;
     }
@@ -143,7 +152,7 @@ public final class SimulatedNetwork<M> {
   }
 
   private void arrive(NodeId from, NodeId to, M message) {
-    if (isCut(from, to)) {
+    if (isCut(from, to, message)) {
       coverage.count(Sometimes.MESSAGE_LOST);
     } else {
       if (schedule.repeatsOldFirst() && random.nextBoolean()) {
@@ -182,8 +191,16 @@ public final class SimulatedNetwork<M> {
   }
 
   private boolean isCut(NodeId from, NodeId to) {
+    return isCutFor(from, to, ALL_KINDS);
+  }
+
+  private boolean isCut(NodeId from, NodeId to, M message) {
+    return !blocks.isEmpty() && isCutFor(from, to, receiver.kindOf(message));
+  }
+
+  private boolean isCutFor(NodeId from, NodeId to, String kind) {
     for (Block block : blocks) {
-      if (block.cuts.test(from, to)) {
+      if (block.cuts.test(from, to) && (block.kind.equals(ALL_KINDS) || block.kind.equals(kind))) {
         return true;
       }
     }

@@ -17,6 +17,7 @@ import io.troupe.actors.replica.ReplicaActor;
 import io.troupe.actors.replica.ReplicaCommand;
 import io.troupe.actors.replica.ReplicaEraser;
 import io.troupe.actors.replica.ReplicaSettings;
+import io.troupe.actors.replica.Stagger;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.quorum.QuorumSystem;
@@ -50,12 +51,14 @@ final class GroupParts {
   private final JournalQueue journalQueue;
   private final ByteBudget snapshotBudget;
   private final Deadlines deadlines;
+  private final Stagger stagger;
   private final Refills refills = new Refills();
   private final LogMemory logMemory =
       new LogMemory(Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS);
 
   GroupParts(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
     this.deadlines = new Deadlines(scheduler, surroundings::nanoTime);
+    this.stagger = new Stagger(surroundings.nanoTime());
     this.settings = settings;
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
@@ -87,6 +90,7 @@ final class GroupParts {
                 journalQueue,
                 snapshotBudget,
                 deadlines,
+                stagger,
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 gateway,
                 keeper));

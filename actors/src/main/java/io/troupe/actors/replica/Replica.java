@@ -57,6 +57,7 @@ final class Replica {
       MachineBacklog backlog,
       LazySnapshotActor snapshots,
       Deadlines.Alarm alarm,
+      Stagger stagger,
       LeadershipUsers users,
       Refills refills,
       ActorRef<ReplicaCommand> replica,
@@ -84,6 +85,10 @@ final class Replica {
   private long ledNanos;
 
   private final Map<NodeId, Integer> fed = new HashMap<>();
+
+  /** The time by which the protocol's next tick is held back: see {@link Stagger}. */
+  private long delayNanos;
+
   private boolean isAlarmSet;
   private long alarmNanos;
 
@@ -139,6 +144,7 @@ final class Replica {
   /** Time may have come for the protocol or for waiting requests. */
   void tick() {
     isAlarmSet = false;
+    delayNanos = 0;
     long now = now();
     handOver.tick(now);
     forwarding.expire(now);
@@ -218,6 +224,9 @@ final class Replica {
       forwarding.onReachable(found.node(), true);
     } else if (input instanceof RaftInput.PeerUnreachable lost) {
       forwarding.onReachable(lost.node(), false);
+      if (raft.isResting() && leader().equals(Optional.of(lost.node())) && !forwarding.isBusy()) {
+        delayNanos = setup.stagger().nextDelayNanos(now());
+      }
       if (search.guess().isPresent()) {
         forwarding.onLost(lost.node());
         search.lost(lost.node());
@@ -228,6 +237,14 @@ final class Replica {
       setup.logShare().snapshotHas(stored.file().lengthBytes());
     }
     step(input);
+  }
+
+  /** Somebody waits for this group, here or on another node: its election is not held back. */
+  void endDelay() {
+    if (delayNanos > 0) {
+      delayNanos = 0;
+      step(new RaftInput.Tick());
+    }
   }
 
   boolean couldHandOver(NodeId target) {
@@ -340,6 +357,7 @@ final class Replica {
 
   /** Has those who wait for a leader learn of it, or that there is none. */
   void leaderChanged(Optional<NodeId> leader, boolean isThis) {
+    delayNanos = 0;
     leader.ifPresent(known -> forwarding.onLeader(known, now()));
     leader.ifPresent(known -> memberCheck.leaderHeard());
     leader.ifPresentOrElse(known -> search.end(), search::begin);
@@ -420,7 +438,8 @@ final class Replica {
   }
 
   private void setAlarm(long nowNanos) {
-    long due = Math.min(raft.wakeAtNanos(), Math.min(offerDueNanos(), handOver.dueNanos()));
+    long due =
+        Math.min(raft.wakeAtNanos() + delayNanos, Math.min(offerDueNanos(), handOver.dueNanos()));
     if (forwarding.isBusy()) {
       due = Math.min(due, nowNanos + setup.settings().raft().heartbeatIntervalNanos());
     }

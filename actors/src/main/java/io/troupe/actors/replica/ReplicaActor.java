@@ -51,6 +51,7 @@ public final class ReplicaActor {
       JournalQueue journalQueue,
       ByteBudget snapshotBudget,
       Deadlines deadlines,
+      Stagger stagger,
       Promises promises,
       ActorRef<GatewayCommand> gateway,
       ActorRef<KeeperCommand> keeper) {
@@ -278,6 +279,7 @@ public final class ReplicaActor {
         backlog,
         snapshots,
         setup.deadlines().newAlarm(() -> self.tell(new ReplicaCommand.Tick())),
+        setup.stagger(),
         setup.users(),
         setup.refills(),
         self,

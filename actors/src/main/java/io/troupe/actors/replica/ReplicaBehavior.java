@@ -6,6 +6,7 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.common.BrokenReplicaException;
 import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.Optional;
 import org.apache.pekko.Done;
@@ -88,6 +89,9 @@ abstract sealed class ReplicaBehavior extends AbstractBehavior<ReplicaCommand>
         onProgress();
       }
     } else if (command instanceof ReplicaCommand.FromPeer message) {
+      if (message.message() instanceof RaftMessage.RequestPreVote) {
+        replica.endDelay(); // the one whose turn it is shall lead, not the one that was asked
+      }
       replica.step(new RaftInput.Received(message.from(), message.header(), message.message()));
       if (replica.role() == role) {
         onProgress();
@@ -107,6 +111,7 @@ abstract sealed class ReplicaBehavior extends AbstractBehavior<ReplicaCommand>
       request.replyTo().rejected(Reason.DESTROYED, MachineActor.DESTROYED, Optional.empty());
     } else {
       onRequest(request);
+      replica.endDelay();
     }
   }
 

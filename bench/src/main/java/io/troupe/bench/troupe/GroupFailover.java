@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,32 +77,41 @@ public final class GroupFailover implements AutoCloseable {
     arguments.add(String.valueOf(node));
     arguments.add(spec.directory().toString());
     spec.ports().forEach(port -> arguments.add(String.valueOf(port)));
+    List<String> options = new ArrayList<>(ClusterSpec.NODE_OPTIONS);
+    options.add("-Xmx" + Math.max(512, count / 5) + "m");
     String name = "node-" + node;
     return JvmSpec.of(name, GroupsNode.class, spec.directory().resolve(name + ".log"))
         .withArguments(arguments.toArray(String[]::new))
-        .withOptions(ClusterSpec.NODE_OPTIONS.toArray(String[]::new));
+        .withOptions(options.toArray(String[]::new));
   }
 
-  /** Prints what it measures; returns whether no acknowledged write is missing. */
-  public boolean run(int kills) {
+  /**
+   * Prints what it measures; returns whether no acknowledged write is missing.
+   *
+   * @param asked how many of the groups of a killed node are waited for, at most
+   */
+  public boolean run(int kills, int asked) {
     awaitSpread();
     for (int writer = 0; writer < WRITERS; writer++) {
       keepWriting(writer);
     }
     System.out.println(
-        "| kill | groups that the node led | until they answered: median, ms | 99 %, ms | all, ms"
-            + " |");
-    System.out.println("|--:|--:|--:|--:|--:|");
+        "| kill | groups that the node led | asked | until they answered: median, ms | 99 %, ms |"
+            + " all, ms | most taken by one node |");
+    System.out.println("|--:|--:|--:|--:|--:|--:|--:|");
     for (int number = 0; number < kills; number++) {
       JvmProcess victim = nodes.members().get(number % ClusterSpec.NODES);
-      List<Long> millis = kill(victim);
+      int[] led = IntStream.range(0, groups.size()).filter(i -> leads(victim.name(), i)).toArray();
+      List<Long> millis = kill(victim, led, Math.min(asked, led.length));
       System.out.printf(
-          "| %d | %d | %,d | %,d | %,d |%n",
+          "| %d | %,d | %,d | %,d | %,d | %,d | %,d |%n",
           number + 1,
+          led.length,
           millis.size(),
           millis.get(millis.size() / 2),
           millis.get(millis.size() * 99 / 100),
-          millis.get(millis.size() - 1));
+          millis.get(millis.size() - 1),
+          mostTaken(led));
       victim.start();
       awaitSpread();
     }
@@ -136,16 +146,25 @@ public final class GroupFailover implements AutoCloseable {
     return Optional.of(new NodeId(node)).equals(leaders.get(group));
   }
 
-  /** Returns the milliseconds until each group of a node has answered, sorted. */
-  private List<Long> kill(JvmProcess victim) {
-    int[] led = IntStream.range(0, groups.size()).filter(i -> leads(victim.name(), i)).toArray();
+  /** Returns the milliseconds until some of a node's groups, evenly chosen, answered; sorted. */
+  private List<Long> kill(JvmProcess victim, int[] led, int asked) {
     victim.kill();
     long killed = System.nanoTime();
     List<CompletableFuture<Long>> answers = new ArrayList<>();
-    for (int group : led) {
+    for (int i = 1; i <= asked; i++) {
+      int group = led[(int) ((long) i * led.length / asked) - 1];
       answers.add(answer(group).thenApply(done -> (System.nanoTime() - killed) / 1_000_000));
     }
     return answers.stream().map(CompletableFuture::join).sorted().toList();
+  }
+
+  /** Returns how many of these groups the node leads that leads most. */
+  private long mostTaken(int[] led) {
+    Arrays.stream(led).forEach(group -> answer(group).join());
+    return nodes.members().stream()
+        .mapToLong(node -> Arrays.stream(led).filter(i -> leads(node.name(), i)).count())
+        .max()
+        .orElseThrow();
   }
 
   /** Writes to a group until that is acknowledged. */

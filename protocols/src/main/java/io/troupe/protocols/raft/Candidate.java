@@ -49,7 +49,9 @@ final class Candidate implements RaftRole {
   private final RaftContext context;
   private final VotingRules ballots;
   private final Stage stage;
-  private final boolean afterReset;
+
+  /** The leader whose connection was reset, if that is why this replica stands. */
+  private final @Nullable NodeId lost;
 
   /** The leader that handed over to this replica, if one did. */
   private final @Nullable NodeId predecessor;
@@ -73,13 +75,13 @@ final class Candidate implements RaftRole {
       RaftContext context,
       Stage stage,
       @Nullable NodeId predecessor,
-      boolean afterReset,
+      @Nullable NodeId lost,
       long nowNanos) {
     this.context = context;
     this.ballots = new VotingRules(context);
     this.stage = stage;
     this.predecessor = predecessor;
-    this.afterReset = afterReset;
+    this.lost = lost;
     this.othersUntilNanos =
         stage == Stage.VOTE
             ? nowNanos + context.helpOther(predecessor != null, nowNanos)
@@ -91,20 +93,20 @@ final class Candidate implements RaftRole {
   /** Asks whether an election could be won; a group of one goes on to it at once. */
   static RaftRole preVote(RaftContext context, long nowNanos) {
     context.because("no leader heard");
-    return preVote(context, false, nowNanos);
+    return preVote(context, null, nowNanos);
   }
 
   /**
    * Does the same as {@link #preVote(RaftContext, long)}, but yields once to a voter before it: all
    * followers see the leader's connections reset, so others are likely to stand at the same moment.
    */
-  static RaftRole afterReset(RaftContext context, long nowNanos) {
+  static RaftRole afterReset(RaftContext context, NodeId lost, long nowNanos) {
     context.because("the connection to its leader was reset");
-    return preVote(context, true, nowNanos);
+    return preVote(context, lost, nowNanos);
   }
 
-  private static RaftRole preVote(RaftContext context, boolean afterReset, long nowNanos) {
-    Candidate candidate = new Candidate(context, Stage.PRE_VOTE, null, afterReset, nowNanos);
+  private static RaftRole preVote(RaftContext context, @Nullable NodeId lost, long nowNanos) {
+    Candidate candidate = new Candidate(context, Stage.PRE_VOTE, null, lost, nowNanos);
     candidate.granted.put(context.self, context.state.logName());
     return candidate.count(nowNanos);
   }
@@ -117,7 +119,7 @@ final class Candidate implements RaftRole {
 
   private static RaftRole vote(RaftContext context, @Nullable NodeId predecessor, long nowNanos) {
     context.persist(new VoteCast(context.term() + 1, context.self));
-    return new Candidate(context, Stage.VOTE, predecessor, false, nowNanos);
+    return new Candidate(context, Stage.VOTE, predecessor, null, nowNanos);
   }
 
   private void ask(long nowNanos) {
@@ -134,7 +136,7 @@ final class Candidate implements RaftRole {
     askAgainNanos =
         nowNanos + slowdown() * (awaitsBusyVoters() ? context.settings.silenceNanos() : interval);
     context.timesAsked++;
-    countNanos = afterReset ? nowNanos + interval / 8 : nowNanos;
+    countNanos = lost == null ? nowNanos : nowNanos + interval / 8;
   }
 
   /**
@@ -294,7 +296,7 @@ final class Candidate implements RaftRole {
     @Override
     public RaftRole onRequestPreVote(RequestPreVote request) {
       boolean granted = ballots.answer(from, request, false);
-      if (granted && afterReset && from.compareTo(context.self) < 0) {
+      if (granted && lost != null && context.turn(from, lost) < context.turn(context.self, lost)) {
         context.because(from + " stands as well, and goes first");
         return Follower.withoutLeader(context, nowNanos);
       }

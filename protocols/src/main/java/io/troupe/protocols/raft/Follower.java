@@ -116,8 +116,8 @@ final class Follower implements RaftRole {
       context.because("no leader heard, and it is no member that may lead");
       return withoutLeader(context, nowNanos);
     }
-    return leaderLost
-        ? Candidate.afterReset(context, nowNanos)
+    return leaderLost && leader != null
+        ? Candidate.afterReset(context, leader, nowNanos)
         : Candidate.preVote(context, nowNanos);
   }
 
@@ -178,7 +178,7 @@ final class Follower implements RaftRole {
     missedNanos = nowNanos + context.settings.electionTimeoutNanos() + context.patienceNanos(from);
     isResting = false;
     postponeElection(nowNanos);
-    electionDeadlineNanos += context.patienceNanos(from);
+    electionDeadlineNanos += context.stallNanos(from);
   }
 
   /** Relies on the leader's node to be told if that dies, and else on a beat now and then. */

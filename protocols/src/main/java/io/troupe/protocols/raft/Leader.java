@@ -123,8 +123,6 @@ final class Leader implements RaftRole {
     }
     long pendingSince = context.durableLog.oldestPendingNanos();
     if (pendingSince <= nowNanos - settings.diskStallTimeoutNanos()) {
-      replication.wake(nowNanos);
-      replication.heartbeat(nowNanos); // followers at rest would not miss this replica
       return stepDown("the own disk stalls", nowNanos);
     }
     boolean hasWaited = transfer.giveUp(nowNanos);
@@ -203,7 +201,9 @@ final class Leader implements RaftRole {
 
   @Override
   public RaftRole onPeerUnreachable(NodeId peer, long nowNanos) {
-    wake(nowNanos);
+    if (feeds(peer) && !replication.restsWithout(peer)) {
+      wake(nowNanos);
+    }
     replication.find(peer).ifPresent(replication::onUnreachable);
     return this;
   }
@@ -337,8 +337,11 @@ final class Leader implements RaftRole {
     context.promiseToOwnLease(transfer.claimedUntilNanos(), nowNanos);
   }
 
+  /** Followers would not miss this replica soon. A request for a pre-vote tells them. */
   private RaftRole stepDown(String why, long nowNanos) {
     context.because(why);
+    RaftMessage request = new RequestPreVote(context.term(), context.log().last());
+    replication.peers().forEach(peer -> context.outbox.sendInParallel(peer.id, request));
     return Follower.withoutLeader(context, nowNanos);
   }
 

@@ -213,19 +213,36 @@ final class RaftContext {
    */
   long turnNanos(NodeId lost) {
     long slot = settings.heartbeatIntervalNanos() / 2;
+    return turn(self, lost) * slot + random.nextLong(slot / 4 + 1);
+  }
+
+  /** Returns how many voters stand before {@code voter} when {@code lost} has died. */
+  int turn(NodeId voter, NodeId lost) {
     List<NodeId> others =
-        membership.quorums().members().stream().filter(voter -> !voter.equals(lost)).toList();
-    long first = Math.floorMod(membership.members().group(), Math.max(1, others.size()));
-    long turn = Math.floorMod(others.indexOf(self) - first, Math.max(1, others.size()));
-    return turn * slot + random.nextLong(slot / 4 + 1);
+        membership.quorums().members().stream().filter(other -> !other.equals(lost)).toList();
+    int turns = Math.max(1, others.size());
+    int first = Math.floorMod(membership.members().group(), turns);
+    return Math.floorMod(others.indexOf(voter) - first, turns);
   }
 
   /**
-   * Returns how much longer than an election timeout a leader or candidate may be silent. One whose
-   * node is known to live is rather busy than dead, and an election would add to its work.
+   * Returns how much longer than an election timeout a replica is waited for in an election. One
+   * whose node is known to live is rather busy than dead, and another election would add to its
+   * work.
    */
   long patienceNanos(NodeId peer) {
     return reachable.contains(peer) ? settings.patienceNanos() : 0;
+  }
+
+  /**
+   * Returns how much longer than an election timeout a leader and its follower wait for each other,
+   * before the one steps down or the other stands. A peer whose node is known to live is busy, or
+   * waits for its disk. An election would add to its work, and leave writes without an answer.
+   */
+  long stallNanos(NodeId peer) {
+    return reachable.contains(peer)
+        ? Math.max(settings.diskStallTimeoutNanos(), settings.patienceNanos())
+        : 0;
   }
 
   /**

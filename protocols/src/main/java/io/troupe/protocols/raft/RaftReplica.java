@@ -385,7 +385,7 @@ public final class RaftReplica {
     public void onPeerReachable(RaftInput.PeerReachable input) {
       context.reachable.add(input.node());
       context.timesAsked = 0;
-      if (role instanceof Leader leader) {
+      if (role instanceof Leader leader && leader.feeds(input.node())) {
         leader.wake(nowNanos);
       } else if (role instanceof Candidate candidate) {
         candidate.onPeerReachable(nowNanos);

@@ -157,16 +157,8 @@ final class Replication {
                 id ->
                     id.equals(context.self)
                         ? nowNanos
-                        : countedNanos(peer(id), nowNanos) + patienceNanos(id));
+                        : countedNanos(peer(id), nowNanos) + context.stallNanos(id));
     return nowNanos - heardNanos >= context.settings.electionTimeoutNanos();
-  }
-
-  /**
-   * Returns how much longer than an election timeout a follower may take to answer. One whose node
-   * is known to live is busy, or waits for its disk. An election would add to its work.
-   */
-  private long patienceNanos(NodeId follower) {
-    return context.reachable.contains(follower) ? context.settings.diskStallTimeoutNanos() : 0;
   }
 
   /**
@@ -212,6 +204,14 @@ final class Replication {
         && peers.values().stream()
             .filter(peer -> context.reachable.contains(peer.id))
             .allMatch(this::rests);
+  }
+
+  /** Returns whether the group is at rest, and has a quorum also without {@code lost}. */
+  boolean restsWithout(NodeId lost) {
+    List<NodeId> others = new ArrayList<>(context.reachable);
+    others.remove(lost);
+    others.add(context.self);
+    return isResting() && context.membership.quorums().isPhase2Quorum(others);
   }
 
   /** Ends the rest. Who rested was heard until now. */

@@ -101,12 +101,12 @@ class ElectionRulesTest {
   }
 
   @Test
-  void a_leader_whose_node_is_known_to_live_has_three_times_as_long_to_be_heard() {
+  void a_leader_whose_node_is_known_to_live_has_as_much_longer_to_be_heard_as_a_disk_may_stall() {
     ReplicaFixture follower = ReplicaFixture.follower(log(1));
     follower.on(new RaftInput.PeerReachable(B));
     follower.receive(B, append(1, at(1, 1), 1));
 
-    follower.tickAfterMs(899);
+    follower.tickAfterMs(5_299);
     assertThat(follower.replica.role()).isEqualTo(RoleKind.FOLLOWER);
     follower.tickAfterMs(301);
     assertThat(follower.replica.role()).isEqualTo(RoleKind.CANDIDATE);

@@ -168,9 +168,9 @@ class LeaderRulesTest {
     assertThat(before).isEqualTo(RoleKind.LEADER);
     assertThat(outputs).contains(leaderless(RoleKind.FOLLOWER, 1, "the own disk stalls"));
     assertThat(leader.only(Output.Send.class, outputs))
-        .as("the heartbeats that end a rest")
+        .as("what tells the followers, and waits for no disk")
         .hasSize(2)
-        .noneMatch(sent -> ((AppendEntries) sent.message()).rest());
+        .allMatch(sent -> sent.message() instanceof RaftMessage.RequestPreVote);
   }
 
   @Test

@@ -154,6 +154,28 @@ class RestRulesTest {
   }
 
   @Test
+  void a_leader_stays_silent_if_it_has_a_quorum_without_the_follower_that_is_lost() {
+    ReplicaFixture leader = leaderAtRest();
+
+    leader.on(new PeerUnreachable(C));
+    assertThat(messagesWithin(leader, LONG_MS)).isZero();
+    assertThat(leader.replica.role()).isEqualTo(RoleKind.LEADER);
+
+    leader.on(new PeerReachable(C));
+    assertThat(messagesWithin(leader, ELECTION_MS, B, C)).isPositive();
+  }
+
+  @Test
+  void a_node_that_is_no_member_wakes_nobody_when_it_comes_or_goes() {
+    ReplicaFixture leader = leaderAtRest();
+
+    leader.on(new PeerReachable(new NodeId("guest")));
+    leader.on(new PeerUnreachable(new NodeId("guest")));
+
+    assertThat(messagesWithin(leader, LONG_MS)).isZero();
+  }
+
+  @Test
   void a_follower_at_rest_keeps_to_its_leader_without_hearing_it() {
     ReplicaFixture follower = followerAtRest();
 

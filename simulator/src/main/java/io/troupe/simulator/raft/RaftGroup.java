@@ -47,6 +47,11 @@ final class RaftGroup extends SimulatedGroup<RaftNode, Post> {
   }
 
   @Override
+  public void changeMembers(int node, List<NodeId> voters) {
+    node(node).deliver(new RaftInput.ChangeMembers(Operator.ID, voters, Optional.empty()));
+  }
+
+  @Override
   public void transferLeadership(int node, int target) {
     node(node).deliver(new RaftInput.TransferLeadership(Optional.of(nodes().get(target))));
   }

@@ -71,7 +71,10 @@ public record RaftScenario(
         storm ? randomFaults.drawStorm(horizon, "VoteCast") : randomFaults.draw(horizon);
     boolean isAgainstLeases = root.stream("last contacts").nextInt(8) == 0;
     if (isAgainstLeases) {
-      plan = randomFaults.drawLastContacts(horizon);
+      plan =
+          replicas == 5 && root.stream("moves away").nextBoolean()
+              ? randomFaults.drawMovesAwayFromLeases(horizon)
+              : randomFaults.drawLastContacts(horizon);
     }
     boolean moves = replicas > 3 && shape.nextBoolean() && plan.disksThatForget() < 2;
     return new RaftScenario(

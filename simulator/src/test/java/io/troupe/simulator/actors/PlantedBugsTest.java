@@ -130,6 +130,13 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfLeases", 270, 3_000, "I17");
   }
 
+  @Test
+  void a_change_of_members_that_does_not_wait_for_a_lease_is_found()
+      throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Leader", "continueChange", "isClaimedByEarlierMembers");
+    requireFound(bug, "violationOfLeases", 1, 3_000, "I17");
+  }
+
   private static void requireFound(OmittedCall bug, String run, int firstSeed, int seeds)
       throws ReflectiveOperationException {
     requireFound(bug, run, firstSeed, seeds, ".+");

@@ -20,6 +20,7 @@ class RestTest {
             "",
             trace,
             world -> {
+              world.pass(SECOND); // the last deadline from before the rest goes by
               trace.setLength(0);
               world.pass(Duration.ofSeconds(50));
 
