@@ -123,23 +123,23 @@ public final class GroupFailover implements AutoCloseable {
     return missing == 0;
   }
 
-  /** Waits until all groups answer, and each is led by the node that is to lead it. */
+  /** Waits until each group has answered from the node that is to lead it. */
   private void awaitSpread() {
     Waiting.until(
         "each node leads a third of the groups",
         PATIENCE,
         () -> {
-          CompletableFuture.allOf(
-                  IntStream.range(0, groups.size())
-                      .mapToObj(this::answer)
-                      .toArray(CompletableFuture[]::new))
+          CompletableFuture.allOf(misplaced().mapToObj(this::answer).toArray(CompletableFuture[]::new))
               .join();
-          long spread =
-              IntStream.range(0, groups.size())
-                  .filter(i -> leads("node-" + i % ClusterSpec.NODES, i))
-                  .count();
+          long spread = groups.size() - misplaced().count();
+          System.err.printf("%,d of %,d groups are led where they shall be\r", spread, groups.size());
           return Optional.of(spread).filter(count -> count == groups.size());
         });
+  }
+
+  private IntStream misplaced() {
+    return IntStream.range(0, groups.size())
+        .filter(i -> !leads("node-" + i % ClusterSpec.NODES, i));
   }
 
   private boolean leads(String node, int group) {
