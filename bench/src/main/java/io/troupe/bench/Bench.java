@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       GroupBenchmark.class,
       GroupsBenchmark.class,
+      SingleBenchmark.class,
       FailoverBenchmark.class,
       JournalBenchmark.class,
       RegisterBenchmark.class,

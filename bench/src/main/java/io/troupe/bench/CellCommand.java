@@ -90,7 +90,7 @@ final class CellCommand implements Callable<Integer> {
     return result;
   }
 
-  private static Written verify(ReplicatedSystem group, LoadDriver driver, Measured measured) {
+  static Written verify(ReplicatedSystem group, LoadDriver driver, Measured measured) {
     driver.reasons().forEach(reason -> System.err.println("a write did not succeed: " + reason));
     if (!measured.drained()) {
       throw new IllegalStateException("some writes never completed after the load stopped");

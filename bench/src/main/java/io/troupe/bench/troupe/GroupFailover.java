@@ -129,10 +129,12 @@ public final class GroupFailover implements AutoCloseable {
         "each node leads a third of the groups",
         PATIENCE,
         () -> {
-          CompletableFuture.allOf(misplaced().mapToObj(this::answer).toArray(CompletableFuture[]::new))
+          CompletableFuture.allOf(
+                  misplaced().mapToObj(this::answer).toArray(CompletableFuture[]::new))
               .join();
           long spread = groups.size() - misplaced().count();
-          System.err.printf("%,d of %,d groups are led where they shall be\r", spread, groups.size());
+          System.err.printf(
+              "%,d of %,d groups are led where they shall be\r", spread, groups.size());
           return Optional.of(spread).filter(count -> count == groups.size());
         });
   }
