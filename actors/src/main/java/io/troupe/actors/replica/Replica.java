@@ -115,6 +115,7 @@ final class Replica {
   /** Gives the protocol an input and carries out what comes of it. */
   void step(RaftInput input) {
     long now = now();
+    ledNanos = leader().isPresent() ? now : ledNanos;
     List<Output> todo;
     try {
       todo = raft.on(input, now);
@@ -153,22 +154,23 @@ final class Replica {
     step(new RaftInput.Tick());
     seekLeader(now);
     log.notBegun(raft.missingToBegin(), now);
-    if (forwarding.waitsSince(now - 2 * setup.settings().raft().electionTimeoutNanos())) {
+    if (raft.isResting()
+        && forwarding.waitsSince(now - 2 * setup.settings().raft().electionTimeoutNanos())) {
       doubtLeader();
     }
   }
 
   /**
-   * The leader of a group at rest did not serve a request: perhaps it leads no more, though its
-   * node can be reached.
+   * The leader did not serve a request: perhaps it leads no more, though its node can be reached.
    */
   private void doubtLeader() {
-    Optional<NodeId> silent = raft.isResting() ? raft.leader() : Optional.empty();
-    silent.ifPresent(
-        leader -> {
-          step(new RaftInput.PeerUnreachable(leader));
-          step(new RaftInput.PeerReachable(leader));
-        });
+    leader()
+        .filter(raft::isReachable)
+        .ifPresent(
+            leader -> {
+              step(new RaftInput.PeerUnreachable(leader));
+              step(new RaftInput.PeerReachable(leader));
+            });
   }
 
   /**
@@ -177,9 +179,8 @@ final class Replica {
    * leads.
    */
   private void seekLeader(long now) {
-    if (raft.leader().isPresent()) {
-      ledNanos = now;
-    } else if (now - ledNanos >= SEEK_TIMEOUTS * setup.settings().raft().electionTimeoutNanos()) {
+    if (leader().isEmpty()
+        && now - ledNanos >= SEEK_TIMEOUTS * setup.settings().raft().electionTimeoutNanos()) {
       forwarding.forwardOneHeld(search.next());
     }
   }
@@ -209,7 +210,7 @@ final class Replica {
     boolean refused = forwarding.onReply(reply.requestId(), reply.outcome());
     if (refused && reply.outcome() instanceof CarriedOutcome.Rejected refusal) {
       search.refused(reply.from(), refusal);
-      if (raft.leader().equals(Optional.of(reply.from()))) {
+      if (leader().equals(Optional.of(reply.from())) && !refusal.leader().equals(leader())) {
         doubtLeader();
       }
     } else if (reply.outcome() instanceof CarriedOutcome.Committed

@@ -110,8 +110,8 @@ abstract sealed class ReplicaBehavior extends AbstractBehavior<ReplicaCommand>
     if (replica.outputs.isDestroyed()) {
       request.replyTo().rejected(Reason.DESTROYED, MachineActor.DESTROYED, Optional.empty());
     } else {
+      replica.endDelay(); // first, or the request would go to the leader that is lost
       onRequest(request);
-      replica.endDelay();
     }
   }
 

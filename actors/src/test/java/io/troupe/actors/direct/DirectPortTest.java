@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.wire.ClientRequest;
 import io.troupe.actors.wire.Envelope;
+import io.troupe.protocols.Bytes;
+import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,7 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -99,6 +105,46 @@ class DirectPortTest {
             assertThat(connection.send(envelope(1))).isFalse();
             return true;
           });
+    }
+  }
+
+  /** Else a frozen node would fill the memory of the others. */
+  @Test
+  void what_is_sent_to_a_node_that_does_not_read_is_lost_beyond_32_mib() {
+    int sent = 1_000;
+    ClientRequest request =
+        new ClientRequest(
+            1, new GroupId("g"), ClientRequest.Kind.WRITE, Bytes.wrap(new byte[128 << 10]));
+    TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
+    try (DirectPort here = open(0);
+        DirectPort there = open(0)) {
+      there.receive(probe.ref()::tell);
+      DirectConnection connection = here.connect(THERE, HOST, there.access());
+      sendFirst(connection, probe);
+      CompletableFuture<Done> thawed = new CompletableFuture<>();
+      AtomicInteger arrived = new AtomicInteger();
+      there.receive(
+          envelope -> {
+            thawed.join();
+            if (envelope.items().isEmpty()) {
+              probe.ref().tell(envelope);
+            } else {
+              arrived.incrementAndGet();
+            }
+          });
+
+      IntStream.range(0, sent)
+          .forEach(i -> connection.send(new Envelope(HERE, i, THERE, List.of(request))));
+      thawed.complete(Done.getInstance());
+
+      probe.awaitAssert(
+          Duration.ofSeconds(30),
+          () -> {
+            connection.send(envelope(1));
+            return probe.expectMessage(Duration.ofMillis(100), envelope(1));
+          });
+      // The buffers of the two sockets hold some, too.
+      assertThat(arrived.get()).isBetween(250, sent * 2 / 3);
     }
   }
 

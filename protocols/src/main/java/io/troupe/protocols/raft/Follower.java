@@ -278,6 +278,9 @@ final class Follower implements RaftRole {
     public RaftRole onRequestPreVote(RequestPreVote request) {
       ballots.answer(from, request, hearsLeader(nowNanos) && !isLeader(from));
       holdsMore |= !context.membership.accepts(request.last());
+      if (holdsMore && leader != null && !hearsLeader(nowNanos)) {
+        standSoon(from, nowNanos); // both miss the leader, and the other cannot succeed it
+      }
       if (request.term() >= context.term()) {
         onPeerUnreachable(from, nowNanos); // a leader that stands leads no more
       }

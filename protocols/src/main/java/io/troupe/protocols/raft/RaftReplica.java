@@ -133,6 +133,11 @@ public final class RaftReplica {
     return role instanceof Follower follower && follower.isResting();
   }
 
+  /** Returns whether this replica was last told that {@code node} can be reached. */
+  public boolean isReachable(NodeId node) {
+    return context.reachable.contains(node);
+  }
+
   /** Returns whether this replica follows, and lacks something that was committed. */
   public boolean isBehind() {
     return role instanceof Follower follower && follower.isBehind();
@@ -383,13 +388,14 @@ public final class RaftReplica {
 
     @Override
     public void onPeerReachable(RaftInput.PeerReachable input) {
-      context.reachable.add(input.node());
       context.timesAsked = 0;
       if (role instanceof Leader leader && leader.feeds(input.node())) {
         leader.wake(nowNanos);
       } else if (role instanceof Candidate candidate) {
         candidate.onPeerReachable(nowNanos);
       }
+      // Only now: the rest that it had agreed to before it was lost says nothing any more.
+      context.reachable.add(input.node());
     }
 
     @Override

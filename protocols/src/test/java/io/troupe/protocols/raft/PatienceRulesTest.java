@@ -85,6 +85,20 @@ class PatienceRulesTest {
     assertThat(leader.propose(2, "x")).anyMatch(Output.ProposalAppended.class::isInstance);
   }
 
+  /** The leader has stepped down, and only the other follower was told. */
+  @Test
+  void a_follower_with_the_longer_log_stands_soon_if_another_misses_the_leader_too() {
+    ReplicaFixture follower = ReplicaFixture.follower(log(1, 1));
+    follower.on(new PeerReachable(B));
+    follower.receive(B, append(1, at(2, 1), 2));
+    follower.pass(NEARLY_TOO_LONG_MS + 1);
+
+    follower.receive(C, new RequestPreVote(1, at(1, 1)));
+    follower.tickAfterMs(ELECTION_MS);
+
+    assertThat(follower.replica.role()).isEqualTo(RoleKind.CANDIDATE);
+  }
+
   @Test
   void a_follower_helps_nobody_against_its_slow_leader() {
     ReplicaFixture follower = ReplicaFixture.follower(log(1, 1));

@@ -166,6 +166,18 @@ class RestRulesTest {
   }
 
   @Test
+  void a_follower_that_is_back_is_not_offered_the_lead_before_it_has_answered() {
+    ReplicaFixture leader = leaderAtRest();
+    leader.on(new PeerUnreachable(C));
+    leader.pass(LONG_MS);
+
+    leader.on(new PeerReachable(C));
+
+    assertThat(leader.couldHandOver(C)).isFalse();
+    assertThat(leader.couldHandOver(B)).isTrue();
+  }
+
+  @Test
   void a_node_that_is_no_member_wakes_nobody_when_it_comes_or_goes() {
     ReplicaFixture leader = leaderAtRest();
 

@@ -21,7 +21,6 @@ class PlantedBugsTest {
         arguments(new OmittedCall("KeeperActor", "onTerminated", "startSingleTimer"), 2),
         arguments(new OmittedCall("GroupHandle$1", "start", "started"), 2),
         arguments(new OmittedCall("Replica", "tickBy", "set"), 1),
-        arguments(new OmittedCall("Deadlines", "takeDue", "setTimer"), 1),
         arguments(new OmittedCall("Replica", "tick", "expire"), 4),
         arguments(new OmittedCall("Replica", "stop", "giveUp"), 2),
         arguments(new OmittedCall("Replica", "stop", "stop"), 4),

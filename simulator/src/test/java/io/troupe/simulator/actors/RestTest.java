@@ -2,10 +2,15 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.Outcome;
 import io.troupe.actors.replica.ReplicaCommand;
+import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A group of real actors that nobody uses. */
@@ -43,6 +48,34 @@ class RestTest {
               world.pass(SECOND);
 
               assertThat(world.leader().orElseThrow()).isNotEqualTo(first);
+            })
+        .run();
+  }
+
+  /** Nobody tells a former member of the next leader, and the node of the last one lives. */
+  @Test
+  void a_former_member_finds_the_next_leader_within_a_second() {
+    new GroupWorld(
+            "",
+            trace,
+            world -> {
+              int former = world.leader().orElseThrow();
+              List<NodeId> others = new ArrayList<>(world.nodes());
+              others.remove(former);
+              world.groupAt(former).changeMembers(others);
+              world.await("no other leads", () -> world.leader().orElse(former) != former);
+              world.pass(SECOND.dividedBy(2));
+              int second = world.leader().orElseThrow();
+              int third = 3 - former - second;
+              world.transferLeadership(second, third);
+              world.await("no third leads", () -> world.leader().equals(OptionalInt.of(third)));
+
+              CompletableFuture<Outcome<String>> written =
+                  world.groupAt(former).write("1").toCompletableFuture();
+              world.runAll();
+              world.pass(SECOND);
+
+              assertThat(written).isCompletedWithValueMatching(Outcome.Committed.class::isInstance);
             })
         .run();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
+import io.troupe.actors.Outcome;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -98,8 +100,12 @@ class WakingTest {
       runAll();
     }
 
+    private Group<String, String, String> groupAtN2(int group) {
+      return Objects.requireNonNull(node(N2).life()).part().get(group);
+    }
+
     private void readAtN2(int group) {
-      Objects.requireNonNull(node(N2).life()).part().get(group).read("all");
+      groupAtN2(group).read("all");
       runAll();
     }
   }
@@ -139,6 +145,23 @@ class WakingTest {
 
               world.pass(ofMillis(300));
               assertSpread();
+            })
+        .run();
+  }
+
+  @Test
+  void a_write_that_ends_the_delay_does_not_go_to_the_frozen_leader() {
+    new World(
+            world -> {
+              world.node(0).pause();
+              world.await("nobody misses n1", () -> !leaders[0].equals(N1));
+
+              CompletableFuture<Outcome<String>> written =
+                  world.groupAtN2(LAST).write("1").toCompletableFuture();
+              world.runAll();
+              world.pass(ofMillis(200));
+
+              assertThat(written).isCompletedWithValueMatching(Outcome.Committed.class::isInstance);
             })
         .run();
   }
