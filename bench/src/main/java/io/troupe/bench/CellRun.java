@@ -67,12 +67,11 @@ final class CellRun {
       body.run().save(resultFile);
       return 0;
     } catch (IllegalStateException e) {
-      System.err.println(
-          FAILED
-              + name
-              + ": "
-              + e.getMessage()
-              + (e.getCause() == null ? "" : ", " + e.getCause()));
+      StringBuilder why = new StringBuilder(FAILED + name + ": " + e.getMessage());
+      for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
+        why.append(", ").append(cause);
+      }
+      System.err.println(why);
       return EXIT_LOST;
     } finally {
       if (commitSizes != null) {
