@@ -54,11 +54,15 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
     private final String id;
     private final List<Kept> parts = new ArrayList<>(1);
 
-    /** Completes when all parts have stopped; null until they are told to end. */
-    private @Nullable CompletableFuture<Done> ended;
+    /** Those who have asked to end the parts, and wait until all have stopped. */
+    private final List<CompletableFuture<Done>> ends = new ArrayList<>(0);
 
     private Started(String id) {
       this.id = id;
+    }
+
+    private boolean isEnding() {
+      return !ends.isEmpty();
     }
   }
 
@@ -155,21 +159,19 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
     Started started = byId.get(end.id());
     if (started == null) {
       end.done().complete(Done.getInstance());
-    } else if (started.ended != null) {
-      started.ended.thenAccept(end.done()::complete);
     } else {
-      started.ended = end.done();
+      started.ends.add(end.done());
       started.parts.forEach(this::stop);
-      forgetIfEnded(started, end.done());
+      forgetIfEnded(started);
     }
     return this;
   }
 
-  private void forgetIfEnded(Started started, CompletableFuture<Done> ended) {
+  private void forgetIfEnded(Started started) {
     if (started.parts.stream().allMatch(kept -> kept.actor == null)) {
       byId.remove(started.id);
       started.parts.forEach(kept -> byName.remove(kept.name));
-      ended.complete(Done.getInstance());
+      started.ends.forEach(end -> end.complete(Done.getInstance()));
     }
   }
 
@@ -180,7 +182,7 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
 
   private Behavior<KeeperCommand> onFailed(KeeperCommand.Failed failure) {
     Kept kept = byName.get(failure.actor().path().name());
-    if (kept == null || kept.owner.ended != null) {
+    if (kept == null || kept.owner.isEnding()) {
       return this;
     }
     if (failure.isFinal()) {
@@ -227,8 +229,8 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
   private Behavior<KeeperCommand> onTerminated(Terminated terminated) {
     Kept kept = named(terminated.getRef().path().name());
     kept.actor = null;
-    if (kept.owner.ended != null) {
-      forgetIfEnded(kept.owner, kept.owner.ended);
+    if (kept.owner.isEnding()) {
+      forgetIfEnded(kept.owner);
       return this;
     }
     kept.part.stopped();
