@@ -27,6 +27,7 @@
     <module>sharding</module>
     <module>simulator</module>
     <module>app</module>
+    <module>compatibility</module>
   </modules>
 
   <properties>

@@ -1,0 +1,60 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.troupe</groupId>
+    <artifactId>troupe-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>troupe-compatibility</artifactId>
+  <name>Troupe :: compatibility</name>
+  <description>Tests that programs and data of every release still work. Not published.</description>
+
+  <properties>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-protocols</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-persistence</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-actors</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-sharding</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-app</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
