@@ -56,5 +56,22 @@
       <artifactId>troupe-app</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- The contracts for authors of plugins are published, too. -->
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-persistence</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-testkit_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

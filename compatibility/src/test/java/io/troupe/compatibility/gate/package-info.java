@@ -1,0 +1,12 @@
+/**
+ * Checks that all that a release offered to programs is still there: Java signatures, commands and
+ * flags, HTTP routes, and configuration keys.
+ *
+ * <p>Each release has a directory of {@link io.troupe.compatibility.gate.Listing}s under {@code
+ * src/test/resources/offered}. {@code RecordReleaseTest} writes them, and {@code
+ * ReleasedInterfaceTest} compares them with this build.
+ */
+@NullMarked
+package io.troupe.compatibility.gate;
+
+import org.jspecify.annotations.NullMarked;
