@@ -2,6 +2,7 @@ package io.troupe.actors;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.node.Node;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -221,6 +222,15 @@ public final class Troupe implements Extension {
    */
   public Surroundings surroundings() {
     return node.surroundings();
+  }
+
+  /**
+   * Returns which messages, commands and formats this node may use. For what is built on groups.
+   *
+   * @throws TroupeConfigurationException if Troupe does not run here
+   */
+  public Compatibility compatibility() {
+    return node.compatibility();
   }
 
   /**

@@ -31,7 +31,7 @@ final class TestCluster implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final Path directory;
-  private final String extraConfig;
+  private String extraConfig;
   private final Map<String, Integer> ports = new TreeMap<>();
   private final Set<String> voters = new TreeSet<>();
   private final Map<String, Node> nodes = new TreeMap<>();
@@ -43,6 +43,11 @@ final class TestCluster implements AutoCloseable {
     this.extraConfig = extraConfig;
     addPlaces(size);
     ports.keySet().forEach(this::start);
+  }
+
+  /** Replaces the extra configuration, for nodes that are started from now on. */
+  void reconfigure(String extraConfig) {
+    this.extraConfig = extraConfig;
   }
 
   /** Names nodes that are to be started one by one. */

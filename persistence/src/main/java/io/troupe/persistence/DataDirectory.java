@@ -31,7 +31,8 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path path;
   private final DirectoryLock lock;
-  private final Identity identity;
+  private volatile Identity identity;
+  private boolean isClosed;
 
   private DataDirectory(Path path, DirectoryLock lock, Identity identity) {
     this.path = path;
@@ -49,16 +50,28 @@ public final class DataDirectory implements AutoCloseable {
    */
   public static DataDirectory open(Path directory, Map<String, String> owner)
       throws DataDirectoryException {
-    return open(directory, owner, false);
+    return open(directory, owner, Identity.FIRST_FORMAT);
+  }
+
+  /**
+   * Does the same for an owner who {@linkplain #raiseFormat raises the format}. A new directory has
+   * format 1.
+   *
+   * @param newestFormat a directory of a later format is refused
+   */
+  public static DataDirectory open(Path directory, Map<String, String> owner, int newestFormat)
+      throws DataDirectoryException {
+    return open(directory, owner, newestFormat, false);
   }
 
   /** Does the same, but a directory that is created is new until {@link #filled} is called. */
   public static DataDirectory openToFill(Path directory, Map<String, String> owner)
       throws DataDirectoryException {
-    return open(directory, owner, true);
+    return open(directory, owner, Identity.FIRST_FORMAT, true);
   }
 
-  private static DataDirectory open(Path directory, Map<String, String> owner, boolean toFill)
+  private static DataDirectory open(
+      Path directory, Map<String, String> owner, int newestFormat, boolean toFill)
       throws DataDirectoryException {
     Identity.checkOwner(owner);
     try {
@@ -66,7 +79,7 @@ public final class DataDirectory implements AutoCloseable {
       Path real = directory.toRealPath();
       DirectoryLock lock = DirectoryLock.acquire(real);
       try {
-        return new DataDirectory(real, lock, identify(real, owner, toFill));
+        return new DataDirectory(real, lock, identify(real, owner, newestFormat, toFill));
       } catch (Throwable e) {
         lock.close();
         throw e;
@@ -96,6 +109,26 @@ public final class DataDirectory implements AutoCloseable {
     return identity.owner();
   }
 
+  /** Returns the format of the directory. Any thread may ask. */
+  public int format() {
+    return identity.format();
+  }
+
+  /**
+   * Raises the format, unless it is that high, so that whoever knows only earlier ones refuses the
+   * directory. It is durable when this returns.
+   */
+  public synchronized void raiseFormat(int format) throws IOException {
+    if (isClosed) {
+      throw new IOException("data directory " + path + " is closed");
+    }
+    if (format > format()) {
+      Identity raised = new Identity(format, id(), owner());
+      raised.write(resolve(Identity.FILE));
+      identity = raised;
+    }
+  }
+
   /** Returns a path inside the directory. */
   public Path resolve(String name) {
     return path.resolve(name);
@@ -113,11 +146,13 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Releases the lock; the files stay. Closing twice does no harm. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    isClosed = true;
     lock.close();
   }
 
-  private static Identity identify(Path directory, Map<String, String> owner, boolean toFill)
+  private static Identity identify(
+      Path directory, Map<String, String> owner, int newestFormat, boolean toFill)
       throws IOException {
     Path file = directory.resolve(Identity.FILE);
     if (!Files.exists(file)) {
@@ -126,11 +161,11 @@ public final class DataDirectory implements AutoCloseable {
       if (toFill) {
         DurableFile.write(directory.resolve(NEW), out -> {});
       }
-      Identity created = new Identity(UUID.randomUUID(), owner);
+      Identity created = new Identity(Identity.FIRST_FORMAT, UUID.randomUUID(), owner);
       created.write(file);
       return created;
     }
-    Identity found = Identity.read(file);
+    Identity found = Identity.read(file, newestFormat);
     found.requireOwner(file, owner);
     DurableFile.deleteLeftovers(directory);
     return found;

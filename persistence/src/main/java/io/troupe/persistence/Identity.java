@@ -14,9 +14,9 @@ import java.util.UUID;
  * Says whose directory this is. It stands in the file {@code identity}, in lines of {@code
  * key=value}.
  */
-record Identity(UUID id, Map<String, String> owner) {
+record Identity(int format, UUID id, Map<String, String> owner) {
   static final String FILE = "identity";
-  private static final int VERSION = 1;
+  static final int FIRST_FORMAT = 1;
   private static final String OWNER_PREFIX = "owner.";
 
   Identity {
@@ -38,7 +38,7 @@ record Identity(UUID id, Map<String, String> owner) {
 
   void write(Path file) throws IOException {
     StringBuilder text = new StringBuilder();
-    text.append("format=").append(VERSION).append('\n').append("id=").append(id).append('\n');
+    text.append("format=").append(format).append('\n').append("id=").append(id).append('\n');
     new TreeMap<>(owner)
         .forEach(
             (key, value) ->
@@ -47,15 +47,16 @@ record Identity(UUID id, Map<String, String> owner) {
     DurableFile.write(file, out -> out.write(bytes));
   }
 
-  static Identity read(Path file) throws IOException {
+  static Identity read(Path file, int newestFormat) throws IOException {
     SortedMap<String, String> fields = fieldsOf(file);
     String version = fields.getOrDefault("format", "none");
-    if (!version.equals(Integer.toString(VERSION))) {
+    int format = version.matches("[0-9]{1,9}") ? Integer.parseInt(version) : 0;
+    if (format < FIRST_FORMAT || format > newestFormat) {
       throw new DataDirectoryException(
           String.format(
               "identity file %s: field format: expected %s, found %s; open the directory "
                   + "with the release of Troupe that wrote it",
-              file, VERSION, version));
+              file, newestFormat == FIRST_FORMAT ? "1" : "1 to " + newestFormat, version));
     }
     try {
       UUID id = UUID.fromString(fields.getOrDefault("id", ""));
@@ -66,7 +67,7 @@ record Identity(UUID id, Map<String, String> owner) {
               owner.put(key.substring(OWNER_PREFIX.length()), value);
             }
           });
-      return new Identity(id, owner);
+      return new Identity(format, id, owner);
     } catch (IllegalArgumentException e) {
       throw damaged(file, "field id is not a UUID", e);
     }

@@ -76,6 +76,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
    * @param watchConnections whether to hold a connection to each peer, to feel its death
    * @param support between this node and others
    * @param met the other nodes; the gateway writes it, others read
+   * @param level this node's compatibility level
    */
   public record Setup(
       String cluster,
@@ -91,6 +92,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
       boolean watchConnections,
       SupportTable support,
       Map<NodeId, MetNode> met,
+      NodeLevel level,
       DuplicateNode onDuplicate) {
     /** Returns this node's address, as other nodes reach it. */
     String address() {
@@ -116,7 +118,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
   private final Set<String> unanswered = new HashSet<>();
   private final Set<NodeId> refused = new HashSet<>();
 
-  /** The addresses of nodes whose wire format was reported. */
+  /** The addresses of nodes whose wire format or compatibility level was reported. */
   private final Set<String> otherVersions = new HashSet<>();
 
   private boolean flushAsked;
@@ -203,13 +205,18 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     return this;
   }
 
-  /** Returns who sent an envelope; nobody if it is from or for another life. */
+  /**
+   * Returns who sent an envelope; nobody if it is from or for another life, or if the two nodes
+   * cannot be at one level. This node stores the sender's level first.
+   */
   private Optional<Outbound> sender(Envelope envelope) {
     return Optional.ofNullable(peers.get(envelope.from()))
         .filter(
             peer ->
                 peer.incarnation() == envelope.fromIncarnation()
-                    && envelope.to().equals(setup.self()));
+                    && envelope.to().equals(setup.self())
+                    && peer.understands(setup.level().level())
+                    && setup.level().follow(envelope.level()));
   }
 
   private void onBeat(Outbound peer, Envelope envelope) {
@@ -306,7 +313,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
 
   /** Reports the node once, and greets it, so that it can report this one. */
   private Behavior<Object> onOtherVersion(OtherVersion other) {
-    if (otherVersions.size() < MOST_OTHER_VERSIONS && otherVersions.add(other.address())) {
+    if (isFirstReport(other.address())) {
       LOG.error(
           "node {}: the node at {} is not heard. Its Troupe has wire format {}, and this one {}."
               + " Run the same version of Troupe on both",
@@ -319,9 +326,37 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     return this;
   }
 
+  private boolean isFirstReport(String address) {
+    return otherVersions.size() < MOST_OTHER_VERSIONS && otherVersions.add(address);
+  }
+
+  /** Reports the node once, and answers it, so that it can report this one. */
+  private void onMismatch(Hello hello, String why) {
+    Outbound known = peers.get(hello.node());
+    if (known != null && known.incarnation() > hello.incarnation()) {
+      return; // a late greeting from before its upgrade
+    }
+    if (isFirstReport(hello.address())) {
+      LOG.error(
+          "node {}: node {} at {} is not heard. {}",
+          setup.self(),
+          hello.node(),
+          hello.address(),
+          why);
+    }
+    if (hello.wantsReply()) {
+      greet(hello.address(), false);
+    }
+  }
+
   private Behavior<Object> onHello(Hello hello) {
     if (!hello.system().equals(setup.cluster())) {
       LOG.warn("ignoring {}: it belongs to cluster {}", hello.address(), hello.system());
+      return this;
+    }
+    Optional<String> mismatch = setup.level().mismatch(hello.levels());
+    if (mismatch.isPresent()) {
+      onMismatch(hello, mismatch.get());
       return this;
     }
     unanswered.remove(hello.address());
@@ -330,6 +365,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
       onDuplicate(hello);
       return this;
     }
+    setup.level().follow(hello.levels().inUse());
     if (hello.wantsReply()) {
       greet(hello.address(), false);
     }
@@ -352,7 +388,15 @@ public final class GatewayActor extends AbstractBehavior<Object> {
               connect(hello),
               watch(hello));
       peers.put(hello.node(), met);
-      setup.met().put(hello.node(), new MetNode(hello.address(), met::isReachable));
+      setup
+          .met()
+          .put(
+              hello.node(),
+              new MetNode(
+                  hello.address(),
+                  met::isReachable,
+                  () -> !met.isLost(),
+                  hello.levels().understood()));
       LOG.info("node {} met node {} at {}", setup.self(), hello.node(), hello.address());
     } else if (refused.add(hello.node())) {
       LOG.warn(
@@ -408,7 +452,8 @@ public final class GatewayActor extends AbstractBehavior<Object> {
             wantsReply,
             setup.isGuest(),
             getContext().getSelf().path().uid(),
-            setup.direct().map(DirectPort::access));
+            setup.direct().map(DirectPort::access),
+            setup.level().levels());
     String path = getContext().getSelf().path().toStringWithoutAddress();
     setup.surroundings().actorAt(address, path).accept(hello);
   }

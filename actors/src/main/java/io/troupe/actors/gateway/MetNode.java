@@ -7,5 +7,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param address as Pekko writes it
  * @param isReachable returns what the replicas were last told about it, on any thread
+ * @param isHeard returns whether it does not count as lost, on any thread
+ * @param understood the highest compatibility level that it accepts
  */
-public record MetNode(String address, BooleanSupplier isReachable) {}
+public record MetNode(
+    String address, BooleanSupplier isReachable, BooleanSupplier isHeard, int understood) {}

@@ -37,7 +37,7 @@ final class Outbound {
   private final Support support;
   private final Reachability reachability;
   private volatile long heardNanos;
-  private int greetingsInVain;
+  private volatile int greetingsInVain;
 
   /**
    * A node that introduced itself.
@@ -116,6 +116,11 @@ final class Outbound {
     return hello.directory().equals(other.directory());
   }
 
+  /** Returns whether the node accepts a compatibility level. */
+  boolean understands(int level) {
+    return hello.levels().understood() >= level;
+  }
+
   boolean isGuest() {
     return hello.isGuest();
   }
@@ -151,7 +156,12 @@ final class Outbound {
 
   /** The node is to introduce itself again. Returns whether it is lost from now on. */
   boolean greetedInVain() {
-    return !isLost() && ++greetingsInVain == GREETINGS_IN_VAIN;
+    if (isLost()) {
+      return false;
+    }
+    int greetings = greetingsInVain + 1;
+    greetingsInVain = greetings;
+    return isLost();
   }
 
   /** Nothing is expected of the node until it introduces itself again. */
@@ -186,7 +196,12 @@ final class Outbound {
   }
 
   private void send(List<Item> what, Optional<Beat> beat) {
-    Envelope envelope = new Envelope(setup.self(), setup.incarnation(), hello.node(), what, beat);
+    int level = setup.level().level();
+    if (!understands(level)) {
+      return; // the level rose while the node counted as lost
+    }
+    Envelope envelope =
+        new Envelope(setup.self(), setup.incarnation(), hello.node(), what, beat, level);
     if (direct == null || !direct.send(envelope)) {
       gateway.tell(envelope);
     }

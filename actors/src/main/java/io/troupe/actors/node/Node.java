@@ -15,6 +15,7 @@ import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.MetNode;
 import io.troupe.actors.replica.GroupHandle;
 import io.troupe.actors.replica.ReplicaSettings;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.actors.spi.SurroundingsSetup;
 import io.troupe.actors.wire.Addressee;
@@ -141,6 +142,15 @@ public final class Node {
   /** Returns where a node was last met, as Pekko writes an address; empty if it is not known. */
   public Optional<String> addressOf(NodeId node) {
     return Optional.ofNullable(met.get(node)).map(MetNode::address);
+  }
+
+  /**
+   * Returns this node's compatibility level, without waiting for the journal to open.
+   *
+   * @throws TroupeConfigurationException if this node does not run
+   */
+  public Compatibility compatibility() {
+    return running().compatibility();
   }
 
   public Surroundings surroundings() {

@@ -7,6 +7,8 @@ import io.troupe.actors.direct.DirectPort;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.GatewayActor;
 import io.troupe.actors.gateway.MetNode;
+import io.troupe.actors.gateway.NodeLevel;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
@@ -32,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Starts this node: opens its data directory, and begins to talk to other nodes. */
 final class NodeStart {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
+  private static final String INCARNATION = "incarnation";
   private static final String ARTERY = "pekko.remote.artery.advanced.";
   private static final String RECONNECTION = ARTERY + "outbound-restart-backoff";
   private static final String ATTEMPTS = ARTERY + "outbound-max-restarts";
@@ -77,6 +80,13 @@ final class NodeStart {
     DataDirectory directory = openDataDirectory(self, dataDir);
     // Before the system counts as terminated: whoever waits for that may start the node anew.
     onEnd(system, directory::close);
+    // A node that ran before may have older clients, which greet it only after some seek intervals.
+    Duration delay =
+        Files.exists(directory.resolve(INCARNATION))
+            ? settings.seekInterval().multipliedBy(10)
+            : Duration.ZERO;
+    NodeLevel level =
+        new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
     long incarnation;
     try {
       incarnation = nextIncarnation(directory);
@@ -104,6 +114,7 @@ final class NodeStart {
                 settings.watchConnections(),
                 support,
                 met,
+                level,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
         system.systemActorOf(NodeActor.create(gateway), "troupe", Props.empty());
@@ -111,7 +122,7 @@ final class NodeStart {
     onEnd(system, journal::close);
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
-    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support);
+    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level);
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {
@@ -154,7 +165,8 @@ final class NodeStart {
 
   private DataDirectory openDataDirectory(NodeId self, Path dataDir) {
     try {
-      return DataDirectory.open(dataDir, Map.of("cluster", system.name(), "node-id", self.value()));
+      return DataDirectory.open(
+          dataDir, Map.of("cluster", system.name(), "node-id", self.value()), Compatibility.NEWEST);
     } catch (DataDirectoryException refused) {
       throw new TroupeConfigurationException("troupe.data-dir: " + refused.getMessage(), refused);
     }
@@ -162,7 +174,7 @@ final class NodeStart {
 
   /** Larger than in any earlier life, also when the clock was set back. */
   private long nextIncarnation(DataDirectory directory) throws IOException {
-    Path file = directory.resolve("incarnation");
+    Path file = directory.resolve(INCARNATION);
     long last = Files.exists(file) ? ByteBuffer.wrap(DurableFile.readAll(file)).getLong() : 0;
     long next = Math.max(last + 1, surroundings.currentTimeMillis());
     byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(next).array();

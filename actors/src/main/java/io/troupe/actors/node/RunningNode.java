@@ -1,5 +1,6 @@
 package io.troupe.actors.node;
 
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
@@ -17,4 +18,5 @@ record RunningNode(
     NodeJournal journal,
     ActorRef<NodeCommand> actor,
     PaxosStart paxos,
-    SupportTable support) {}
+    SupportTable support,
+    Compatibility compatibility) {}

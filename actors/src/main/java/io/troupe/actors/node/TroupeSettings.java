@@ -11,9 +11,11 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.direct.DirectSettings;
+import io.troupe.actors.gateway.NodeLevel;
 import io.troupe.actors.paxos.PaxosSettings;
 import io.troupe.actors.paxos.QuorumChoice;
 import io.troupe.actors.replica.ReplicaSettings;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.wire.Addressee;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -39,6 +41,7 @@ record TroupeSettings(
     Config config,
     Optional<NodeId> nodeId,
     Path dataDir,
+    int maxLevel,
     Optional<String> journalPluginId,
     List<String> contactPoints,
     Duration seekInterval,
@@ -81,6 +84,7 @@ record TroupeSettings(
             ? Optional.empty()
             : Optional.of(checked("troupe.node-id", () -> new NodeId(nodeId))),
         Path.of(system.getString("troupe.data-dir")),
+        maxLevel(system),
         JournalChoice.read(system),
         ContactPoints.read(system, self),
         Duration.ofNanos(nanos(system, "troupe.gateway.seek-interval")),
@@ -90,6 +94,12 @@ record TroupeSettings(
         BudgetSettings.read(system),
         replicaSettings(system, /* announceLeaders= */ true, Optional.empty(), Set.of()),
         PaxosSettings.read(system));
+  }
+
+  private static int maxLevel(Config system) {
+    return system.getString(NodeLevel.MAX_LEVEL).equals("newest")
+        ? Compatibility.NEWEST
+        : Math.min(atLeastOne(system, NodeLevel.MAX_LEVEL), Compatibility.NEWEST);
   }
 
   /** Returns what is configured for one group, or an empty section. */

@@ -15,13 +15,25 @@ import java.util.Optional;
  * @param to the node meant: another may have taken its address
  * @param items at least none; the sender bounds their bytes with {@link Item#encodedBytesAtMost}
  * @param beat asks the receiver's node for support, now and then
+ * @param level the compatibility level that the sender uses, and that the items may be of
  */
 public record Envelope(
-    NodeId from, long fromIncarnation, NodeId to, List<Item> items, Optional<Beat> beat) {
+    NodeId from,
+    long fromIncarnation,
+    NodeId to,
+    List<Item> items,
+    Optional<Beat> beat,
+    int level) {
   /** Bytes that an envelope takes beyond its items, at most. */
   public static final int OVERHEAD_BYTES = 192;
 
-  /** Makes one without a beat. */
+  /** Makes one of level 1. */
+  public Envelope(
+      NodeId from, long fromIncarnation, NodeId to, List<Item> items, Optional<Beat> beat) {
+    this(from, fromIncarnation, to, items, beat, 1);
+  }
+
+  /** Makes one of level 1 without a beat. */
   public Envelope(NodeId from, long fromIncarnation, NodeId to, List<Item> items) {
     this(from, fromIncarnation, to, items, Optional.empty());
   }

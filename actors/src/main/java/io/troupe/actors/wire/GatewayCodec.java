@@ -33,6 +33,8 @@ final class GatewayCodec {
         .setAddress(hello.address())
         .setGuest(hello.isGuest())
         .setUid(hello.uid())
+        .setUnderstood(encodeLevel(hello.levels().understood()))
+        .setLevel(encodeLevel(hello.levels().inUse()))
         .build();
   }
 
@@ -54,7 +56,25 @@ final class GatewayCodec {
         hello.getUid(),
         hello.getDirectPort() == 0
             ? Optional.empty()
-            : Optional.of(new DirectAccess(hello.getDirectPort(), hello.getDirectToken())));
+            : Optional.of(new DirectAccess(hello.getDirectPort(), hello.getDirectToken())),
+        new Levels(understood(hello), decodeLevel(hello.getLevel())));
+  }
+
+  /** Release 468f6c9 names no uid. All later ones do, and Pekko gives no actor the uid 0. */
+  private static int understood(GatewayProto.Hello hello) {
+    return hello.getUid() == 0 ? 0 : decodeLevel(hello.getUnderstood());
+  }
+
+  /** Level 1 is left out, so that its messages are those of release 58752d80. */
+  private static int encodeLevel(int level) {
+    return level == 1 ? 0 : level;
+  }
+
+  private static int decodeLevel(int field) {
+    if (field < 0) {
+      throw new WireFormatException(Integer.toUnsignedString(field) + " is no compatibility level");
+    }
+    return Math.max(field, 1);
   }
 
   private static String address(String text) {
@@ -70,7 +90,8 @@ final class GatewayCodec {
             .setFormat(FormatVersion.WIRE.newest())
             .setFrom(envelope.from().value())
             .setFromIncarnation(envelope.fromIncarnation())
-            .setTo(envelope.to().value());
+            .setTo(envelope.to().value())
+            .setLevel(encodeLevel(envelope.level()));
     for (Item item : envelope.items()) {
       builder.addItems(item.accept(ItemEncoder.ENCODER));
     }
@@ -93,7 +114,8 @@ final class GatewayCodec {
         natural("from_incarnation", envelope.getFromIncarnation()),
         Fields.nodeId(envelope.getTo()),
         envelope.getItemsList().stream().map(GatewayCodec::decode).toList(),
-        envelope.hasBeat() ? Optional.of(decode(envelope.getBeat())) : Optional.empty());
+        envelope.hasBeat() ? Optional.of(decode(envelope.getBeat())) : Optional.empty(),
+        decodeLevel(envelope.getLevel()));
   }
 
   private static Beat decode(GatewayProto.Beat beat) {

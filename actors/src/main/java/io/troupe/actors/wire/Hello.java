@@ -19,6 +19,7 @@ import java.util.UUID;
  *     data directory
  * @param uid of the sender's gateway, as in Pekko's actor paths
  * @param direct how to reach the sender without Artery, if it can be
+ * @param levels what the sender understands and uses
  */
 public record Hello(
     String system,
@@ -29,7 +30,8 @@ public record Hello(
     boolean wantsReply,
     boolean isGuest,
     int uid,
-    Optional<DirectAccess> direct) {
+    Optional<DirectAccess> direct,
+    Levels levels) {
   public Hello {
     if (incarnation < 0) {
       throw new IllegalArgumentException("incarnation must not be negative: " + incarnation);

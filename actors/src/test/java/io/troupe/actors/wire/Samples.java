@@ -69,7 +69,22 @@ final class Samples {
             true,
             false,
             -1_234_567,
-            Optional.of(new DirectAccess(7356, -42))));
+            Optional.of(new DirectAccess(7356, -42)),
+            Levels.FIRST));
+    all.put(
+        "Hello-level-2",
+        new Hello(
+            "bank",
+            NODE,
+            new UUID(1, 2),
+            4,
+            "pekko://bank@10.0.0.2:2551",
+            true,
+            false,
+            7,
+            Optional.empty(),
+            new Levels(2, 2)));
+    all.put("Envelope-level-2", new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2));
     all.put(
         "Hello-guest",
         new Hello(
@@ -81,7 +96,8 @@ final class Samples {
             false,
             true,
             0,
-            Optional.empty()));
+            Optional.empty(),
+            new Levels(0, 1)));
     all.put(
         "Envelope-of-three",
         new Envelope(
