@@ -1,18 +1,18 @@
 package io.troupe.sharding;
 
+import io.troupe.actors.spi.IndependentPersistentActor;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.Status;
-import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.Recovery;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.query.EventEnvelope;
 
 /** Writes the events of one persistence id for {@link EventCopy}. Reads none back. */
-final class EventCopyActor extends AbstractPersistentActor {
+final class EventCopyActor extends IndependentPersistentActor {
   /** Asks for the sequence number of the last event that is here. */
   record GetLast() {}
 
@@ -27,6 +27,7 @@ final class EventCopyActor extends AbstractPersistentActor {
   private int unwritten;
 
   private EventCopyActor(String id, Function<Object, Set<String>> tags) {
+    super(/* takesTurns= */ false); // EventCopy bounds how many there are
     this.id = id;
     this.tags = tags;
   }

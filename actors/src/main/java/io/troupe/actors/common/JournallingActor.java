@@ -1,12 +1,12 @@
 package io.troupe.actors.common;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.IndependentPersistentActor;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.pattern.CircuitBreakerOpenException;
-import org.apache.pekko.persistence.AbstractPersistentActorWithTimers;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.Recovery;
@@ -26,9 +26,13 @@ import scala.Option;
  * Pekko asks for its ids and configuration while it is being constructed: a subclass must be an
  * inner class that has them from the outer one.
  */
-public abstract class JournallingActor extends AbstractPersistentActorWithTimers
+public abstract class JournallingActor extends IndependentPersistentActor
     implements RuntimePluginConfig {
   private static final Logger LOG = LoggerFactory.getLogger(JournallingActor.class);
+
+  protected JournallingActor() {
+    super(/* takesTurns= */ true);
+  }
 
   /** Returns the journal that holds the events. */
   protected abstract JournalPlugin plugin();

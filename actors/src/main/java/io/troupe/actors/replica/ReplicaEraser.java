@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.common.JournalPlugin;
+import io.troupe.actors.spi.IndependentPersistentActor;
 import io.troupe.persistence.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Props;
-import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.Recovery;
@@ -55,7 +55,11 @@ public final class ReplicaEraser {
   }
 
   /** Inner, because Pekko asks for its ids and configuration while it is being constructed. */
-  private final class Persistent extends AbstractPersistentActor implements RuntimePluginConfig {
+  private final class Persistent extends IndependentPersistentActor implements RuntimePluginConfig {
+    private Persistent() {
+      super(/* takesTurns= */ true);
+    }
+
     @Override
     public String persistenceId() {
       return setup.persistenceId();
