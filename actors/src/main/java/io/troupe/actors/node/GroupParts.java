@@ -36,6 +36,9 @@ import org.apache.pekko.actor.typed.Scheduler;
  * deadlines.
  */
 final class GroupParts {
+  /** The directory in the data directory that has one for each replica. */
+  static final String SNAPSHOTS = "snapshots";
+
   /** The logs of all replicas take at most this part of the heap. */
   private static final int SHARE_OF_LOGS = 16;
 
@@ -129,7 +132,7 @@ final class GroupParts {
 
   /** Returns the directory of a replica's snapshots, which exists as long as the replica does. */
   static Path snapshotsOf(RunningNode node, GroupId group) {
-    return node.directory().resolve("snapshots").resolve(group.value());
+    return node.directory().resolve(SNAPSHOTS).resolve(group.value());
   }
 
   /** Inside, values are what the group's own codecs and machine make of them. */

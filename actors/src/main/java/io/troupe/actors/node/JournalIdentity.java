@@ -21,6 +21,19 @@ final class JournalIdentity {
     this.copy = directory.resolve("journal-identity");
   }
 
+  /** Returns the file by which the directory remembers its embedded journal. */
+  Path file() {
+    return copy;
+  }
+
+  boolean isRemembered() {
+    return Files.exists(copy);
+  }
+
+  boolean hasJournal() {
+    return Files.exists(journal);
+  }
+
   void check() throws IOException {
     if (!Files.exists(copy)) {
       return; // the first start

@@ -37,7 +37,7 @@ final class NodeJournal implements AutoCloseable {
   /**
    * The embedded journal in the data directory, under an id of its own, or the configured one.
    *
-   * @throws TroupeConfigurationException if the embedded one cannot be used
+   * @throws TroupeConfigurationException if it cannot be used, or the logs are in another
    */
   synchronized JournalPlugin plugin() {
     if (settings.journalPluginId().isPresent()) {
@@ -59,6 +59,14 @@ final class NodeJournal implements AutoCloseable {
   }
 
   private JournalPlugin chosen(String id) {
+    if (!checked) {
+      try {
+        new JournalPluginRecord(directory).require(id);
+      } catch (IOException unusable) {
+        throw new TroupeConfigurationException(
+            "troupe.data-dir: a file cannot be read or written: " + unusable, unusable);
+      }
+    }
     if (!checked && settings.config().getString(id + ".class").equals(IN_MEMORY)) {
       LOG.warn(
           "troupe.log.journal-plugin-id = {} keeps nothing when this process ends: then it forgets"
@@ -86,6 +94,7 @@ final class NodeJournal implements AutoCloseable {
   private void open(Config journal) {
     JournalIdentity identity = new JournalIdentity(directory);
     try {
+      new JournalPluginRecord(directory).requireEmbedded();
       identity.check();
       embedded = LeveldbJournal.open(journal.withFallback(settings.config()), OWN_JOURNAL);
       identity.remember();
