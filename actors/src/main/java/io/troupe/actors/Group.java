@@ -95,8 +95,9 @@ public interface Group<C, Q, R> {
    * #status} tells how far it is. Meanwhile the group works as before.
    *
    * <p>The result completes when the group is certain to carry the change out, whoever leads then,
-   * unless {@code voters} are changed again before the new ones have caught up. It fails with a
-   * {@link MembersChangeException} if nothing is changed, or nobody here can tell.
+   * unless {@code voters} are changed again before the new ones have caught up. It fails with
+   * {@link MembersChangeException.Refused} if nothing is changed, and with {@link
+   * MembersChangeException.Unknown} if this node cannot tell.
    */
   CompletionStage<Members> changeMembers(Collection<NodeId> voters);
 
@@ -113,7 +114,7 @@ public interface Group<C, Q, R> {
    * and the nodes of one do not hear those of the other.
    *
    * <p>Ask the node whose replica has the last entry of the largest term. Add other members then;
-   * those that had the group need a new data directory.
+   * those that had the group need a new data directory. Fails as {@link #changeMembers} does.
    */
   CompletionStage<Members> goOnAlone();
 
@@ -121,6 +122,7 @@ public interface Group<C, Q, R> {
    * Ends the group for ever and deletes its state on all members. The result completes when that is
    * certain. Members that are away learn it when they are back, as long as a majority of the others
    * has the group started. Its name stays taken: who starts it again is told that it was destroyed.
+   * Fails as {@link #changeMembers} does.
    */
   CompletionStage<Done> destroy();
 

@@ -169,8 +169,8 @@ public final class Troupe implements Extension {
    * stays the same.
    *
    * @param settings as for {@link #call(ReplicatedGroup, Config)}
-   * @return completes when all is deleted; fails with a {@link MembersChangeException}, and nothing
-   *     is deleted, if this node may be a member
+   * @return completes when all is deleted; fails with a {@link MembersChangeException.Refused}, and
+   *     nothing is deleted, if this node may be a member
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    * @throws IllegalStateException if the group is neither started nor called here
    */

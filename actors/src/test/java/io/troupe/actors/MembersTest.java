@@ -91,6 +91,7 @@ class MembersTest {
       cluster.writeUntilCommitted("node-1", "+a");
       assertThat(cluster.read("node-3", "all")).isEqualTo("+a");
       assertThatThrownBy(() -> TestCluster.get(cluster.group("node-3").goOnAlone()))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasMessageContaining("the group has a leader");
       for (String lost : List.of("node-1", "node-2")) {
         cluster.stop(lost);
@@ -214,6 +215,7 @@ class MembersTest {
       assertThat(TestCluster.get(cluster.group("node-1").write("+b")))
           .isEqualTo(new Rejected<>(Reason.DESTROYED, "the group was destroyed"));
       assertThatThrownBy(() -> TestCluster.get(cluster.group("node-2").destroy()))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage("group ledger: the group was destroyed");
     }
   }
@@ -222,6 +224,25 @@ class MembersTest {
   private static boolean isGone(TestCluster cluster, String node) {
     GroupStatus status = cluster.status(node);
     return status.members().isDestroyed() && status.snapshotIndex() == status.lastIndex();
+  }
+
+  @Test
+  void a_change_that_a_leader_has_begun_without_a_quorum_is_unknown_and_a_later_one_refused() {
+    String patientLeader = "troupe { client.request-timeout = 1s, raft.disk-stall-timeout = 60s }";
+    try (TestCluster cluster = new TestCluster(directory, 3, patientLeader)) {
+      cluster.writeUntilCommitted("node-1", "+a");
+      String leader = cluster.awaitLeader();
+      Group<?, ?, ?> leading = cluster.group(leader);
+      cluster.writeUntilCommitted(leader, "+b");
+      cluster.running().stream()
+          .filter(node -> !node.equals(leader))
+          .forEach(node -> TestCluster.get(Troupe.get(cluster.system(node)).close(leading.id())));
+
+      assertThatThrownBy(() -> TestCluster.get(leading.changeMembers(nodes(leader))))
+          .hasRootCauseInstanceOf(MembersChangeException.Unknown.class);
+      assertThatThrownBy(() -> TestCluster.get(leading.destroy()))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
+    }
   }
 
   @Test
@@ -234,8 +255,10 @@ class MembersTest {
 
       assertThatThrownBy(
               () -> TestCluster.get(other.changeMembers(nodes("node-3", "node-2", "node-1"))))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage("group ledger: the members are node-1,node-2,node-3 already");
       assertThatThrownBy(() -> TestCluster.get(leading.renewMember(new NodeId(leader))))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage(
               "group ledger: only another voter can be renewed, of node-1,node-2,node-3");
       assertThatThrownBy(() -> leading.changeMembers(nodes()))

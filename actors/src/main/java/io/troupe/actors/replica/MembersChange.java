@@ -1,9 +1,11 @@
 package io.troupe.actors.replica;
 
+import io.troupe.actors.Outcome.Reason;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.Refusal;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,7 @@ final class MembersChange {
 
   private void begin(Asked next) {
     if (asked != null) {
-      next.replyTo().unknown("the members are being changed already");
+      refuse(next, "the members are being changed already");
     } else {
       asked = next;
       replica.step(next.change());
@@ -52,20 +54,19 @@ final class MembersChange {
     index = output.firstIndex();
   }
 
-  /** A refusal is for people, so that its text is all that travels. */
   void refused(Refusal reason) {
     if (reason instanceof Refusal.LeaderIsNew) {
       isEarly = true;
     } else if (reason instanceof Refusal.ChangeInProgress running) {
-      giveUp("the members are being changed already: " + running.members());
+      refuse("the members are being changed already: " + running.members());
     } else if (reason instanceof Refusal.NoSuchChange impossible) {
-      giveUp(impossible.why());
+      refuse(impossible.why());
     } else if (reason instanceof Refusal.TransferInProgress transfer) {
-      giveUp("node " + transfer.target() + " is about to lead; try again");
+      refuse("node " + transfer.target() + " is about to lead; try again");
     } else if (reason instanceof Refusal.Overloaded overloaded) {
-      giveUp("the group is overloaded (" + overloaded.limit() + "); try again");
+      refuse("the group is overloaded (" + overloaded.limit() + "); try again");
     } else {
-      giveUp("the leader changes; try again");
+      refuse("the leader changes; try again");
     }
   }
 
@@ -79,21 +80,36 @@ final class MembersChange {
   /** Tries again what was too early, and gives up what was asked for before a deadline. */
   void tick(long deadlineNanos) {
     if (asked != null && asked.nanos() - deadlineNanos < 0) {
-      giveUp(
-          isEarly
-              ? "the leader is new and finds no quorum; nothing is changed"
-              : "no quorum answers; the change may still be carried out: see the group's status");
+      giveUp("no quorum answers; the change may still be carried out: see the group's status");
     } else if (asked != null && isEarly) {
       isEarly = false;
       replica.step(asked.change());
     }
   }
 
+  /** Stops waiting. The outcome is unknown, unless the change was not begun yet. */
   void giveUp(String why) {
-    if (asked != null) {
+    if (isEarly) {
+      refuse("the leader was new and found no quorum; nothing is changed");
+    } else if (asked != null) {
       asked.replyTo().unknown(why);
       asked = null;
     }
+  }
+
+  private void refuse(String why) {
+    if (asked != null) {
+      refuse(asked, why);
+      asked = null;
+    }
     isEarly = false;
+  }
+
+  /**
+   * The caller gets only the text. The reason is one that every release passes on to the caller;
+   * with others, a node that has forwarded the request would try it again.
+   */
+  private static void refuse(Asked change, String why) {
+    change.replyTo().rejected(Reason.OVERLOADED, why, Optional.empty());
   }
 }

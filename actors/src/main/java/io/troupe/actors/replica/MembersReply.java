@@ -9,7 +9,7 @@ import io.troupe.protocols.raft.Members;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Somebody on this node waits for a change of members. Whatever went wrong is for people. */
+/** Somebody on this node waits for a change of members. */
 record MembersReply(GroupId group, CompletableFuture<Members> result) implements ReplyTo {
   @Override
   public void committed(Object reply, long index) {
@@ -23,11 +23,15 @@ record MembersReply(GroupId group, CompletableFuture<Members> result) implements
 
   @Override
   public void rejected(Reason reason, String message, Optional<NodeId> leader) {
-    unknown(message);
+    result.completeExceptionally(new MembersChangeException.Refused(named(message)));
   }
 
   @Override
   public void unknown(String message) {
-    result.completeExceptionally(new MembersChangeException("group " + group + ": " + message));
+    result.completeExceptionally(new MembersChangeException.Unknown(named(message)));
+  }
+
+  private String named(String message) {
+    return "group " + group + ": " + message;
   }
 }

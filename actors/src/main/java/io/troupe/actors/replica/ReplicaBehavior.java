@@ -184,7 +184,9 @@ abstract sealed class ReplicaBehavior extends AbstractBehavior<ReplicaCommand>
     if (replica.isNeeded()) {
       GroupStatus status = replica.status();
       String why = "group " + status.group() + ": " + status.node() + " may be a member, of ";
-      retire.done().completeExceptionally(new MembersChangeException(why + status.members()));
+      retire
+          .done()
+          .completeExceptionally(new MembersChangeException.Refused(why + status.members()));
       replica.checkMembers(retire.nodes());
       return next();
     }

@@ -11,6 +11,9 @@ final class ExitCode {
   /** The command line or a configuration file is wrong. */
   static final int USAGE = 2;
 
+  /** A change may have been carried out, or not. */
+  static final int UNKNOWN = 4;
+
   /** A node or the demo stopped because of an error. */
   static final int FAILED = 5;
 

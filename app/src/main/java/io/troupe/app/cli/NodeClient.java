@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.troupe.app.http.GroupView;
 import io.troupe.app.http.ShardsView;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -63,16 +65,28 @@ final class NodeClient {
     return URLEncoder.encode(name, StandardCharsets.UTF_8);
   }
 
-  private JsonNode send(HttpRequest.Builder request) throws CommandFailure {
+  private JsonNode send(HttpRequest.Builder builder) throws CommandFailure {
+    HttpRequest request = builder.timeout(TIMEOUT).build();
+    boolean isChange = !request.method().equals("GET");
     try {
-      HttpResponse<byte[]> response =
-          http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());
       JsonNode body = MAPPER.readTree(response.body());
       if (response.statusCode() >= 300) {
-        throw new CommandFailure(ExitCode.NO, body.path("detail").asText(body.toString()));
+        boolean isUnknown = isChange && response.statusCode() == 504;
+        throw new CommandFailure(
+            isUnknown ? ExitCode.UNKNOWN : ExitCode.NO,
+            body.path("detail").asText(body.toString()));
       }
       return body;
     } catch (IOException e) {
+      boolean wasSent =
+          !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
+      if (isChange && wasSent) {
+        throw new CommandFailure(
+            ExitCode.UNKNOWN,
+            "no answer from %s (%s). The change may have happened, or not: look at the status"
+                .formatted(node, e));
+      }
       throw new CommandFailure(
           ExitCode.FAILED,
           "no answer from " + node + " (" + e + "): name a node that runs with --at");

@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
       "0:done",
       "1:the answer is no: no agreement, data lost or damaged",
       "2:the command line or a configuration file is wrong",
+      "4:a change may have been carried out, or not: look at the status",
       "5:a node or the demo stopped because of an error"
     },
     footerHeading = "%nStart here:%n",

@@ -8,7 +8,6 @@ import io.troupe.protocols.raft.Members;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -57,7 +56,7 @@ final class GroupResource {
    * Has the members changed: {@code voters=a,b,c} names all of them, {@code even=yes} allows that
    * they are an even number, {@code renewed=c} names one that has lost its disk, {@code alone=a}
    * this node, if it shall go on without the others. 200 when the group is certain to carry it out,
-   * 404, or 409 with the reason.
+   * 404, 409 with the reason if nothing is changed, or 504 if that is unknown.
    */
   CompletionStage<HttpResponse> change(String name, Query query) {
     Optional<String> voters = query.get("voters");
@@ -103,10 +102,15 @@ final class GroupResource {
   private static CompletionStage<Members> goOnAlone(Group<?, ?, ?> group, NodeId meant) {
     return group
         .status()
+        .exceptionally(
+            stopped -> {
+              throw new MembersChangeException.Refused(
+                  "group " + group.id() + " does not run on this node: " + stopped.getMessage());
+            })
         .thenCompose(
             status -> {
               if (!status.node().equals(meant)) {
-                throw new MembersChangeException(
+                throw new MembersChangeException.Refused(
                     "here " + status.node() + " answers: ask " + meant + " itself");
               }
               return group.goOnAlone();
@@ -114,15 +118,9 @@ final class GroupResource {
   }
 
   private static HttpResponse response(Members members, Throwable failure) {
-    if (failure == null) {
-      return Json.ok(members.toString());
-    }
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof MembersChangeException refused) {
-      return new Problem(409, "Members not changed", String.valueOf(refused.getMessage()))
-          .toResponse();
-    }
-    throw new CompletionException(cause);
+    return failure == null
+        ? Json.ok(members.toString())
+        : Problem.notChanged("Members not changed", failure);
   }
 
   /** 202 if this node leads and asks another to do so, 404, or 409 with what to do instead. */

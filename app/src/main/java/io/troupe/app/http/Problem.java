@@ -2,7 +2,9 @@ package io.troupe.app.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.troupe.actors.MembersChangeException;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -70,6 +72,23 @@ record Problem(
         String.format(
             "A value has at most %d bytes: %s.",
             settings.maxBodyBytes(), HttpSettings.MAX_BODY_KEY));
+  }
+
+  /**
+   * Answers a change of members that failed: 409 if nothing is changed, 504 if that is unknown.
+   *
+   * @param refusedTitle the title of a refusal
+   */
+  static HttpResponse notChanged(String refusedTitle, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof MembersChangeException.Refused refused) {
+      return new Problem(409, refusedTitle, String.valueOf(refused.getMessage())).toResponse();
+    } else if (cause instanceof MembersChangeException unknown) {
+      String advice = "The change may have happened, now or later, or not: look at the status.";
+      return new Problem(504, "Outcome unknown", advice + " (" + unknown.getMessage() + ")")
+          .toResponse();
+    }
+    throw new CompletionException(cause);
   }
 
   /** The replica here is stopped, or still reads its log. */

@@ -1,11 +1,9 @@
 package io.troupe.app.http;
 
-import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.store.ShardedStore;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -28,12 +26,12 @@ final class ShardResource {
                 Json.ok(ShardsView.of(store.placement().orElseThrow(), shards.all(), troupe)));
   }
 
-  /** Has a node give up its shards. 200 when that is decided, or 409 with the reason. */
+  /** Has a node give up its shards. 200 when that is decided, 409 if refused, 504 if unknown. */
   CompletionStage<HttpResponse> drain(String node) {
     return answer(store.ring().thenCompose(ring -> ring.drain(new NodeId(node))));
   }
 
-  /** Lets a node take shards again. 200 when that is decided, or 409 with the reason. */
+  /** Lets a node take shards again. 200 when that is decided, 409 if refused, 504 if unknown. */
   CompletionStage<HttpResponse> admit(String node) {
     return answer(store.ring().thenCompose(ring -> ring.admit(new NodeId(node))));
   }
@@ -43,15 +41,6 @@ final class ShardResource {
         .thenCombine(
             store.shards(),
             (placement, shards) -> Json.ok(ShardsView.of(placement, shards.all(), troupe)))
-        .exceptionally(
-            failure -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              if (cause instanceof MembersChangeException refused) {
-                return new Problem(409, "Nothing changed", String.valueOf(refused.getMessage()))
-                    .toResponse();
-              }
-              throw new CompletionException(cause);
-            });
+        .exceptionally(failure -> Problem.notChanged("Nothing changed", failure));
   }
 }

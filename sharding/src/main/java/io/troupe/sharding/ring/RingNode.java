@@ -127,12 +127,13 @@ public final class RingNode {
    * Has a node give up its shards to the others. It takes none again until it is {@linkplain #admit
    * admitted}.
    *
-   * @return completes when that is decided, not when it is done; fails with a {@link
-   *     MembersChangeException} that says why it cannot be
+   * @return completes when that is decided, not when it is done; fails with {@link
+   *     MembersChangeException.Refused} if nothing is changed, and with {@link
+   *     MembersChangeException.Unknown} if this node cannot tell
    */
   public CompletionStage<Placement> drain(NodeId node) {
     return ring.read(RingQuery.getDefaultInstance())
-        .thenApply(RingNode::stateIn)
+        .thenApply(RingNode::stateRead)
         .thenAccept(state -> requireRoom(node, state))
         .thenCompose(hasRoom -> write(RingCommand.newBuilder().setDrain(node.value()).build()))
         .thenApply(
@@ -140,7 +141,8 @@ public final class RingNode {
               if (state.getDrainedList().contains(node.value())) {
                 return Placement.of(state, true);
               }
-              throw new MembersChangeException(whyNotDrained(node, Placement.of(state, true)));
+              throw new MembersChangeException.Refused(
+                  whyNotDrained(node, Placement.of(state, true)));
             });
   }
 
@@ -151,7 +153,7 @@ public final class RingNode {
     int replicas = state.getFounding().getReplicas();
     boolean isThere = members.contains(node) && !away.contains(node);
     if (isThere && Ring.canSpareOne(state) && members.size() - away.size() <= replicas) {
-      throw new MembersChangeException(
+      throw new MembersChangeException.Refused(
           ("node %s cannot be drained: a shard needs %d nodes, and %s are away. Start them, or add"
                   + " another one first")
               .formatted(node, replicas, away));
@@ -170,7 +172,7 @@ public final class RingNode {
   /**
    * Lets a node take its share of the shards again. It does so when it runs.
    *
-   * @return completes when that is decided
+   * @return completes when that is decided; fails as {@link #drain} does
    */
   public CompletionStage<Placement> admit(NodeId node) {
     return write(RingCommand.newBuilder().setAdmit(node.value()).build())
@@ -181,14 +183,22 @@ public final class RingNode {
     return ring.write(command).thenApply(RingNode::stateIn);
   }
 
+  /** A read changes nothing, whatever its outcome. */
+  private static RingState stateRead(Outcome<RingState> outcome) {
+    return stateIn(
+        outcome instanceof Outcome.Unknown<RingState> unknown
+            ? new Outcome.Rejected<>(Outcome.Reason.NO_LEADER, unknown.message())
+            : outcome);
+  }
+
   private static RingState stateIn(Outcome<RingState> outcome) {
     return outcome.match(
         committed -> committed.reply(),
         rejected -> {
-          throw new MembersChangeException("nothing is changed: " + rejected.message());
+          throw new MembersChangeException.Refused("nothing is changed: " + rejected.message());
         },
         unknown -> {
-          throw new MembersChangeException(
+          throw new MembersChangeException.Unknown(
               "it is not known whether this was done: " + unknown.message());
         });
   }
