@@ -32,6 +32,7 @@ public final class Database implements AutoCloseable {
   private static final int READS_AT_MOST = 3;
   private static final WriteOptions UNSYNCED = new WriteOptions();
   private static final byte[] BEHIND_ALL_KEYS = {-1};
+  private static final byte[] BEFORE_ALL_KEYS = {};
 
   private final Path path;
   private final DB db;
@@ -40,6 +41,11 @@ public final class Database implements AutoCloseable {
   private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
   private final RecentEntries recent = new RecentEntries();
   private volatile boolean closed;
+
+  /** Writers share it. Guards {@link #compactions}. */
+  private final ReentrantReadWriteLock writing = new ReentrantReadWriteLock();
+
+  private int compactions;
 
   public Database(Path path, DB db, boolean verifyChecksums) {
     this.path = path;
@@ -239,8 +245,12 @@ public final class Database implements AutoCloseable {
     using(
         open -> {
           WriteBatch batch = open.createWriteBatch();
+          writing.readLock().lock();
           try {
             changes.forEach(each -> each.addTo(batch));
+            if (compactions > 0) {
+              batch.delete(BEFORE_ALL_KEYS);
+            }
             open.write(batch, UNSYNCED);
           } catch (DBException e) {
             String culprit = culprit();
@@ -249,6 +259,7 @@ public final class Database implements AutoCloseable {
             }
             throw JournalDamage.in(path, "takes no changes (" + e.getMessage() + ")" + culprit);
           } finally {
+            writing.readLock().unlock();
             close(batch);
           }
           return true;
@@ -267,6 +278,37 @@ public final class Database implements AutoCloseable {
           }
           return true;
         });
+  }
+
+  /**
+   * Merges the tables that have keys in a range, and returns when that is done.
+   *
+   * <p>LevelDB may put a table that it flushes meanwhile into a gap between the tables that it
+   * merges. The result would overlap that table in the same level, which breaks the database. So
+   * each write meanwhile deletes the least of all keys, too: its table then fits into no gap.
+   */
+  void compact(byte[] from, byte[] to) {
+    countCompactions(1);
+    try {
+      using(
+          open -> {
+            if (!(open instanceof DbImpl)) {
+              open.compactRange(from, to);
+            }
+            return true;
+          });
+    } finally {
+      countCompactions(-1);
+    }
+  }
+
+  private void countCompactions(int change) {
+    writing.writeLock().lock();
+    try {
+      compactions += change;
+    } finally {
+      writing.writeLock().unlock();
+    }
   }
 
   /** Returns how many tables LevelDB has not merged yet; 0 if the engine does not tell. */

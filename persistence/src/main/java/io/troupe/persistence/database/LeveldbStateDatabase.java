@@ -39,6 +39,7 @@ final class LeveldbStateDatabase implements StateDatabase {
 
   private final DataDirectory directory;
   private final Database database;
+  private final Compactor compactor;
 
   /** LevelDB may hang. Then no second thread waits for it. */
   private final AtomicBoolean isMakingTable = new AtomicBoolean();
@@ -49,6 +50,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private LeveldbStateDatabase(DataDirectory directory, Database database) {
     this.directory = directory;
     this.database = database;
+    this.compactor = new Compactor(database);
   }
 
   /** See {@link StateDatabase#open}. */
@@ -113,6 +115,11 @@ final class LeveldbStateDatabase implements StateDatabase {
       LockSupport.parkNanos(PAUSE_NANOS);
       pauses++;
     }
+  }
+
+  @Override
+  public void compact(byte[] from, byte[] to) {
+    compactor.request(from, to);
   }
 
   @Override

@@ -55,6 +55,9 @@ public interface StateDatabase extends AutoCloseable {
     }
 
     private Changes add(byte[] key, Optional<byte[]> value) {
+      if (key.length == 0) {
+        throw new IllegalArgumentException("a key must have at least one byte");
+      }
       keys.add(key);
       values.add(value);
       bytes += key.length + ENTRY_BYTES;
@@ -94,6 +97,13 @@ public interface StateDatabase extends AutoCloseable {
    * write are slowed down. For those who write much, and have time.
    */
   void writePatiently(Changes changes);
+
+  /**
+   * Asks that the space of deleted entries between two keys, both included, is given back. Returns
+   * at once: the work begins within seconds, and rewrites the live entries of the range. Requests
+   * that wait are merged. They are forgotten when the database is closed.
+   */
+  default void compact(byte[] from, byte[] to) {}
 
   /** Returns the value of a key, or empty if there is none. */
   Optional<ByteBuffer> get(byte[] key);

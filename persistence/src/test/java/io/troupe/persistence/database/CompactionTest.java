@@ -1,0 +1,99 @@
+package io.troupe.persistence.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.persistence.database.KeyRanges.Range;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CompactionTest {
+  private static final int VALUE_BYTES = 4000;
+
+  @TempDir Path directory;
+
+  private static byte[] key(int number) {
+    return ByteBuffer.allocate(1 + Integer.BYTES).put((byte) 'k').putInt(number).array();
+  }
+
+  private long bytesOnDisk() {
+    File[] files = Objects.requireNonNull(directory.resolve("db").toFile().listFiles());
+    return Arrays.stream(files).mapToLong(File::length).sum();
+  }
+
+  /** The first case has everything in the write buffer, the second in many tables. */
+  @ParameterizedTest
+  @CsvSource({"true, 16000000, 1000", "true, 1000000, 12000"})
+  void the_space_of_deleted_entries_comes_back_without_further_writes(
+      boolean useNative, int writeBufferBytes, int entries) throws IOException {
+    try (StateDatabase database = StateDatabase.open(directory, useNative, writeBufferBytes)) {
+      for (int number = 0; number < entries; number++) {
+        database.write(new Changes().put(key(number), new byte[VALUE_BYTES]));
+      }
+      for (int number = 1; number < entries - 1; number++) {
+        database.write(new Changes().delete(key(number)));
+      }
+      assertThat(bytesOnDisk()).isGreaterThan((long) entries * VALUE_BYTES / 2);
+
+      database.compact(key(0), key(entries / 2));
+      database.compact(key(entries / 2), key(entries));
+
+      long began = System.nanoTime();
+      while (bytesOnDisk() > 500_000) {
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+            .as("time with %d bytes on disk", bytesOnDisk())
+            .isLessThan(Duration.ofMinutes(1));
+        LockSupport.parkNanos(10_000_000);
+      }
+      List<byte[]> left = new ArrayList<>();
+      database.scan(new byte[0], (key, value) -> left.add(key));
+      assertThat(left).containsExactly(key(0), key(entries - 1));
+    }
+  }
+
+  @Test
+  void requests_that_overlap_are_merged() {
+    KeyRanges ranges = new KeyRanges();
+    ranges.add(new Range(key(5), key(7)));
+    ranges.add(new Range(key(20), key(21)));
+    ranges.add(new Range(key(1), key(2)));
+    ranges.add(new Range(key(2), key(9)));
+
+    assertThat(ranges.takeAll().stream().flatMap(range -> List.of(range.from, range.to).stream()))
+        .containsExactly(key(1), key(9), key(20), key(21));
+    assertThat(ranges.isEmpty()).isTrue();
+  }
+
+  @Test
+  void any_number_of_requests_takes_bounded_memory_and_none_is_dropped() {
+    KeyRanges ranges = new KeyRanges();
+    for (int number = 0; number < 3000; number += 3) {
+      ranges.add(new Range(key(number), key(number + 1)));
+    }
+
+    List<Range> all = ranges.takeAll();
+
+    assertThat(all).hasSize(KeyRanges.MAX_RANGES);
+    for (int number = 0; number < 3000; number += 3) {
+      byte[] from = key(number);
+      byte[] to = key(number + 1);
+      assertThat(all)
+          .anyMatch(
+              range ->
+                  Arrays.compareUnsigned(range.from, from) <= 0
+                      && Arrays.compareUnsigned(to, range.to) <= 0);
+    }
+  }
+}
