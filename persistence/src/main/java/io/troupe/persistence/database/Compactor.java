@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -86,7 +87,7 @@ final class Compactor {
     List<Range> ranges = takeRequested();
     database.requireOpen();
     flush();
-    TreeSet<byte[]> tableStarts = tableStarts();
+    NavigableSet<byte[]> tableStarts = tableStarts();
     for (Range range : ranges) {
       for (Range step : steps(range, tableStarts)) {
         long began = System.nanoTime();
@@ -108,8 +109,8 @@ final class Compactor {
     return Manifest.logsIn(database.path()).lastKey();
   }
 
-  private TreeSet<byte[]> tableStarts() throws IOException {
-    TreeSet<byte[]> starts = new TreeSet<>(Arrays::compareUnsigned);
+  private NavigableSet<byte[]> tableStarts() throws IOException {
+    NavigableSet<byte[]> starts = new TreeSet<>(Arrays::compareUnsigned);
     for (Manifest.Table table : Manifest.read(Manifest.fileOf(database.path())).tables().values()) {
       // LevelDB appends the number of the write to a key.
       byte[] key = new byte[table.firstKey().remaining() - Long.BYTES];
@@ -119,7 +120,7 @@ final class Compactor {
     return starts;
   }
 
-  private static List<Range> steps(Range range, TreeSet<byte[]> tableStarts) {
+  private static List<Range> steps(Range range, NavigableSet<byte[]> tableStarts) {
     List<Range> steps = new ArrayList<>();
     byte[] from = range.from;
     int tables = 0;
