@@ -6,6 +6,7 @@ import io.troupe.protocols.raft.Members;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,6 +22,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * <p>Requests that wait at the same time are concurrent, whoever made them: they may take effect in
  * any order. Where the order matters, make the next request when the outcome of the last is there.
+ *
+ * <p>The groups that {@link Troupe} starts support every method. Another implementation, such as a
+ * fake in a test, may leave the default methods alone: {@link #read(Object, Duration)} then reads
+ * linearizably, and the others fail with an {@link UnsupportedOperationException}.
  */
 public interface Group<C, Q, R> {
   GroupId id();
@@ -48,7 +53,9 @@ public interface Group<C, Q, R> {
    * nothing older. This node's replica answers at once if it is sure to be as new; otherwise this
    * reads linearizably.
    */
-  CompletionStage<Outcome<R>> read(Q query, Duration maxAge);
+  default CompletionStage<Outcome<R>> read(Q query, Duration maxAge) {
+    return read(query);
+  }
 
   /** Reads linearizably, and sends the adapted outcome to {@code replyTo}. */
   <T> void read(Q query, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt);
@@ -66,20 +73,26 @@ public interface Group<C, Q, R> {
    * Tells {@code watcher} who leads now, as this node knows it, and then of every change, in order.
    * Called on internal threads: it must return at once.
    */
-  void watchLeader(Consumer<Leadership> watcher);
+  default void watchLeader(Consumer<Leadership> watcher) {
+    throw unsupported("watchLeader");
+  }
 
   /**
    * Asks a quorum whether this node leads in {@code term}. If it does, nobody led a later term at
    * the time of this call. Who relies on {@link LeaderConfirmation#aloneUntilNanos} says so with
    * {@link #beforeHandOver}.
    */
-  CompletionStage<LeaderConfirmation> confirmLeader(long term);
+  default CompletionStage<LeaderConfirmation> confirmLeader(long term) {
+    return CompletableFuture.failedFuture(unsupported("confirmLeader"));
+  }
 
   /**
    * Has {@code user} finish before this node hands leadership over in good order. Afterwards a
    * watcher hears who leads now, which is this node still if the other one did not take over.
    */
-  void beforeHandOver(LeaderUser user);
+  default void beforeHandOver(LeaderUser user) {
+    throw unsupported("beforeHandOver");
+  }
 
   /** Asks this node's replica, if it leads, to hand over to {@code target} or whoever fits best. */
   void transferLeadership(Optional<NodeId> target);
@@ -88,7 +101,9 @@ public interface Group<C, Q, R> {
    * Asks this node's replica, if it leads, to hand over to {@code target} if that one answers and
    * has everything; else nothing changes. To be called now and then where one node should lead.
    */
-  void offerLeadership(NodeId target);
+  default void offerLeadership(NodeId target) {
+    throw unsupported("offerLeadership");
+  }
 
   /**
    * Has the group move to {@code voters}. New ones get the state first, which may take long; {@link
@@ -99,13 +114,17 @@ public interface Group<C, Q, R> {
    * {@link MembersChangeException.Refused} if nothing is changed, and with {@link
    * MembersChangeException.Unknown} if this node cannot tell.
    */
-  CompletionStage<Members> changeMembers(Collection<NodeId> voters);
+  default CompletionStage<Members> changeMembers(Collection<NodeId> voters) {
+    return CompletableFuture.failedFuture(unsupported("changeMembers"));
+  }
 
   /**
    * Has {@code lost}, a voter whose disk was lost, taken in again with the empty one that it has
    * now. For the rest, as {@link #changeMembers}.
    */
-  CompletionStage<Members> renewMember(NodeId lost);
+  default CompletionStage<Members> renewMember(NodeId lost) {
+    return CompletableFuture.failedFuture(unsupported("renewMember"));
+  }
 
   /**
    * Has this node's replica go on alone, with what it has, after a majority of the members was lost
@@ -116,7 +135,9 @@ public interface Group<C, Q, R> {
    * <p>Ask the node whose replica has the last entry of the largest term. Add other members then;
    * those that had the group need a new data directory. Fails as {@link #changeMembers} does.
    */
-  CompletionStage<Members> goOnAlone();
+  default CompletionStage<Members> goOnAlone() {
+    return CompletableFuture.failedFuture(unsupported("goOnAlone"));
+  }
 
   /**
    * Ends the group for ever and deletes its state on all members. The result completes when that is
@@ -124,8 +145,15 @@ public interface Group<C, Q, R> {
    * has the group started. Its name stays taken: who starts it again is told that it was destroyed.
    * Fails as {@link #changeMembers} does.
    */
-  CompletionStage<Done> destroy();
+  default CompletionStage<Done> destroy() {
+    return CompletableFuture.failedFuture(unsupported("destroy"));
+  }
 
   /** Completes, exceptionally, when the group stops on this node because of an error. */
   CompletionStage<Void> failure();
+
+  private UnsupportedOperationException unsupported(String method) {
+    return new UnsupportedOperationException(
+        getClass().getName() + " does not implement Group." + method);
+  }
 }

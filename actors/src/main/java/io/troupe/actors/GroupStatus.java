@@ -30,6 +30,30 @@ public record GroupStatus(
     long snapshotIndex,
     Members members,
     Map<NodeId, Integer> fed) {
+  /** Creates the status of a group whose members are not being changed. */
+  public GroupStatus(
+      GroupId group,
+      NodeId node,
+      RoleKind role,
+      long term,
+      Optional<NodeId> leader,
+      long commitIndex,
+      long lastIndex,
+      long snapshotIndex,
+      List<NodeId> voters) {
+    this(
+        group,
+        node,
+        role,
+        term,
+        leader,
+        commitIndex,
+        lastIndex,
+        snapshotIndex,
+        Members.of(voters),
+        Map.of());
+  }
+
   /** Returns who counts now. */
   public List<NodeId> voters() {
     return members.voters();

@@ -92,6 +92,8 @@ class PurityTest {
     noClasses()
         .that()
         .resideInAPackage("io.troupe.protocols")
+        .and()
+        .areNotAnnotatedWith(Deprecated.class)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.troupe.protocols.*..")

@@ -47,7 +47,22 @@ public interface Surroundings {
    * @param uid what it named in its {@code Hello}
    * @throws IllegalArgumentException if this is no address
    */
-  ActorRef<Object> gatewayAt(String address, int uid);
+  default ActorRef<Object> gatewayAt(String address, int uid) {
+    return gatewayAt(address);
+  }
+
+  /**
+   * Returns the gateway at {@code address}, for surroundings that implement neither {@link
+   * #gatewayAt(String, int)} nor {@link #actorAt}.
+   *
+   * @deprecated Implement those two instead.
+   */
+  @Deprecated
+  default ActorRef<Object> gatewayAt(String address) {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " must implement gatewayAt(address, uid) and actorAt(address, path)");
+  }
 
   /**
    * Returns what sends messages to whatever actor has a path on another node. They are lost if
@@ -55,8 +70,16 @@ public interface Surroundings {
    *
    * @param address well-formed, as Pekko writes it
    * @param path e.g. {@code /system/troupe/gateway}
+   * @throws UnsupportedOperationException unless overridden, for any path but the gateway's.
+   *     Groups, synods and registers need no other; entities do.
    */
-  Consumer<Object> actorAt(String address, String path);
+  default Consumer<Object> actorAt(String address, String path) {
+    if (!path.equals("/system/troupe/gateway")) {
+      throw new UnsupportedOperationException(
+          getClass().getName() + " must implement actorAt(address, path) to reach " + path);
+    }
+    return gatewayAt(address)::tell;
+  }
 
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
   default StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes)

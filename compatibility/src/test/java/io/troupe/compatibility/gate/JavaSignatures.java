@@ -8,13 +8,16 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -86,7 +89,11 @@ final class JavaSignatures {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
-  private static Set<String> describe(Class<?> type, boolean withForeignMembers) {
+  /**
+   * @param withImplied whether to add the members inherited from other libraries, and the weaker
+   *     facts that follow from the others
+   */
+  private static Set<String> describe(Class<?> type, boolean withImplied) {
     TypeToken<?> token = TypeToken.of(type);
     boolean extensible = isExtensible(type);
     Set<String> facts = new TreeSet<>();
@@ -100,7 +107,7 @@ final class JavaSignatures {
       if (raw != type && raw != Object.class && isVisible(raw)) {
         facts.add("is " + name(parent.getType()));
       }
-      if (isOurs || withForeignMembers) {
+      if (isOurs || withImplied) {
         Stream.of(raw.getDeclaredFields())
             .filter(field -> isReachable(field.getModifiers(), extensible))
             .forEach(field -> facts.add(field(token, field)));
@@ -127,15 +134,19 @@ final class JavaSignatures {
       // A bridge is what class files link to after a return type was narrowed.
       boolean isOwn =
           method.getDeclaringClass().getName().startsWith("io.troupe.") && !method.isBridge();
-      if (isOwn || withForeignMembers) {
+      if (isOwn || withImplied) {
         String line = method.getName() + signature(token, method);
+        if (withImplied && !extensible) {
+          String prefix = Modifier.isStatic(modifiers) ? "static " : "method ";
+          narrowed(method, line).forEach(narrower -> facts.add(prefix + narrower));
+        }
         if (Modifier.isStatic(modifiers)) {
           facts.add("static " + line);
         } else if (extensible && Modifier.isFinal(modifiers)) {
           facts.add("final " + line);
         } else {
           facts.add((Modifier.isPublic(modifiers) ? "method " : "protected ") + line);
-          if (withForeignMembers) {
+          if (withImplied) {
             facts.add("final " + line);
             facts.add("protected " + line);
           }
@@ -143,6 +154,27 @@ final class JavaSignatures {
       }
     }
     return facts;
+  }
+
+  /**
+   * Returns the narrower signatures that a method accepts as well: a parameter {@code List<?
+   * extends S>} takes a {@code List<T>} of each T that S permits.
+   */
+  private static List<String> narrowed(Method method, String line) {
+    List<String> lines = new ArrayList<>();
+    for (Type parameter : method.getGenericParameterTypes()) {
+      if (parameter instanceof ParameterizedType generic
+          && generic.getActualTypeArguments()[0] instanceof WildcardType wildcard
+          && wildcard.getUpperBounds()[0] instanceof Class<?> bound
+          && bound.isSealed()) {
+        for (Class<?> permitted : bound.getPermittedSubclasses()) {
+          lines.add(
+              line.replaceFirst(
+                  Pattern.quote(name(wildcard)), Matcher.quoteReplacement(name(permitted))));
+        }
+      }
+    }
+    return lines;
   }
 
   private static String kind(Class<?> type) {

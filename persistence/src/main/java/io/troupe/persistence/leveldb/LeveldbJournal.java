@@ -166,4 +166,15 @@ public final class LeveldbJournal extends AsyncWriteJournal {
       return Futures.failed(e);
     }
   }
+
+  /**
+   * Opens the journal and closes it again.
+   *
+   * @deprecated Use {@link #open}, which spares the first persistent actor a second opening.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // Its annotation would be a dependency of users.
+  public static void requireUsable(Config config, String path) throws IOException {
+    open(config, path).close();
+  }
 }

@@ -1,12 +1,12 @@
 package io.troupe.persistence.leveldb;
 
 import com.typesafe.config.Config;
-import io.troupe.persistence.plugin.ScalaReadJournal;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
 
 /** The plugin {@code troupe.persistence.leveldb.query}, which Pekko creates. */
-public final class LeveldbReadJournalProvider implements ReadJournalProvider {
+public final class LeveldbReadJournalProvider
+    implements ReadJournalProvider, ScalaReadJournal.Provider {
   private final LeveldbReadJournal journal;
 
   public LeveldbReadJournalProvider(ExtendedActorSystem system, Config config) {

@@ -1,12 +1,12 @@
 package io.troupe.persistence.leveldb;
 
 import com.typesafe.config.Config;
-import io.troupe.persistence.plugin.ScalaStateStore;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 
 /** The plugin {@code troupe.persistence.leveldb.durable-state}, which Pekko creates. */
-public final class LeveldbStateStoreProvider implements DurableStateStoreProvider {
+public final class LeveldbStateStoreProvider
+    implements DurableStateStoreProvider, ScalaStateStore.Provider {
   private final LeveldbStateStore store;
 
   public LeveldbStateStoreProvider(ExtendedActorSystem system, Config config, String path) {

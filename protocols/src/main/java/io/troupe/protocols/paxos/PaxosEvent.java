@@ -7,7 +7,10 @@ public sealed interface PaxosEvent {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);
 
-  /** Has one method for each event. */
+  /**
+   * Has one method for each event. A default method does nothing: it is for handlers that only
+   * watch. A handler that acts on events must override all methods.
+   */
   interface Handler {
     void onPromised(Promised event);
 
@@ -15,7 +18,7 @@ public sealed interface PaxosEvent {
 
     void onRoundsReserved(RoundsReserved event);
 
-    void onRestated(Restated event);
+    default void onRestated(Restated event) {}
   }
 
   /** All that an acceptor remembers: it stands for every event before. */

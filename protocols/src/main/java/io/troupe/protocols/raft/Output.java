@@ -16,7 +16,10 @@ public sealed interface Output {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);
 
-  /** Has one method for each output. */
+  /**
+   * Has one method for each output. A default method does nothing: it is for handlers that only
+   * watch. A handler that acts on outputs must override all methods.
+   */
   interface Handler {
     void onPersist(Persist output);
 
@@ -42,11 +45,11 @@ public sealed interface Output {
 
     void onRoleChanged(RoleChanged output);
 
-    void onMembersCommitted(MembersCommitted output);
+    default void onMembersCommitted(MembersCommitted output) {}
 
-    void onOtherGroup(OtherGroup output);
+    default void onOtherGroup(OtherGroup output) {}
 
-    void onEntriesLost(EntriesLost output);
+    default void onEntriesLost(EntriesLost output) {}
   }
 
   /**

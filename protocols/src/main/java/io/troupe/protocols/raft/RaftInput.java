@@ -11,7 +11,10 @@ public sealed interface RaftInput {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);
 
-  /** Has one method for each input. */
+  /**
+   * Has one method for each input. A default method does nothing: it is for handlers that only
+   * watch. A handler that acts on inputs must override all methods.
+   */
   interface Handler {
     void onTick(Tick input);
 
@@ -27,7 +30,7 @@ public sealed interface RaftInput {
 
     void onSnapshotFailed(SnapshotFailed input);
 
-    void onShortenLog(ShortenLog input);
+    default void onShortenLog(ShortenLog input) {}
 
     void onSnapshotChunkStored(SnapshotChunkStored input);
 
@@ -35,11 +38,11 @@ public sealed interface RaftInput {
 
     void onTransferLeadership(TransferLeadership input);
 
-    void onChangeMembers(ChangeMembers input);
+    default void onChangeMembers(ChangeMembers input) {}
 
-    void onGoOnAlone(GoOnAlone input);
+    default void onGoOnAlone(GoOnAlone input) {}
 
-    void onPeerReachable(PeerReachable input);
+    default void onPeerReachable(PeerReachable input) {}
 
     void onPeerUnreachable(PeerUnreachable input);
   }

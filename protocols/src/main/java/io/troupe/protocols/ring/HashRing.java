@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  * <p>Immutable, 12 bytes for each virtual node and 4 to 8 for an index of them. {@link #ownerOf}
  * allocates nothing and takes constant time on average.
  */
-public final class HashRing implements PlacementRule {
+@SuppressWarnings("deprecation") // Placement is the former name of PlacementRule.
+public final class HashRing implements PlacementRule, Placement {
   /**
    * The usual number of virtual nodes. With it the fullest of ten nodes nearly always owns less
    * than 1.17 times its share.
@@ -44,7 +45,7 @@ public final class HashRing implements PlacementRule {
   }
 
   /** Returns a ring of today's hash with {@link #VIRTUAL_NODES} for each unit of weight. */
-  public static HashRing of(Collection<RingMember> members) {
+  public static HashRing of(Collection<? extends WeightedNode> members) {
     return of(TokenHash.MURMUR3_X64_128, members, VIRTUAL_NODES);
   }
 
@@ -55,13 +56,17 @@ public final class HashRing implements PlacementRule {
    * @param members at least one, each node once
    * @param virtualNodes for each unit of weight, at least 1
    */
-  public static HashRing of(TokenHash hash, Collection<RingMember> members, int virtualNodes) {
+  public static HashRing of(
+      TokenHash hash, Collection<? extends WeightedNode> members, int virtualNodes) {
     return of(hash, members, virtualNodes, (node, i) -> hash.tokenOf(nameOf(node, i)));
   }
 
   /** Returns a ring with given tokens, so that tests can make them collide. */
   static HashRing of(
-      TokenHash hash, Collection<RingMember> members, int virtualNodes, VirtualNodeTokens tokens) {
+      TokenHash hash,
+      Collection<? extends WeightedNode> members,
+      int virtualNodes,
+      VirtualNodeTokens tokens) {
     List<RingMember> sorted = RingMember.sorted(members);
     long count = sorted.stream().mapToLong(RingMember::weight).sum() * virtualNodes;
     if (virtualNodes < 1 || count > PLACES_MAX) {

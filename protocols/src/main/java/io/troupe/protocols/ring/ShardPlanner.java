@@ -39,7 +39,7 @@ public record ShardPlanner(KeySpace keys, int replicas) {
   }
 
   /** Returns the first table, of epoch 1. */
-  public ShardPlan first(Collection<RingMember> members) {
+  public ShardPlan first(Collection<? extends WeightedNode> members) {
     HashRing ring = HashRing.of(keys.hash(), members, HashRing.VIRTUAL_NODES);
     int placed = Math.min(replicas, ring.members().size());
     List<List<NodeId>> wished =
@@ -55,7 +55,7 @@ public record ShardPlanner(KeySpace keys, int replicas) {
    * @param members who takes part from now on; whoever is not among them loses all it holds
    * @throws IllegalArgumentException if {@code current} is of another key space
    */
-  public ShardPlan next(Collection<RingMember> members, ShardTable current) {
+  public ShardPlan next(Collection<? extends WeightedNode> members, ShardTable current) {
     if (!current.keys().equals(keys)) {
       throw new IllegalArgumentException(
           "a table over " + current.keys() + " cannot become one over " + keys);
@@ -64,7 +64,7 @@ public record ShardPlanner(KeySpace keys, int replicas) {
   }
 
   /** Returns what no plan for these members can do as asked. */
-  public PlacementReport report(Collection<RingMember> members) {
+  public PlacementReport report(Collection<? extends WeightedNode> members) {
     List<RingMember> sorted = RingMember.sorted(members);
     int placed = Math.min(replicas, sorted.size());
     Racks racks = Racks.of(sorted);

@@ -9,7 +9,10 @@ public sealed interface RegisterEvent {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);
 
-  /** Has one method for each event. */
+  /**
+   * Has one method for each event. A default method does nothing: it is for handlers that only
+   * watch. A handler that acts on events must override all methods.
+   */
   interface Handler {
     void onPromised(Promised event);
 
@@ -21,7 +24,7 @@ public sealed interface RegisterEvent {
 
     void onRoundsReserved(RoundsReserved event);
 
-    void onStandingChanged(StandingChanged event);
+    default void onStandingChanged(StandingChanged event) {}
   }
 
   /** An acceptor will accept nothing below {@code ballot} for this key. */

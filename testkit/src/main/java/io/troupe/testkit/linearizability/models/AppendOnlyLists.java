@@ -3,6 +3,7 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
+import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.HashSet;
 import java.util.List;
@@ -78,5 +79,11 @@ public record AppendOnlyLists<K, V>()
     return input ->
         Optional.of(input)
             .filter(it -> !(it instanceof Append<K, V> append) || read.contains(append.value));
+  }
+
+  @Deprecated
+  @Override
+  public boolean isObserver(Input<K, V> input, Outcome<Output<V>> outcome) {
+    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.testkit.linearizability.models;
 
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.OperationOutcome;
+import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 
 /** A number, 0 at first. */
@@ -45,5 +46,11 @@ public record Counter() implements Model<Long, Counter.Input, Counter.Output> {
   @Override
   public boolean isObserver(Input input, OperationOutcome<Output> outcome) {
     return input instanceof Read;
+  }
+
+  @Deprecated
+  @Override
+  public boolean isObserver(Input input, Outcome<Output> outcome) {
+    return isObserver(input, outcome.toOperationOutcome());
   }
 }

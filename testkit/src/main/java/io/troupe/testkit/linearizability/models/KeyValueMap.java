@@ -3,6 +3,7 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
+import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.List;
 import java.util.Optional;
@@ -125,5 +126,11 @@ public record KeyValueMap<K, V>()
   public Optional<Input<K, V>> unconditional(Input<K, V> input) {
     return Optional.of(input instanceof Cas<K, V> cas ? new Put<>(cas.key, cas.update) : input)
         .filter(changes -> !(changes instanceof Get));
+  }
+
+  @Deprecated
+  @Override
+  public boolean isObserver(Input<K, V> input, Outcome<Output<V>> outcome) {
+    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -3,6 +3,7 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
+import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.List;
 import java.util.Optional;
@@ -113,5 +114,11 @@ public record Register<V>() implements Model<Optional<V>, Register.Input<V>, Reg
   public Optional<Input<V>> unconditional(Input<V> input) {
     return Optional.of(input instanceof Cas<V> cas ? new Write<>(cas.update) : input)
         .filter(Write.class::isInstance);
+  }
+
+  @Deprecated
+  @Override
+  public boolean isObserver(Input<V> input, Outcome<Output<V>> outcome) {
+    return isObserver(input, outcome.toOperationOutcome());
   }
 }
