@@ -130,6 +130,7 @@ public record KeyValueMap<K, V>()
 
   @Deprecated
   @Override
+  @SuppressWarnings("InlineMeSuggester") // Its annotation would be a dependency of users.
   public boolean isObserver(Input<K, V> input, Outcome<Output<V>> outcome) {
     return isObserver(input, outcome.toOperationOutcome());
   }
