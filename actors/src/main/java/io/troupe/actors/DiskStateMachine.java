@@ -1,6 +1,7 @@
 package io.troupe.actors;
 
 import java.io.InputStream;
+import java.util.function.Consumer;
 
 /**
  * A state machine that keeps its state on disk, so that it may be larger than memory. After a start
@@ -10,7 +11,10 @@ import java.io.InputStream;
  * <p>The group's log is the state's log, too: the machine need not sync anything. It says how far
  * its state would survive a crash, and the log is kept from there on.
  *
- * <p>What {@link StateMachine} says holds here as well, except that a call may wait for the disk.
+ * <p>What {@link StateMachine} says holds here as well, except that a call may wait for the disk,
+ * and may say that the disk has failed by throwing {@code JournalException.Unavailable}. The
+ * replica stops then, and starts again after a pause with a new machine. The supplier of machines
+ * may throw the same.
  */
 public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
   /**
@@ -49,4 +53,11 @@ public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
 
   /** Deletes the state, because the group was destroyed. Called last, and again after a restart. */
   void destroy();
+
+  /**
+   * Takes what stops this machine's replica, as if a call had thrown the exception that it is
+   * given. It is for a state that fails between calls, and may be used by any thread. Called once,
+   * before the first command.
+   */
+  default void watch(Consumer<RuntimeException> onFailure) {}
 }

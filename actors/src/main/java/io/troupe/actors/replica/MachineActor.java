@@ -6,6 +6,7 @@ import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.spi.FrameCommands;
+import io.troupe.persistence.JournalException;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import java.io.IOException;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
  * and whether the other replicas throw too is not known here. People may decide to leave it out on
  * all. A query that throws changed nothing: only its asker is told, or else one bad query would
  * stop one leader after the other.
+ *
+ * <p>A state on disk that fails, in whichever call, stops the replica: for a pause if the disk has
+ * failed, for good if the state is damaged.
  *
  * <p>Those who wait for what is not carried out any more are told that it is unknown.
  */
@@ -89,6 +93,7 @@ final class MachineActor<C, Q, R> {
     this.onDisk = machine instanceof DiskStateMachine<C, Q, R> disk ? disk : null;
     if (onDisk != null) {
       snapshots.tell(new SnapshotCommand.OnDisk(context.getSelf()));
+      onDisk.watch(thrown -> replica.tell(failure("keeping its state", thrown)));
     }
   }
 
@@ -108,10 +113,16 @@ final class MachineActor<C, Q, R> {
         context ->
             Behaviors.withStash(
                 MAX_STASHED,
-                stash ->
-                    new MachineActor<>(
+                stash -> {
+                  try {
+                    return new MachineActor<>(
                             group, skippedIndexes, replica, snapshots, done, context, stash)
-                        .applying()));
+                        .applying();
+                  } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
+                    replica.tell(failure("opening its state", thrown));
+                    return failed();
+                  }
+                }));
   }
 
   private Behavior<MachineCommand> applying() {
@@ -199,7 +210,7 @@ final class MachineActor<C, Q, R> {
   }
 
   /** The behavior after a failure, until the replica, which was told, stops this actor. */
-  private Behavior<MachineCommand> failed() {
+  private static Behavior<MachineCommand> failed() {
     return Behaviors.receive(MachineCommand.class)
         .onAnyMessage(
             late -> {
@@ -233,6 +244,9 @@ final class MachineActor<C, Q, R> {
         apply(frame, bytes, waiting);
       } catch (RuntimeException | Error thrown) {
         message.giveUpAfter(applied, "the state machine failed at index " + (applied + 1));
+        if (isOfDisk(thrown)) {
+          return fail("applying index " + (applied + 1), thrown);
+        }
         return fail(
             String.format(
                 "applying index %d; deploy one that handles this command, or leave it out on all"
@@ -293,7 +307,15 @@ final class MachineActor<C, Q, R> {
   }
 
   private Behavior<MachineCommand> onQuery(MachineCommand.Query message) {
-    message.questions().forEach(this::answer);
+    List<MachineCommand.Question> questions = message.questions();
+    for (int next = 0; next < questions.size(); next++) {
+      try {
+        answer(questions.get(next));
+      } catch (JournalException thrown) {
+        new MachineCommand.Query(questions.subList(next, questions.size())).giveUp(STOPPED);
+        return fail("answering a query at index " + applied, thrown);
+      }
+    }
     return Behaviors.same();
   }
 
@@ -306,6 +328,9 @@ final class MachineActor<C, Q, R> {
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (RuntimeException | Error thrown) {
+      if (isOfDisk(thrown)) {
+        throw thrown;
+      }
       LOG.warn("group {}: the state machine threw on a query at index {}", group, applied, thrown);
       question.replyTo().unknown("the state machine threw on this query: " + thrown);
       return;
@@ -329,7 +354,12 @@ final class MachineActor<C, Q, R> {
   /** A state on disk is its own snapshot, as far as it would survive a crash. */
   private Behavior<MachineCommand> compactIfDurable() {
     if (wantsCompaction && onDisk != null) {
-      long durable = Math.min(applied, onDisk.durableIndex());
+      long durable;
+      try {
+        durable = Math.min(applied, onDisk.durableIndex());
+      } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
+        return fail("storing the state at index " + applied, thrown);
+      }
       if (durable > compactable) {
         wantsCompaction = false;
         compactable = durable;
@@ -355,8 +385,12 @@ final class MachineActor<C, Q, R> {
   private Behavior<MachineCommand> onRestore(MachineCommand.Restore message) {
     if (onDisk != null && onDisk.appliedIndex() >= message.position().index()) {
       applied = message.position().index();
-      if (onDisk.durableIndex() >= applied) { // else a crash could take the state away
-        snapshots.tell(new SnapshotCommand.Prune(applied + 1, 0));
+      try {
+        if (onDisk.durableIndex() >= applied) { // else a crash could take the state away
+          snapshots.tell(new SnapshotCommand.Prune(applied + 1, 0));
+        }
+      } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
+        return fail("storing the state at index " + applied, thrown);
       }
       replica.tell(new ReplicaCommand.StateRestored());
       return Behaviors.same();
@@ -371,8 +405,25 @@ final class MachineActor<C, Q, R> {
   }
 
   private Behavior<MachineCommand> fail(String doing, Throwable thrown) {
-    String who = thrown instanceof IOException ? "the replica" : "the state machine";
-    replica.tell(new ReplicaCommand.Failed(who + " failed " + doing, thrown, true));
+    if (isOfDisk(thrown)) {
+      replica.tell(failure(doing, thrown));
+    } else {
+      String who = thrown instanceof IOException ? "the replica" : "the state machine";
+      replica.tell(new ReplicaCommand.Failed(who + " failed " + doing, thrown, true));
+    }
     return failed();
+  }
+
+  /** Returns whether a state on disk has failed, whatever the command or query was. */
+  private boolean isOfDisk(Throwable thrown) {
+    return onDisk != null
+        && (thrown instanceof JournalException.Unavailable
+            || thrown instanceof JournalException.Damaged);
+  }
+
+  /** A disk that fails may work again; damage stays. */
+  private static ReplicaCommand.Failed failure(String doing, Throwable thrown) {
+    boolean mayPass = thrown instanceof JournalException.Unavailable;
+    return new ReplicaCommand.Failed("the state machine failed " + doing, thrown, !mayPass);
   }
 }

@@ -230,7 +230,18 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
 
   private Behavior<SnapshotCommand> onRestore(SnapshotCommand.Restore command) {
     LogPosition position = command.position();
-    try (DurableFile file = files.open(position)) {
+    DurableFile opened;
+    try {
+      opened = files.open(position);
+    } catch (CorruptFileException | NoSuchFileException lasting) {
+      command.replyTo().tell(new MachineCommand.RestoreFailed(position, lasting));
+      return this;
+    } catch (IOException failed) {
+      String what = files.path(position) + " cannot be read now";
+      setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
+      return this;
+    }
+    try (DurableFile file = opened) {
       command.machine().restore(files.machineState(file, position));
       command.replyTo().tell(new MachineCommand.Restored(position));
     } catch (OutOfMemoryError memory) {

@@ -23,7 +23,12 @@ final class ShardResource {
         .shards()
         .thenApply(
             shards ->
-                Json.ok(ShardsView.of(store.placement().orElseThrow(), shards.all(), troupe)));
+                Json.ok(
+                    ShardsView.of(
+                        store.placement().orElseThrow(),
+                        shards.all(),
+                        troupe,
+                        store.health().orElseThrow())));
   }
 
   /** Has a node give up its shards. 200 when that is decided, 409 if refused, 504 if unknown. */
@@ -40,7 +45,9 @@ final class ShardResource {
     return change
         .thenCombine(
             store.shards(),
-            (placement, shards) -> Json.ok(ShardsView.of(placement, shards.all(), troupe)))
+            (placement, shards) ->
+                Json.ok(
+                    ShardsView.of(placement, shards.all(), troupe, store.health().orElseThrow())))
         .exceptionally(failure -> Problem.notChanged("Nothing changed", failure));
   }
 }

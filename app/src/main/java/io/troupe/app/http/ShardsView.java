@@ -43,7 +43,7 @@ public record ShardsView(
       @JsonProperty("drained") boolean isDrained,
       @JsonProperty("reachable") boolean isReachable) {}
 
-  static ShardsView of(Placement placement, List<Shard> shards, Troupe troupe) {
+  static ShardsView of(Placement placement, List<Shard> shards, Troupe troupe, Health health) {
     Map<NodeId, Integer> leads = new HashMap<>();
     shards.forEach(shard -> shard.leader().ifPresent(node -> leads.merge(node, 1, Integer::sum)));
     Map<NodeId, RingMember> members = new HashMap<>();
@@ -63,10 +63,6 @@ public record ShardsView(
               placement.drained().contains(node),
               troupe.isReachable(node)));
     }
-    return new ShardsView(
-        shards.size(),
-        placement.moves().size(),
-        nodes,
-        Health.of(placement, troupe::isReachable).problems());
+    return new ShardsView(shards.size(), placement.moves().size(), nodes, health.problems());
   }
 }

@@ -253,7 +253,7 @@ public final class Database implements AutoCloseable {
             }
             open.write(batch, UNSYNCED);
           } catch (DBException e) {
-            String culprit = culprit();
+            String culprit = EngineErrors.isOfDisk(e) ? "" : culprit();
             if (culprit.isEmpty()) {
               throw e;
             }
@@ -340,13 +340,16 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Reads, and reports any exception of the two engines as damage. */
+  /** Reads, and reports any exception of the two engines as damage, unless the disk has failed. */
   <T extends @Nullable Object> T reading(Supplier<T> read) {
     try {
       return read.get();
     } catch (JournalException e) {
       throw e;
     } catch (RuntimeException e) {
+      if (EngineErrors.isOfDisk(e)) {
+        throw new JournalException.Unavailable(path + " cannot be read now (" + e + ")", e);
+      }
       throw JournalDamage.in(path, "cannot be read (" + e + ")" + culprit());
     }
   }

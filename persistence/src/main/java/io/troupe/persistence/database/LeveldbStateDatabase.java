@@ -104,7 +104,16 @@ final class LeveldbStateDatabase implements StateDatabase {
             value.ifPresentOrElse(
                 bytes -> puts.put(key, CheckedValue.seal(key, CheckedValue.head(0, 0), bytes)),
                 () -> puts.delete(key)));
-    database.write(List.of(puts));
+    try {
+      database.write(List.of(puts));
+    } catch (JournalException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      String what = "takes no changes (" + e + ")";
+      throw EngineErrors.isCorruption(e)
+          ? JournalDamage.in(database.path(), what)
+          : new JournalException.Unavailable(database.path() + " " + what, e);
+    }
   }
 
   @Override
@@ -179,6 +188,7 @@ final class LeveldbStateDatabase implements StateDatabase {
       return false;
     }
     Directories.sync(database.path());
+    database.requireOpen(); // a later opening deletes the logs, and their changes with them
     return true;
   }
 

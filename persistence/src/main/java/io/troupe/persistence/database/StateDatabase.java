@@ -17,6 +17,11 @@ import java.util.function.BiConsumer;
  * also so when its newest tables are missing, which is logged as a warning. So the user of this
  * class writes into each batch how far its log was applied, and after a start applies what follows.
  *
+ * <p>A call throws {@link io.troupe.persistence.JournalException.Damaged} if a file is missing or
+ * altered, and {@link io.troupe.persistence.JournalException.Unavailable} or an {@link IOException}
+ * if the disk fails or the database is closed. After the disk has failed, close the database and
+ * open it again: it is then as after a crash.
+ *
  * <p>Threads: any. Reads see all writes that have returned.
  */
 public interface StateDatabase extends AutoCloseable {

@@ -10,25 +10,43 @@ import java.util.stream.IntStream;
 
 /**
  * Says what is degraded in the sharded store, as one node sees it. It goes by the nodes that this
- * one hears: a replica that has stopped on a node that lives is in that node's log, not here.
+ * one hears, and by the state on its own disk.
  *
  * @param away the nodes that hold shards, or shall, and are not heard
  * @param unavailable the shards that have no majority without them
  * @param degraded the other shards that lack a replica
  * @param canMove whether the ring group has a majority, without which no shard begins to move
  * @param report what the racks and weights of the members do not allow
+ * @param here what is wrong with the state on this node's disk
  */
 public record Health(
     List<NodeId> away,
     List<Integer> unavailable,
     List<Integer> degraded,
     boolean canMove,
-    PlacementReport report) {
+    PlacementReport report,
+    List<String> here) {
 
   public Health {
     away = List.copyOf(away);
     unavailable = List.copyOf(unavailable);
     degraded = List.copyOf(degraded);
+    here = List.copyOf(here);
+  }
+
+  /** Makes the health of a store whose disks are in order. */
+  public Health(
+      List<NodeId> away,
+      List<Integer> unavailable,
+      List<Integer> degraded,
+      boolean canMove,
+      PlacementReport report) {
+    this(away, unavailable, degraded, canMove, report, List.of());
+  }
+
+  /** Returns the same, with what is wrong with the state on this node's disk. */
+  public Health with(List<String> problemsHere) {
+    return new Health(away, unavailable, degraded, canMove, report, problemsHere);
   }
 
   /** Returns the health of the shards that are placed like this. */
@@ -52,7 +70,7 @@ public record Health(
 
   /** Returns a line for each thing that is wrong, or none if all is well. */
   public List<String> problems() {
-    List<String> problems = new ArrayList<>();
+    List<String> problems = new ArrayList<>(here);
     if (!away.isEmpty()) {
       problems.add("nodes that are away: " + away);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -60,6 +61,7 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
   private final List<Shard> shards;
   private final Part[] parts;
   private final boolean[] isChanging;
+  private final Function<Placement, Health> health;
   private final HealthLog healthLog;
   private Placement placement;
 
@@ -73,6 +75,7 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
     this.placement = setup.placement();
     this.parts = setup.parts().toArray(Part[]::new);
     this.isChanging = new boolean[parts.length];
+    this.health = setup.health();
     this.healthLog = new HealthLog(self);
     timers.startTimerWithFixedDelay(new Look(), INTERVAL);
   }
@@ -89,7 +92,8 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
       StoreSettings settings,
       List<Shard> shards,
       List<Part> parts,
-      Placement placement) {}
+      Placement placement,
+      Function<Placement, Health> health) {}
 
   static Behavior<Event> create(Setup setup) {
     return Behaviors.setup(
@@ -115,7 +119,7 @@ final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
   }
 
   private Behavior<Event> onLook() {
-    healthLog.look(Health.of(placement, troupe::isReachable));
+    healthLog.look(health.apply(placement));
     return look();
   }
 

@@ -7,7 +7,6 @@ import io.troupe.actors.Group;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.spi.Surroundings;
-import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
@@ -19,8 +18,6 @@ import io.troupe.sharding.ring.RingNode;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.Reply;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +49,7 @@ public final class ShardedStore implements Extension {
   private final Surroundings surroundings;
   private final LocalNode.Joined self;
   private final StoreSettings settings;
-  private final StateDatabase database;
+  private final ShardDatabase database;
   private final News news = new News();
 
   /** Bytes of writes that are larger than a message, and not done. */
@@ -79,15 +76,8 @@ public final class ShardedStore implements Extension {
     this.settings = StoreSettings.read(system.settings().config());
     this.uploadBytes = new Semaphore(settings.mostUploadBytes());
     this.self = LocalNode.join(system);
-    try {
-      this.database =
-          surroundings.openStates(
-              Troupe.get(system).directory("shards"),
-              settings.useNative(),
-              settings.writeBufferBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    this.database =
+        new ShardDatabase(surroundings, Troupe.get(system).directory("shards"), settings);
     Adapter.toClassic(system).registerOnTermination(database::close);
     RingNode.start(system, self, this::onPlacement);
   }
@@ -153,7 +143,11 @@ public final class ShardedStore implements Extension {
 
   /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */
   public Optional<Health> health() {
-    return placement().map(now -> Health.of(now, Troupe.get(system)::isReachable));
+    return placement().map(this::healthOf);
+  }
+
+  private Health healthOf(Placement now) {
+    return Health.of(now, Troupe.get(system)::isReachable).with(database.problems());
   }
 
   private void onPlacement(RingNode ring, Placement now) {
@@ -177,7 +171,7 @@ public final class ShardedStore implements Extension {
       boolean hasReplica =
           nodes.contains(self.node())
               || Troupe.get(system).hasReplica(new GroupId(NAME + number))
-              || new Transfer(new ShardKeys(number), database).hasState();
+              || database.hasState(number);
       all.add(start(number, keys.shards(), nodes, hasReplica, !first.moved().contains(number)));
       parts.add(new PlacementActor.Part(hasReplica, hasReplica ? List.of() : nodes));
     }
@@ -190,7 +184,14 @@ public final class ShardedStore implements Extension {
     return system.systemActorOf(
         PlacementActor.create(
             new PlacementActor.Setup(
-                self.node(), Troupe.get(system), ring, settings, all, parts, first)),
+                self.node(),
+                Troupe.get(system),
+                ring,
+                settings,
+                all,
+                parts,
+                first,
+                this::healthOf)),
         "troupe-placement",
         Props.empty());
   }
@@ -198,18 +199,20 @@ public final class ShardedStore implements Extension {
   private Shard start(
       int number, int count, List<NodeId> nodes, boolean hasReplica, boolean isFirst) {
     News shardNews = new News();
-    Durability durability = Durability.atOpening(database, number);
     ReplicatedGroup<Command, Query, Reply> description =
         ReplicatedGroup.onDisk(
             NAME + number,
             () ->
-                new ShardMachine(
-                    database,
+                database.machine(
                     number,
-                    count,
-                    durability,
-                    settings.mostUnwrittenBytes(count),
-                    () -> tell(shardNews)),
+                    (opened, durability) ->
+                        new ShardMachine(
+                            opened,
+                            number,
+                            count,
+                            durability,
+                            settings.mostUnwrittenBytes(count),
+                            () -> tell(shardNews))),
             new ProtobufCodec<>(Command.parser()),
             new ProtobufCodec<>(Query.parser()),
             new ProtobufCodec<>(Reply.parser()));

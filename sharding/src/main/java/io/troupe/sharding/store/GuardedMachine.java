@@ -1,0 +1,121 @@
+package io.troupe.sharding.store;
+
+import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.FrozenState;
+import io.troupe.sharding.store.proto.Command;
+import io.troupe.sharding.store.proto.Query;
+import io.troupe.sharding.store.proto.Reply;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.Consumer;
+
+/**
+ * A shard's machine, bound to one {@link Opening} of the database. It tells the {@link
+ * ShardDatabase} of each failure that it meets, and does nothing more once any shard has met one.
+ */
+final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
+  private final ShardDatabase database;
+  private final Opening opening;
+  private final int shard;
+  private final ShardMachine machine;
+
+  GuardedMachine(ShardDatabase database, Opening opening, int shard, ShardMachine machine) {
+    this.database = database;
+    this.opening = opening;
+    this.shard = shard;
+    this.machine = machine;
+  }
+
+  @Override
+  public void watch(Consumer<RuntimeException> onFailure) {
+    opening.watch(shard, onFailure);
+  }
+
+  @Override
+  public Reply apply(Command command, long index) {
+    return database.guarded(opening, () -> machine.apply(command, index));
+  }
+
+  @Override
+  public Reply query(Query query) {
+    return database.guarded(opening, () -> machine.query(query));
+  }
+
+  @Override
+  public long appliedIndex() {
+    return machine.appliedIndex();
+  }
+
+  @Override
+  public void commit(long index) {
+    run(() -> machine.commit(index));
+  }
+
+  @Override
+  public long durableIndex() {
+    return database.guarded(opening, machine::durableIndex);
+  }
+
+  @Override
+  public void destroy() {
+    run(machine::destroy);
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    database.guarded(
+        opening,
+        () -> {
+          machine.restore(snapshot);
+          return true;
+        });
+  }
+
+  @Override
+  public FrozenState freeze() {
+    FrozenState frozen = database.guarded(opening, machine::freeze);
+    return new FrozenState() {
+      @Override
+      public InputStream newStream() throws IOException {
+        return new GuardedStream(frozen.newStream());
+      }
+
+      @Override
+      public void close() {
+        frozen.close();
+      }
+    };
+  }
+
+  private void run(Runnable call) {
+    database.guarded(
+        opening,
+        () -> {
+          call.run();
+          return true;
+        });
+  }
+
+  /** A frozen state on its way to another replica. */
+  private final class GuardedStream extends FilterInputStream {
+    private GuardedStream(InputStream state) {
+      super(state);
+    }
+
+    @Override
+    public int read() throws IOException {
+      return database.guarded(opening, () -> in.read());
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      return database.guarded(opening, () -> in.read(into, offset, length));
+    }
+
+    @Override
+    public long skip(long bytes) throws IOException {
+      return database.guarded(opening, () -> in.skip(bytes));
+    }
+  }
+}
