@@ -481,7 +481,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The tests that take minutes of real time, and only those; see docs/testing.md. -->
+    <!-- The tests that take minutes of real time, and only those; see docs/internals/testing.md. -->
     <profile>
       <id>soak</id>
       <properties>

@@ -36,7 +36,7 @@
       <artifactId>troupe-persistence</artifactId>
     </dependency>
 
-    <!-- The trials run real nodes with its multijvm package; see docs/adr/0008. -->
+    <!-- The trials run real nodes with its multijvm package; see docs/internals/design.md. -->
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-testkit</artifactId>

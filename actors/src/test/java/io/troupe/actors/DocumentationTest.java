@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,11 +20,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The links between the project's pages, and the tests that they name. */
+/** Checks the links to and between the project's pages, and the code and tests that they show. */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
 
   private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!https?:|#)([^)#\\s]+)");
+
+  private static final Pattern LINK_TO_HEADING =
+      Pattern.compile("]\\((?!https?:)([^)#\\s]*)#([^)\\s]+)\\)");
+
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+
+  private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
 
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
 
@@ -51,6 +61,47 @@ class DocumentationTest {
   void every_relative_link_leads_somewhere(Path page) {
     assertThat(RELATIVE_LINK.matcher(read(page)).results().map(link -> link.group(1)))
         .allSatisfy(link -> assertThat(page.resolveSibling(link)).exists());
+  }
+
+  @ParameterizedTest
+  @MethodSource("pages")
+  void every_link_to_a_heading_finds_it(Path page) {
+    assertThat(LINK_TO_HEADING.matcher(read(page)).results())
+        .allSatisfy(
+            link ->
+                assertThat(
+                        anchors(
+                            link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1))))
+                    .as(link.group())
+                    .contains(link.group(2)));
+  }
+
+  @Test
+  void every_page_that_a_source_or_a_configuration_names_exists() throws IOException {
+    for (Path file : sources()) {
+      assertThat(NAMED_PAGE.matcher(read(file)).results().map(MatchResult::group))
+          .as(file.toString())
+          .allSatisfy(page -> assertThat(ROOT.resolve(page)).exists());
+    }
+  }
+
+  /** Indentation and line breaks may differ. */
+  @Test
+  void all_java_code_on_the_pages_is_from_a_compiled_source() throws IOException {
+    List<String> code =
+        sources().stream()
+            .filter(file -> file.toString().endsWith(".java"))
+            .map(file -> withoutSpace(read(file)))
+            .toList();
+
+    for (Path page : pages()) {
+      for (MatchResult block : JAVA_BLOCK.matcher(read(page)).results().toList()) {
+        String shown = withoutSpace(block.group(1));
+        assertThat(code.stream().anyMatch(source -> source.contains(shown)))
+            .as("%s shows code that no source has:%n%s", page, block.group(1))
+            .isTrue();
+      }
+    }
   }
 
   /** The example's own build compiles and tests them. */
@@ -88,7 +139,7 @@ class DocumentationTest {
   void every_test_that_the_map_of_traps_names_exists() throws IOException {
     Map<String, String> sources = testSources();
 
-    assertThat(NAMED_TEST.matcher(read(ROOT.resolve("docs/traps.md"))).results())
+    assertThat(NAMED_TEST.matcher(read(ROOT.resolve("docs/internals/traps.md"))).results())
         .hasSizeGreaterThan(50)
         .allSatisfy(
             named ->
@@ -99,6 +150,38 @@ class DocumentationTest {
                         source ->
                             assertThat(source)
                                 .contains(method(Optional.ofNullable(named.group(2)).orElse("")))));
+  }
+
+  /** Returns the anchors that GitHub makes of the headings of a page. */
+  private static List<String> anchors(Path page) {
+    return HEADING
+        .matcher(read(page).replaceAll("(?s)```.*?```", ""))
+        .results()
+        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+        .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
+        .toList();
+  }
+
+  /** Returns the Java, protobuf and configuration files of the modules and the example. */
+  private static List<Path> sources() throws IOException {
+    List<Path> directories =
+        new ArrayList<>(List.of(ROOT.resolve("conf"), ROOT.resolve("examples/bank/src")));
+    try (Stream<Path> top = Files.list(ROOT)) {
+      top.map(module -> module.resolve("src")).filter(Files::isDirectory).forEach(directories::add);
+    }
+    List<Path> sources = new ArrayList<>();
+    for (Path directory : directories) {
+      try (Stream<Path> files = Files.walk(directory)) {
+        files
+            .filter(file -> file.toString().matches(".*\\.(java|proto|conf)"))
+            .forEach(sources::add);
+      }
+    }
+    return sources;
+  }
+
+  private static String withoutSpace(String code) {
+    return code.replaceAll("\\s+", "");
   }
 
   private static String method(String name) {

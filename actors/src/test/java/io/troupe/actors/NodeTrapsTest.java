@@ -16,7 +16,10 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bugs that real systems had, by the names of docs/traps.md: those that one node can show. */
+/**
+ * Bugs that real systems had, by the names of docs/internals/traps.md: those that one node can
+ * show.
+ */
 class NodeTrapsTest {
   @TempDir Path directory;
 

@@ -38,7 +38,7 @@ class ArchitectureTest {
   static void read() throws IOException {
     pictures =
         PICTURE
-            .matcher(Files.readString(Path.of("../docs/architecture.md")))
+            .matcher(Files.readString(Path.of("../docs/internals/architecture.md")))
             .results()
             .map(MatchResult::group)
             .toList();

@@ -21,8 +21,8 @@ import java.util.zip.CRC32C;
  * that a later {@link #write} or {@link #delete} under the same name does not disturb a reader.
  *
  * <p>The content starts at offset 0, and 28 bytes with its length and checksum follow it ({@code
- * docs/format.md}). While a file is being written it is called {@code NAME.N.tmp} in the same
- * directory; {@link #deleteLeftovers} deletes those that a crash has left.
+ * docs/internals/formats.md}). While a file is being written it is called {@code NAME.N.tmp} in the
+ * same directory; {@link #deleteLeftovers} deletes those that a crash has left.
  *
  * <p>Threads: any number may use {@link #readChunk}; each stream belongs to one.
  */

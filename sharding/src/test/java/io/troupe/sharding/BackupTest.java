@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The backup of a whole store, as docs/operations.md describes it. */
+/** The backup of a whole store, as docs/backup.md describes it. */
 class BackupTest {
   private static final List<Integer> ALL = List.of(0, 1, 2);
 

@@ -12,7 +12,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster is founded once, and as most of its founders want it (ADR 17). */
+/** A cluster is founded once, and as most of its founders want it. */
 class FoundingTest {
   @TempDir Path directory;
 

@@ -3,9 +3,9 @@ package io.troupe.actors.common;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Shares a number of bytes among the groups of a node (ADR 29). No user gets more than it leaves
- * free. So one alone may have half of the budget, two a third each, and one that asks for little
- * finds room beside them. Thread-safe.
+ * Shares a number of bytes among the groups of a node. No user gets more than it leaves free. So
+ * one alone may have half of the budget, two a third each, and one that asks for little finds room
+ * beside them. Thread-safe.
  */
 public final class ByteBudget {
   private final AtomicLong usedBytes = new AtomicLong();

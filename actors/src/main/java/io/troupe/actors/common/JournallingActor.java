@@ -22,9 +22,9 @@ import scala.Option;
  * whether starting it again can help.
  *
  * <p>A classic persistent actor, because its {@code persistAllAsync} takes the next write while the
- * last one is under way; the typed {@code EventSourcedBehavior} has one write in flight (ADR 3).
- * Pekko asks for its ids and configuration while it is being constructed: a subclass must be an
- * inner class that has them from the outer one.
+ * last one is under way; the typed {@code EventSourcedBehavior} has one write in flight. Pekko asks
+ * for its ids and configuration while it is being constructed: a subclass must be an inner class
+ * that has them from the outer one.
  */
 public abstract class JournallingActor extends IndependentPersistentActor
     implements RuntimePluginConfig {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 
 /**
- * The deadlines of all groups of a node in one queue, with one timer for the earliest (ADR 29). It
- * holds at most one deadline for each {@link Alarm}. Thread-safe.
+ * The deadlines of all groups of a node in one queue, with one timer for the earliest. It holds at
+ * most one deadline for each {@link Alarm}. Thread-safe.
  */
 public final class Deadlines {
   private static final long MILLI_NANOS = 1_000_000;

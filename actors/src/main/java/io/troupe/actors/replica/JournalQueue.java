@@ -3,9 +3,9 @@ package io.troupe.actors.replica;
 import java.util.ArrayDeque;
 
 /**
- * Bounds what the logs of a node have given to the journal and is not durable yet (ADR 29). A
- * journal that is given too much fails a write, and that stops the replica, whichever group was the
- * busy one. So logs wait here, and take turns with one write each. Thread-safe.
+ * Bounds what the logs of a node have given to the journal and is not durable yet. A journal that
+ * is given too much fails a write, and that stops the replica, whichever group was the busy one. So
+ * logs wait here, and take turns with one write each. Thread-safe.
  */
 public final class JournalQueue {
   /** The bytes that an event counts for beyond its frame. */

@@ -5,9 +5,9 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /**
- * Bounds the logs of all replicas of a node together (ADR 29). When they exceed the budget, the
- * longest is told to shorten itself. So one busy group may have all of it, many get equal parts,
- * and a group that has come to rest gives its part back. No write is refused for it. Thread-safe.
+ * Bounds the logs of all replicas of a node together. When they exceed the budget, the longest is
+ * told to shorten itself. So one busy group may have all of it, many get equal parts, and a group
+ * that has come to rest gives its part back. No write is refused for it. Thread-safe.
  */
 public final class LogBudget {
   /** The part of a log that stays when it is shortened, for followers that are behind. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * The snapshots of one group on this node: one crash-durable file each, named after its position.
  * Each starts with a header, so that a file under a wrong name is noticed; what follows is the
- * machine's ({@code docs/format.md}). Blocks; one thread at a time.
+ * machine's ({@code docs/internals/formats.md}). Blocks; one thread at a time.
  */
 final class SnapshotFiles {
   private static final int MAGIC = 0x5452534E; // "TRSN"

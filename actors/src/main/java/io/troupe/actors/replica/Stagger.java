@@ -1,8 +1,8 @@
 package io.troupe.actors.replica;
 
 /**
- * Spreads the elections of a node's groups at rest over time, when they lose their leaders together
- * (ADR 22). Elections that all run at once all end late, also those that somebody waits for.
+ * Spreads the elections of a node's groups at rest over time, when they lose their leaders
+ * together. Elections that all run at once all end late, also those that somebody waits for.
  * Thread-safe.
  */
 public final class Stagger {

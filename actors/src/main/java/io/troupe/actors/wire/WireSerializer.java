@@ -8,7 +8,8 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 
 /**
  * Serializes what gateways send each other: {@link Envelope} as manifest {@code E} and {@link
- * Hello} as manifest {@code H}. Registered in {@code reference.conf}; see {@code docs/format.md}.
+ * Hello} as manifest {@code H}. Registered in {@code reference.conf}; see {@code
+ * docs/internals/formats.md}.
  */
 public final class WireSerializer extends ProtobufSerializer {
   /** Part of the format: never changes, and no other serializer of a system may have it. */

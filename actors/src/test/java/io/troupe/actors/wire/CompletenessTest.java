@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nothing that can be sent or stored is without a codec, a golden file and a row in the docs. */
 class CompletenessTest {
-  private static final Path DOCS = Path.of("../docs/format.md");
+  private static final Path DOCS = Path.of("../docs/internals/formats.md");
 
   static Stream<Class<?>> everything_that_is_sent_or_stored() {
     return Stream.of(

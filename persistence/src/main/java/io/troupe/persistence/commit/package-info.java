@@ -7,7 +7,8 @@
  * HighWater} how far it is; then it acknowledges all writes of the batch at once. They are read
  * from the log until the {@code Mover} gives LevelDB what is left of an old file.
  *
- * <p>Nothing here knows what the written keys and values mean. Layouts: {@code docs/format.md}.
+ * <p>Nothing here knows what the written keys and values mean. Layouts: {@code
+ * docs/internals/formats.md}.
  */
 @NullMarked
 package io.troupe.persistence.commit;

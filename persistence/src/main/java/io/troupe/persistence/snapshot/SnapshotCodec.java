@@ -19,7 +19,7 @@ import scala.jdk.javaapi.OptionConverters;
  * once.
  *
  * <p>The file has a version, the persistence id, sequence number, timestamp, metadata if there is
- * any, and the state with its serializer id and manifest ({@code docs/format.md}).
+ * any, and the state with its serializer id and manifest ({@code docs/internals/formats.md}).
  */
 final class SnapshotCodec {
   private static final int VERSION = 1;

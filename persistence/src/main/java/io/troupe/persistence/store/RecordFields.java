@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes and reads the fields of records ({@code docs/format.md}): texts and serialized objects.
+ * Writes and reads the fields of records ({@code docs/internals/formats.md}): texts and serialized
+ * objects.
  */
 final class RecordFields {
   private RecordFields() {}

@@ -7,7 +7,7 @@
  * io.troupe.persistence.store.JournalReader} and {@link io.troupe.persistence.store.NewJournal}
  * read and write a whole journal.
  *
- * <p>Layouts: {@code docs/format.md}.
+ * <p>Layouts: {@code docs/internals/formats.md}.
  */
 @NullMarked
 package io.troupe.persistence.store;

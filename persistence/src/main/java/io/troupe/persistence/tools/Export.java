@@ -16,7 +16,7 @@ import java.util.zip.CheckedOutputStream;
 
 /**
  * Writes all that is in a journal as one stream, which {@link Import} reads; the layout is in
- * {@code docs/format.md}. Events that were deleted are left out.
+ * {@code docs/internals/formats.md}. Events that were deleted are left out.
  */
 final class Export implements JournalReader.Visitor {
   static final byte[] MAGIC = "TROUPEEX".getBytes(UTF_8);

@@ -146,7 +146,7 @@ public final class JournalFiles implements AutoCloseable {
   }
 
   /**
-   * Writes all that is stored as a portable stream; see {@code docs/format.md}.
+   * Writes all that is stored as a portable stream; see {@code docs/internals/formats.md}.
    *
    * @return how many events it has
    */

@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** More of the bugs of docs/traps.md: reads, restarts and compaction, size, the end of counters. */
+/**
+ * More of the bugs of docs/internals/traps.md: reads, restarts and compaction, size, the end of
+ * counters.
+ */
 class FurtherTrapsTest {
   @Test
   void r4_reads_that_come_during_a_round_neither_change_it_nor_get_lost() {

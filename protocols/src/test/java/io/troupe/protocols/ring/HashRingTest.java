@@ -130,7 +130,7 @@ class HashRingTest {
     assertThat(balance.maxToShare()).isLessThan(1.2);
   }
 
-  /** The goal of issue 5; the share of the token space, so that keys add no noise. */
+  /** Measures the share of the token space, so that keys add no noise. */
   @Test
   void of_ten_nodes_the_fullest_owns_less_than_1_17_times_its_share_in_95_of_100_rings() {
     double[] fullest =

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What every plan must fulfil, with the numbers of docs/protocols/ring.md. Counts for itself and
+ * What every plan must fulfil, with the numbers of docs/internals/ring.md. Counts for itself and
  * asks nothing of the planner's own parts.
  */
 final class PlanChecks {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ShardPlannerSequenceTest {
   private static final int SOAK_SEEDS = 200;
 
-  /** Equal weights: the goals of issue 5, and the least number of moves by counting. */
+  /** Equal weights: even shares, and the least number of moves by counting. */
   @Test
   void ten_nodes_come_and_go_and_the_table_stays_within_a_percent_and_moves_two_percent_at_most() {
     tenNodesComeAndGo(8);

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the messages of one region to the entities of one shard, and keeps their order (I31, ADR
- * 30). Belongs to the region.
+ * Sends the messages of one region to the entities of one shard, and keeps their order (I31).
+ * Belongs to the region.
  *
  * <p>Messages go to one host at a time, which returns those that it does not deliver. Before any
  * goes to the next host, the node of the last one must say that it has returned them all. If that

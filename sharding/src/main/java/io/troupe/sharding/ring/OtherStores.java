@@ -23,8 +23,8 @@ import org.apache.pekko.pattern.Patterns;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Keeps a node from founding a second store in a Pekko Cluster (ADR 17). A node that knows a store
- * has an actor of a certain name, and a founder asks all other members for that actor. Pekko itself
+ * Keeps a node from founding a second store in a Pekko Cluster. A node that knows a store has an
+ * actor of a certain name, and a founder asks all other members for that actor. Pekko itself
  * answers, so members without Troupe do, too. Nodes of another Pekko Cluster are not asked, and one
  * that has not started its store yet denies it.
  */

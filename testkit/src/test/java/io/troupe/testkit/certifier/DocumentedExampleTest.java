@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The example of docs/testing.md: it compiles, it runs, and the page shows this very code. */
+/** The example of docs/testkit.md: it compiles, it runs, and the page shows this very code. */
 class DocumentedExampleTest {
-  private static final Path PAGE = Path.of("../docs/testing.md");
+  private static final Path PAGE = Path.of("../docs/testkit.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/certifier/DocumentedExampleTest.java");
   private static final String MARK = "  // #example\n";
@@ -68,7 +68,7 @@ class DocumentedExampleTest {
         .certify();
   }
 
-  /** The README's. */
+  /** The one of docs/groups.md. */
   private static class Seats implements StateMachine<String, String, String> {
     final Set<String> taken = new TreeSet<>();
 

@@ -14,11 +14,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's example of a register: it compiles, it runs, and the README shows this code. */
-class ReadmeRegisterTest {
-  private static final Path README = Path.of("../README.md");
+/** The register of docs/groups.md: it compiles, it runs, and the page shows this code. */
+class RegisterExampleTest {
+  private static final Path PAGE = Path.of("../docs/groups.md");
   private static final Path SOURCE =
-      Path.of("src/test/java/io/troupe/actors/ReadmeRegisterTest.java");
+      Path.of("src/test/java/io/troupe/actors/RegisterExampleTest.java");
   private static final String MARK = "  // #example\n";
 
   // #example
@@ -64,12 +64,12 @@ class ReadmeRegisterTest {
   }
 
   @Test
-  void the_readme_shows_this_code() throws IOException {
+  void the_page_shows_this_code() throws IOException {
     String source = Files.readString(SOURCE);
     int from = source.indexOf(MARK) + MARK.length();
     String region = source.substring(from, source.indexOf(MARK, from));
     String example = region.stripTrailing().stripIndent();
 
-    assertThat(Files.readString(README)).contains("```java\n" + example + "\n```\n");
+    assertThat(Files.readString(PAGE)).contains("```java\n" + example + "\n```\n");
   }
 }

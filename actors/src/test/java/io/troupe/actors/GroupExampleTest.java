@@ -22,11 +22,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of the README: it compiles, it runs, and the README shows this very code. */
-class ReadmeExampleTest {
-  private static final Path README = Path.of("../README.md");
+/** The group of docs/groups.md: it compiles, it runs, and the page shows this very code. */
+class GroupExampleTest {
+  private static final Path PAGE = Path.of("../docs/groups.md");
   private static final Path SOURCE =
-      Path.of("src/test/java/io/troupe/actors/ReadmeExampleTest.java");
+      Path.of("src/test/java/io/troupe/actors/GroupExampleTest.java");
   private static final String MARK = "  // #example\n";
 
   // #example
@@ -129,12 +129,12 @@ class ReadmeExampleTest {
   }
 
   @Test
-  void the_readme_shows_this_code() throws IOException {
+  void the_page_shows_this_code() throws IOException {
     String source = Files.readString(SOURCE);
     int from = source.indexOf(MARK) + MARK.length();
     String region = source.substring(from, source.indexOf(MARK, from));
     String example = region.stripTrailing().stripIndent();
 
-    assertThat(Files.readString(README)).contains("```java\n" + example + "\n```\n");
+    assertThat(Files.readString(PAGE)).contains("```java\n" + example + "\n```\n");
   }
 }
