@@ -11,7 +11,10 @@ final class ExitCode {
   /** The command line or a configuration file is wrong. */
   static final int USAGE = 2;
 
-  /** A change may have been carried out, or not. */
+  /** No node could answer. Nothing was done, and it is safe to try again. */
+  static final int UNAVAILABLE = 3;
+
+  /** A write or a change may have been carried out, or not. */
   static final int UNKNOWN = 4;
 
   /** A node or the demo stopped because of an error. */

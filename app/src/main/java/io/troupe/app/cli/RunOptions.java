@@ -74,6 +74,13 @@ final class RunOptions {
       description = "Show also what brings nothing new, e.g. heartbeats. JSON always has it.")
   private boolean routine;
 
+  @Option(
+      names = "--json-version",
+      paramLabel = "N",
+      defaultValue = "${env:TROUPE_JSON_VERSION:-2}",
+      description = "The lines that --json prints: 1 or 2. Default: $TROUPE_JSON_VERSION, else 2.")
+  private int jsonVersion;
+
   /**
    * Checks the options, and returns what to run.
    *
@@ -84,6 +91,9 @@ final class RunOptions {
     if (values.isEmpty() || values.size() > VALUES_MAX) {
       throw CommandFailure.usage(
           "%d VALUEs: name 1 to %d, as in %s x y".formatted(values.size(), VALUES_MAX, command));
+    }
+    if (jsonVersion != 1 && jsonVersion != 2) {
+      throw CommandFailure.usage("--json-version " + jsonVersion + ": use 1 or 2");
     }
     return new RunSettings(
         command + options(),
@@ -98,7 +108,12 @@ final class RunOptions {
     output.show(
         out,
         ink -> RecordingText.of(recording, routine, ink),
-        () -> String.join(System.lineSeparator(), RecordingJson.of(recording)),
+        () ->
+            String.join(
+                System.lineSeparator(),
+                jsonVersion == 1
+                    ? RecordingJson.ofVersionOne(recording)
+                    : RecordingJson.of(recording)),
         () -> RecordingPage.of(recording, routine));
     return recording.good() ? ExitCode.OK : ExitCode.NO;
   }

@@ -2,6 +2,8 @@ package io.troupe.app.cli;
 
 import io.troupe.app.node.NodeStartException;
 import io.troupe.testkit.multijvm.TrialFailure;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -16,19 +18,25 @@ import picocli.CommandLine.Command;
     subcommands = {
       DemoCommand.class,
       StartNodeCommand.class,
+      PutCommand.class,
+      GetCommand.class,
+      DeleteCommand.class,
+      StatusCommand.class,
       GroupCommand.class,
       ShardsCommand.class,
       JournalCommand.class,
       RingCommand.class,
       PaxosCommand.class,
-      RaftCommand.class
+      RaftCommand.class,
+      TortureCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done",
-      "1:the answer is no: no agreement, data lost or damaged",
+      "1:the answer is no: no such key, condition failed, no agreement, data lost or damaged",
       "2:the command line or a configuration file is wrong",
-      "4:a change may have been carried out, or not: look at the status",
+      "3:no node could answer put, get, delete or status; nothing was done, try again",
+      "4:a write or a change may have been carried out, or not: read, or look at the status",
       "5:a node or the demo stopped because of an error"
     },
     footerHeading = "%nStart here:%n",
@@ -38,18 +46,45 @@ import picocli.CommandLine.Command;
       "  curl -X PUT 'http://127.0.0.1:8081/accounts/anna/deposits/1?amount=100'",
       "  curl -X PUT 'http://127.0.0.1:8082/accounts/anna/transfers/2?to=ben&amount=30'",
       "  curl http://127.0.0.1:8083/accounts/ben",
-      "  curl -X PUT http://127.0.0.1:8081/kv/greeting -d hello",
-      "  curl http://127.0.0.1:8082/kv/greeting",
-      "  curl http://127.0.0.1:8083/status",
+      "  ./troupe put greeting hello",
+      "  ./troupe get greeting",
+      "  ./troupe status",
       "  ./troupe group status               who the members are; add, remove, replace them",
       "  ./troupe shards status              which node holds how many shards; drain a node",
       "  ./troupe raft propose x y           watch a group agree, message by message",
       "  ./troupe ring a b c d --join e      see what moves when a node joins"
     })
 public final class TroupeCommand {
-  /** Runs a command line, and returns its exit code. Prints to the given writers only. */
+  private final InputStream valuesIn;
+  private final OutputStream valuesOut;
+
+  /** Creates the command for this process's standard input and output. */
+  public TroupeCommand() {
+    this(System.in, System.out);
+  }
+
+  TroupeCommand(InputStream valuesIn, OutputStream valuesOut) {
+    this.valuesIn = valuesIn;
+    this.valuesOut = valuesOut;
+  }
+
+  /** Returns where {@code put} reads a value, byte for byte. */
+  InputStream valuesIn() {
+    return valuesIn;
+  }
+
+  /** Returns where {@code get} writes a value, byte for byte. */
+  OutputStream valuesOut() {
+    return valuesOut;
+  }
+
+  /** Runs a command line, and returns its exit code. All text goes to the given writers. */
   public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-    return new CommandLine(new TroupeCommand())
+    return new TroupeCommand().execute(out, err, arguments);
+  }
+
+  int execute(PrintWriter out, PrintWriter err, String... arguments) {
+    return new CommandLine(this)
         .setOut(out)
         .setErr(err)
         .setUsageHelpWidth(100)

@@ -16,12 +16,38 @@ public final class RecordingJson {
 
   private RecordingJson() {}
 
+  /**
+   * Returns the lines of version 2, each also with the fields of version 1 whose names are free.
+   */
   public static List<String> of(Recording recording) {
     List<String> lines = new ArrayList<>();
-    lines.add(begin(recording).toString());
-    recording.events().forEach(event -> lines.add(JSON.valueToTree(event).toString()));
-    lines.add(end(recording).toString());
+    VersionOneFields older = new VersionOneFields();
+    lines.add(merged(begin(recording), VersionOneFields.ofBegin(recording)));
+    recording
+        .events()
+        .forEach(event -> lines.add(merged(JSON.valueToTree(event), event.accept(older))));
+    lines.add(
+        merged(
+            end(JSON.createObjectNode().put("event", "End"), recording), VersionOneFields.ofEnd()));
     return lines;
+  }
+
+  /**
+   * Returns the lines of version 1, in which {@code what} is always the kind of a line, and {@code
+   * text} is a string.
+   */
+  public static List<String> ofVersionOne(Recording recording) {
+    List<String> lines = new ArrayList<>();
+    VersionOneFields fields = new VersionOneFields();
+    lines.add(VersionOneFields.ofBegin(recording).toString());
+    recording.events().forEach(event -> lines.add(event.accept(fields).toString()));
+    lines.add(end(VersionOneFields.ofEnd(), recording).toString());
+    return lines;
+  }
+
+  private static String merged(ObjectNode line, ObjectNode more) {
+    more.properties().forEach(field -> line.putIfAbsent(field.getKey(), field.getValue()));
+    return line.toString();
   }
 
   private static ObjectNode begin(Recording recording) {
@@ -35,12 +61,8 @@ public final class RecordingJson {
     return json;
   }
 
-  private static ObjectNode end(Recording recording) {
-    ObjectNode json =
-        JSON.createObjectNode()
-            .put("event", "End")
-            .put("good", recording.good())
-            .put("verdict", recording.verdict());
+  private static ObjectNode end(ObjectNode json, Recording recording) {
+    json.put("good", recording.good()).put("verdict", recording.verdict());
     ArrayNode tables = json.putArray("tables");
     for (Table table : recording.results()) {
       ArrayNode rows = tables.addObject().put("title", table.title()).putArray("rows");

@@ -2,17 +2,12 @@ package io.troupe.app.trial;
 
 import io.troupe.app.show.Screen;
 import io.troupe.app.trial.Audit.Verdict;
-import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The demo: accounts on three nodes, transfers between them, one node killed with {@code kill -9},
@@ -25,7 +20,7 @@ public final class Demo {
   private static final Duration BUSINESS = Duration.ofSeconds(3);
 
   private final Screen screen;
-  private final Path directory = createDirectory();
+  private final Path directory = TrialDirectory.create("demo");
   private final LocalCluster cluster;
   private final Accounts accounts;
 
@@ -44,7 +39,7 @@ public final class Demo {
    * Runs it; all nodes are gone afterwards.
    *
    * @return whether all money and all acknowledged transfers are there
-   * @throws TrialFailure if it could not go on
+   * @throws io.troupe.testkit.multijvm.TrialFailure if it could not go on
    */
   public boolean run() {
     screen.say("Three nodes on this machine, one JVM each; data and logs in " + directory);
@@ -65,7 +60,7 @@ public final class Demo {
       }
     }
     if (verdict.isGood()) {
-      deleteDirectory();
+      TrialDirectory.delete(directory);
     } else {
       screen.say("LOST, or made twice: " + verdict.wrong());
       screen.say("Data and logs are kept in " + directory);
@@ -170,24 +165,6 @@ public final class Demo {
             verdict.acknowledged() - verdict.wrong().size(),
             verdict.acknowledged()));
     return verdict;
-  }
-
-  private static Path createDirectory() {
-    try {
-      return Files.createTempDirectory("troupe-demo-");
-    } catch (IOException e) {
-      throw new TrialFailure("cannot create a temporary directory: " + e.getMessage(), e);
-    }
-  }
-
-  private void deleteDirectory() {
-    try (Stream<Path> content = Files.walk(directory)) {
-      for (Path path : content.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    } catch (IOException e) {
-      throw new TrialFailure("cannot delete " + directory + ": " + e.getMessage(), e);
-    }
   }
 
   private static String seconds(long sinceNanos) {

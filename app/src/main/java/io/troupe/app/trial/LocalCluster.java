@@ -33,8 +33,9 @@ final class LocalCluster implements AutoCloseable {
    *
    * @param home the directory with {@code conf/} of this project
    * @param directory an existing directory for configuration, data and logs
+   * @param settings lines of HOCON for every node
    */
-  static LocalCluster of(int size, Path home, Path directory) {
+  static LocalCluster of(int size, Path home, Path directory, String... settings) {
     List<Integer> ports = FreePorts.take(size);
     List<Endpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < size; i++) {
@@ -42,7 +43,7 @@ final class LocalCluster implements AutoCloseable {
       endpoints.add(
           new Endpoint("node-" + (i + 1), port, port, InetAddress.getLoopbackAddress(), 0, 0));
     }
-    return of(endpoints, home, directory, UnaryOperator.identity());
+    return of(endpoints, home, directory, UnaryOperator.identity(), settings);
   }
 
   /**

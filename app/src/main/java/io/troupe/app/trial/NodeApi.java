@@ -2,6 +2,7 @@ package io.troupe.app.trial;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.protocols.Bytes;
 import io.troupe.testkit.multijvm.TrialFailure;
 import java.io.IOException;
 import java.net.URI;
@@ -45,8 +46,16 @@ final class NodeApi {
    * @param timeout after which the result is unknown
    */
   CompletableFuture<Result> put(URI resource, Duration timeout) {
+    return put(resource, new byte[0], timeout);
+  }
+
+  /** Does the same with a body, such as the value of a key. */
+  CompletableFuture<Result> put(URI resource, byte[] body, Duration timeout) {
     HttpRequest request =
-        HttpRequest.newBuilder(resource).timeout(timeout).PUT(BodyPublishers.noBody()).build();
+        HttpRequest.newBuilder(resource)
+            .timeout(timeout)
+            .PUT(BodyPublishers.ofByteArray(body))
+            .build();
     return http.sendAsync(request, BodyHandlers.discarding())
         .handle((response, failure) -> failure == null ? result(response) : Result.UNKNOWN);
   }
@@ -68,16 +77,36 @@ final class NodeApi {
         .handle((response, failure) -> failure == null && response.statusCode() == 200);
   }
 
+  /**
+   * Reads the value of a key; returns empty if it has none.
+   *
+   * @throws IOException if there is no answer that says either
+   */
+  Optional<Bytes> value(URI key, Duration timeout) throws IOException {
+    HttpResponse<byte[]> response = get(key, timeout);
+    return switch (response.statusCode()) {
+      case 200 -> Optional.of(Bytes.wrap(response.body()));
+      case 404 -> Optional.empty();
+      default -> throw new IOException(key + " answered " + response.statusCode());
+    };
+  }
+
   /** Reads JSON; returns empty if there is no answer. */
   Optional<JsonNode> json(URI resource) {
-    HttpRequest request = HttpRequest.newBuilder(resource).timeout(JSON_TIMEOUT).build();
     try {
-      HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> response = get(resource, JSON_TIMEOUT);
       return response.statusCode() == 200
           ? Optional.of(MAPPER.readTree(response.body()))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
+    }
+  }
+
+  private HttpResponse<byte[]> get(URI resource, Duration timeout) throws IOException {
+    try {
+      return http.send(
+          HttpRequest.newBuilder(resource).timeout(timeout).build(), BodyHandlers.ofByteArray());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new TrialFailure("interrupted");

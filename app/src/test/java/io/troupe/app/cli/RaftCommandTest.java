@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,12 +119,52 @@ class RaftCommandTest {
         .isSorted();
   }
 
+  @Test
+  void json_has_the_fields_of_version_1_unless_version_2_uses_their_names() throws IOException {
+    String command = "raft propose x --nodes 3 --loss 20% --crash leader --json";
+    console.run(command + " --json-version 1");
+    List<JsonNode> one = console.lines();
+    console.run(command);
+    List<JsonNode> two = console.lines();
+
+    assertThat(
+            one.stream()
+                .map(
+                    line ->
+                        line.get("what").asText()
+                            + ": "
+                            + String.join(
+                                " ", line.propertyStream().map(Map.Entry::getKey).toList()))
+                .distinct())
+        .containsExactlyInAnyOrder(
+            "story: what title command premise cast",
+            "sent: what ms message from to name text detail weight",
+            "delivered: what ms message",
+            "lost: what ms message why",
+            "became: what ms who part role why",
+            "did: what ms who deed why",
+            "crash: what ms whom text",
+            "ending: what good verdict tables");
+    assertThat(two).hasSameSizeAs(one);
+    Set<String> different = new HashSet<>();
+    for (int i = 0; i < one.size(); i++) {
+      JsonNode line = two.get(i);
+      one.get(i)
+          .propertyStream()
+          .filter(field -> !field.getValue().equals(line.get(field.getKey())))
+          .forEach(field -> different.add(line.get("event").asText() + "." + field.getKey()));
+    }
+    assertThat(different)
+        .containsExactlyInAnyOrder("Sent.text", "RoleChanged.what", "Acted.what", "Fault.what");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "raft propose | VALUE | raft propose x y",
         "raft propose x --nodes 10 | --nodes 10 | 1 to 9",
+        "raft propose x --json-version 3 | --json-version 3 | 1 or 2",
         "raft propose x --loss much | --loss much | 90%",
         "raft propose x --loss 95% | --loss 95% | 90%",
         "raft propose x --crash 6 | --crash: there is no node \"6\" | 1 to 5",

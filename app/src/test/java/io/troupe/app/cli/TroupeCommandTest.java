@@ -13,7 +13,10 @@ class TroupeCommandTest {
   private final StringWriter err = new StringWriter();
 
   @ParameterizedTest
-  @ValueSource(strings = {"node", "demo", "journal", "ring", "raft"})
+  @ValueSource(
+      strings = {
+        "node", "demo", "journal", "ring", "raft", "put", "get", "delete", "status", "torture"
+      })
   void every_command_explains_itself(String command) {
     assertThat(run(command, "--help")).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).contains("Usage: troupe " + command);
@@ -43,6 +46,12 @@ class TroupeCommandTest {
     assertThat(run("node", "conf/node-9.conf")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).startsWith("troupe: conf/node-9.conf: no such file");
     assertThat(err.toString().lines()).hasSize(1);
+  }
+
+  @Test
+  void torture_without_kills_is_refused() {
+    assertThat(run("torture", "--kills", "0")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("--kills 0");
   }
 
   private int run(String... arguments) {

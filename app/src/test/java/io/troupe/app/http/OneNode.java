@@ -6,12 +6,12 @@ import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 
 /** The configuration of a node that needs no others, on free ports. */
-final class OneNode {
+public final class OneNode {
   static final int MAX_BODY_BYTES = 1_000;
 
   private OneNode() {}
 
-  static Config config(Path directory) {
+  public static Config config(Path directory) {
     int port = FreePorts.take(1).get(0);
     return ConfigFactory.load(
         ConfigFactory.parseString(

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the nodes of a cluster say about their replicas of the key-value store. */
+/** Asks the nodes of a cluster about their replicas of the key-value store. */
 final class StoreReplicas {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -43,12 +43,13 @@ final class StoreReplicas {
   }
 
   /**
-   * Waits until all replicas that run have applied the same, while nobody writes.
+   * Waits until all replicas that run have applied the same, while nobody writes, and returns how
+   * many keys they hold.
    *
    * @throws TrialFailure if two replicas differ where they have applied the same
    */
-  void awaitEqual() {
-    Waiting.until("equal replicas", PATIENCE, this::equalDigest);
+  long awaitEqual() {
+    return Waiting.until("equal replicas", PATIENCE, this::equalDigest).path("entries").asLong();
   }
 
   private Optional<JsonNode> equalDigest() {
