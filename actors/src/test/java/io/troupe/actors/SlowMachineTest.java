@@ -5,55 +5,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SlowMachineTest {
-  private static final CountDownLatch RELEASED = new CountDownLatch(1);
+  private final Semaphore blocked = new Semaphore(0);
+  private final Semaphore released = new Semaphore(0);
 
   @TempDir Path directory;
 
-  /** Its threads are shared by all groups; this node has one of them. */
+  /** The threads of the dispatcher are shared by all groups; this node has one of them. */
   @Test
-  void a_machine_that_blocks_again_and_again_does_not_hold_up_the_other_groups() {
-    String oneThread = "troupe.dispatcher.fork-join-executor.parallelism-max = 1";
+  void machines_that_block_do_not_hold_up_the_other_groups_not_even_the_first_time()
+      throws InterruptedException {
+    String oneThread =
+        """
+        troupe.dispatcher.fork-join-executor.parallelism-max = 1
+        troupe.client.request-timeout = 60s
+        """;
     try (TestNode node = new TestNode(directory, oneThread)) {
-      Group<String, String, String> slow =
-          Troupe.get(node.kit.system())
-              .start(
-                  ReplicatedGroup.of("slow", Slow::new, Codec.utf8(), Codec.utf8(), Codec.utf8()),
-                  ConfigFactory.parseString("voters = [node-1]"));
-      assertThat(TestCluster.get(slow.write("busy"))).isInstanceOf(Outcome.Committed.class);
+      List<Group<String, String, String>> slow =
+          Stream.of("slow-1", "slow-2", "slow-3").map(name -> start(node, name)).toList();
 
-      CompletableFuture<Outcome<String>> blocked = slow.write("block").toCompletableFuture();
-      for (int i = 1; i <= 100; i++) {
-        assertThat(node.write("+a")).isEqualTo(String.valueOf(i));
+      for (int time = 0; time < 2; time++) {
+        List<CompletionStage<Outcome<String>>> outcomes =
+            slow.stream().map(group -> group.write("block")).toList();
+        try {
+          assertThat(blocked.tryAcquire(slow.size(), 20, TimeUnit.SECONDS)).isTrue();
+          for (int i = 1; i <= 50; i++) {
+            assertThat(node.write("+a")).isEqualTo(String.valueOf(50 * time + i));
+          }
+        } finally {
+          released.release(slow.size());
+        }
+        outcomes.forEach(
+            outcome -> assertThat(TestCluster.get(outcome)).isInstanceOf(Outcome.Committed.class));
       }
-
-      assertThat(blocked).isNotDone();
-      RELEASED.countDown();
-      assertThat(TestCluster.get(blocked)).isInstanceOf(Outcome.Committed.class);
     }
   }
 
-  /** "busy" takes 300 ms, and "block" lasts until the test ends it. */
-  private static final class Slow implements StateMachine<String, String, String> {
+  private Group<String, String, String> start(TestNode node, String name) {
+    return Troupe.get(node.kit.system())
+        .start(
+            ReplicatedGroup.of(name, Slow::new, Codec.utf8(), Codec.utf8(), Codec.utf8()),
+            ConfigFactory.parseString("voters = [node-1]"));
+  }
+
+  /** Each command lasts until the test ends it. */
+  private final class Slow implements StateMachine<String, String, String> {
     @Override
     public String apply(String command, long index) {
-      long untilNanos = System.nanoTime() + Duration.ofMillis(300).toNanos();
-      while (System.nanoTime() - untilNanos < 0) {
-        Thread.onSpinWait();
-      }
-      if (command.equals("block")) {
-        try {
-          RELEASED.await();
-        } catch (InterruptedException e) {
-          throw new IllegalStateException(e);
-        }
-      }
+      blocked.release();
+      released.acquireUninterruptibly();
       return "";
     }
 

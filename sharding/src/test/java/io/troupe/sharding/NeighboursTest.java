@@ -8,9 +8,16 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.HashCodeNoEnvelopeMessageExtractor;
+import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.Test;
 
 /** The application may use up what Pekko shares within an ActorSystem; the store goes on. */
@@ -44,6 +51,42 @@ class NeighboursTest {
               .toList();
 
       assertThat(balances).allSatisfy(balance -> assertThat(get(balance)).isZero());
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void entities_run_on_the_default_dispatcher_and_extractors_not_on_that_of_consensus() {
+    ActorTestKit kit =
+        ActorTestKit.create(
+            ConfigFactory.parseString("troupe.sharding.shards = 3")
+                .withFallback(ConfigFactory.load()));
+    try {
+      TestProbe<String> threads = kit.createTestProbe();
+      Behavior<String> entity =
+          Behaviors.receiveMessage(
+              message -> {
+                threads.ref().tell(Thread.currentThread().getName());
+                return Behaviors.same();
+              });
+      ShardingMessageExtractor<String, String> extractor =
+          new HashCodeNoEnvelopeMessageExtractor<>(3) {
+            @Override
+            public String entityId(String message) {
+              threads.ref().tell(Thread.currentThread().getName());
+              return message;
+            }
+          };
+
+      ReplicatedSharding.get(kit.system())
+          .init(
+              Entity.of(EntityTypeKey.create(String.class, "Threads"), context -> entity)
+                  .withMessageExtractor(extractor))
+          .tell("a");
+
+      assertThat(threads.receiveMessage(Nodes.PATIENCE)).contains("troupe.sharding.dispatcher");
+      assertThat(threads.receiveMessage(Nodes.PATIENCE)).contains("default-dispatcher");
     } finally {
       kit.shutdownTestKit();
     }

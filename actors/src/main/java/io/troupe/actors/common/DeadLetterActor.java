@@ -4,8 +4,9 @@ import org.apache.pekko.actor.AllDeadLetters;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.UnhandledMessage;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.eventstream.EventStream.Subscribe;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.event.EventStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +31,10 @@ public final class DeadLetterActor {
   public static Behavior<AllDeadLetters> create(String path) {
     return Behaviors.setup(
         context -> {
-          var events = context.getSystem().eventStream();
-          events.tell(new Subscribe<>(DeadLetter.class, context.getSelf().narrow()));
-          events.tell(new Subscribe<>(UnhandledMessage.class, context.getSelf().narrow()));
+          // The typed event stream is an actor on the default dispatcher, which may be blocked.
+          EventStream events = Adapter.toClassic(context.getSystem()).getEventStream();
+          events.subscribe(Adapter.toClassic(context.getSelf()), DeadLetter.class);
+          events.subscribe(Adapter.toClassic(context.getSelf()), UnhandledMessage.class);
           return Behaviors.receiveMessage(
               letter -> {
                 onLetter(letter, path);

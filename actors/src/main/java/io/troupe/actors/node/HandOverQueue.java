@@ -1,8 +1,10 @@
 package io.troupe.actors.node;
 
+import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.replica.GroupHandle;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
+import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * Hands over the groups of a node that leaves, one after the other; those that wait are served
@@ -34,6 +35,7 @@ final class HandOverQueue {
   private long patienceMillis = PATIENCE_MILLIS;
 
   private final ActorSystem<?> system;
+  private final ExecutionContextExecutor executor;
   private final NodeId self;
 
   private final List<GroupHandle<?, ?, ?>> groups;
@@ -43,6 +45,7 @@ final class HandOverQueue {
 
   private HandOverQueue(ActorSystem<?> system, NodeId self, List<GroupHandle<?, ?, ?>> groups) {
     this.system = system;
+    this.executor = system.dispatchers().lookup(TroupeDispatcher.SELECTOR);
     this.self = self;
     this.groups = groups;
   }
@@ -56,12 +59,20 @@ final class HandOverQueue {
   }
 
   private CompletionStage<Done> round(Duration pause) {
-    return Source.from(List.copyOf(left))
-        .initialDelay(pause)
-        .mapAsync(1, this::begin)
-        .runWith(Sink.seq(), system)
-        .thenCompose(HandOverQueue::allOf)
-        .thenCompose(all -> nextRound());
+    CompletableFuture<List<Begun>> paused = new CompletableFuture<>();
+    CompletionStage<List<Begun>> all = paused;
+    for (GroupHandle<?, ?, ?> group : left) {
+      all =
+          all.thenComposeAsync(
+              earlier -> begin(group).thenApply(next -> add(earlier, next)), executor);
+    }
+    system.scheduler().scheduleOnce(pause, () -> paused.complete(new ArrayList<>()), executor);
+    return all.thenCompose(HandOverQueue::allOf).thenCompose(done -> nextRound());
+  }
+
+  private static List<Begun> add(List<Begun> earlier, Begun next) {
+    earlier.add(next);
+    return earlier;
   }
 
   /**

@@ -11,6 +11,7 @@ import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
+import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.MetNode;
 import io.troupe.actors.replica.GroupHandle;
@@ -108,7 +109,7 @@ public final class Node {
             LOOK_FOR_LATE,
             LOOK_FOR_LATE,
             () -> callers.forEach(Callers::answerLate),
-            system.executionContext());
+            system.dispatchers().lookup(TroupeDispatcher.IO));
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseBeforeServiceUnbind(),

@@ -14,9 +14,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent;
-import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.cluster.typed.Subscribe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +73,9 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
         getContext()
             .messageAdapter(
                 events, event -> new NodeCommand.Found(event.member().address().toString()));
-    Cluster.get(getContext().getSystem()).subscriptions().tell(Subscribe.create(members, events));
+    // Typed subscriptions pass an actor on the default dispatcher, which may be blocked.
+    Cluster.get(Adapter.toClassic(getContext().getSystem()))
+        .subscribe(Adapter.toClassic(members), ClusterEvent.initialStateAsEvents(), events);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.troupe.actors.node;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.common.ByteBudget;
 import io.troupe.actors.common.Callers;
+import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.direct.DirectPort;
 import io.troupe.actors.direct.DirectSettings;
 import io.troupe.actors.gateway.GatewayActor;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -117,7 +117,7 @@ final class NodeStart {
                 level,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
-        system.systemActorOf(NodeActor.create(gateway), "troupe", Props.empty());
+        system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);
     NodeJournal journal = new NodeJournal(settings, directory);
     onEnd(system, journal::close);
     PaxosStart paxos =

@@ -83,7 +83,7 @@ final class MachineActor<C, Q, R> {
     this.group = group.id();
     this.skippedIndexes = skippedIndexes;
     this.done = done;
-    this.userCode = new UserCode(group.id());
+    this.userCode = new UserCode(group.id(), BlockedThreads.get(context.getSystem()));
     this.machine = group.machine().get();
     this.commands = group.commands();
     this.replica = replica;

@@ -19,7 +19,6 @@ import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -210,12 +209,11 @@ public final class ReplicaActor {
             setup.snapshotBudget(),
             overflow,
             context.getSelf());
-    context.spawn(SnapshotActor.prepare(snapshots), "directory", DispatcherSelector.blocking());
+    context.spawn(SnapshotActor.prepare(snapshots), "directory", TroupeDispatcher.IO);
     return new LazySnapshotActor(
         () -> {
           ActorRef<SnapshotCommand> actor =
-              context.spawn(
-                  SnapshotActor.create(snapshots), "snapshots", DispatcherSelector.blocking());
+              context.spawn(SnapshotActor.create(snapshots), "snapshots", TroupeDispatcher.IO);
           context.watchWith(actor, stopped("the keeper of snapshots"));
           return actor;
         });
@@ -253,7 +251,7 @@ public final class ReplicaActor {
                 self.narrow(),
                 backlog::done),
             "machine",
-            setup.group().isOnDisk() ? DispatcherSelector.blocking() : TroupeDispatcher.SELECTOR);
+            setup.group().isOnDisk() ? TroupeDispatcher.DISK_MACHINES : TroupeDispatcher.SELECTOR);
     context.watchWith(log, stopped("the log"));
     context.watchWith(machine, stopped("the state machine's host"));
     LogBudget.Share share =
@@ -274,7 +272,7 @@ public final class ReplicaActor {
         log,
         overflow,
         share,
-        context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()),
+        context.getSystem().dispatchers().lookup(TroupeDispatcher.IO),
         machine,
         backlog,
         snapshots,

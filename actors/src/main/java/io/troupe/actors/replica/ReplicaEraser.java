@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.common.JournalPlugin;
+import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.spi.IndependentPersistentActor;
 import io.troupe.persistence.DurableFile;
 import java.io.IOException;
@@ -28,9 +29,6 @@ import scala.Option;
  * <p>A classic persistent actor, because only such a one can have its events deleted.
  */
 public final class ReplicaEraser {
-  /** Blocks while it deletes a state, which may be large. */
-  private static final String DISPATCHER = "pekko.actor.default-blocking-io-dispatcher";
-
   /**
    * The replica to delete. It must have stopped.
    *
@@ -51,7 +49,8 @@ public final class ReplicaEraser {
 
   public static Props props(Setup setup) {
     ReplicaEraser eraser = new ReplicaEraser(setup);
-    return Props.create(Persistent.class, () -> eraser.new Persistent()).withDispatcher(DISPATCHER);
+    return Props.create(Persistent.class, () -> eraser.new Persistent())
+        .withDispatcher(TroupeDispatcher.IO_ID);
   }
 
   /** Inner, because Pekko asks for its ids and configuration while it is being constructed. */

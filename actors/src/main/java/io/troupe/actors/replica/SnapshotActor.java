@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a group's snapshot files: writes and reads them, sends them to followers chunk by chunk and
- * receives the leader's. Blocks on files, so it runs on the dispatcher for blocking I/O.
+ * receives the leader's. Blocks on files, so it runs on {@code troupe.io-dispatcher}.
  */
 final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotActor.class);

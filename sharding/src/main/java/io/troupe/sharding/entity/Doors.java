@@ -6,6 +6,7 @@ import io.troupe.sharding.entity.RegionMessage.FindHost;
 import io.troupe.sharding.entity.RegionMessage.HostFound;
 import io.troupe.sharding.entity.RegionMessage.Origin;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
+import io.troupe.sharding.ring.ShardingDispatcher;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The way from one node's regions to another's. Thread-safe. */
@@ -30,7 +30,8 @@ final class Doors {
   /** Opens this node's door: from now on other nodes' messages reach the regions here. */
   Doors(ActorSystem<?> system) {
     this.troupe = Troupe.get(system);
-    system.systemActorOf(Behaviors.receiveMessage(this::onMessage), NAME, Props.empty());
+    system.systemActorOf(
+        Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
 
   /** Messages of other nodes for this type go to {@code region}. */

@@ -6,6 +6,7 @@ import io.troupe.sharding.entity.HostActor.Undelivered;
 import io.troupe.sharding.entity.RegionMessage.HostFound;
 import io.troupe.sharding.entity.RegionMessage.Origin;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
+import io.troupe.sharding.ring.ShardingDispatcher;
 import io.troupe.sharding.store.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +160,8 @@ final class Hosts {
                       setup.lifetimes(),
                       setup.settings(),
                       setup.store().clock())),
-              "shard-" + shard + "-" + place.leadership.term());
+              "shard-" + shard + "-" + place.leadership.term(),
+              ShardingDispatcher.SELECTOR);
       context.watchWith(host, new HostGone(shard));
       place.host = host;
       place.hostId = random.nextLong(1, Long.MAX_VALUE);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.entity;
 
+import io.troupe.sharding.ring.ShardingDispatcher;
 import io.troupe.sharding.store.ShardedStore;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
 import org.apache.pekko.cluster.sharding.typed.internal.EntityRefImpl;
@@ -37,7 +37,9 @@ public final class Regions {
     this.doors = new Doors(system);
     this.state =
         system.systemActorOf(
-            ShardStateActor.create(system, store), "troupe-shard-state", Props.empty());
+            ShardStateActor.create(system, store),
+            "troupe-shard-state",
+            ShardingDispatcher.SELECTOR);
   }
 
   static String actorName(String type) {
@@ -63,7 +65,7 @@ public final class Regions {
                 new RegionActor.Setup<>(
                     entity, Lifetimes.of(entity, system), store, doors, settings)),
             actorName(type),
-            Props.empty());
+            ShardingDispatcher.SELECTOR);
     doors.add(type, region);
     CoordinatedShutdown.get(system)
         .addTask(

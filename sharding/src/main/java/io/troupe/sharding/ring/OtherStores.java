@@ -13,7 +13,6 @@ import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
@@ -38,7 +37,7 @@ final class OtherStores {
 
   /** Shows to founders that this node knows a store. Call it once. */
   static void mark(ActorSystem<?> system) {
-    system.systemActorOf(Behaviors.empty(), MARK, Props.empty());
+    system.systemActorOf(Behaviors.empty(), MARK, ShardingDispatcher.SELECTOR);
   }
 
   /** Returns why this node must not found a store now, or empty if it may. Never fails. */

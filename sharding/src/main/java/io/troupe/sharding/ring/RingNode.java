@@ -29,7 +29,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,7 +106,7 @@ public final class RingNode {
                           Placement.of(state, isCurrent));
                     })),
             "troupe-ring",
-            Props.empty());
+            ShardingDispatcher.SELECTOR);
     if (known.hasFounding()) {
       coordinator.tell(new RingCoordinatorActor.StateChanged(known));
     }

@@ -15,6 +15,7 @@ import io.troupe.sharding.ring.LocalNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.ring.ProtobufCodec;
 import io.troupe.sharding.ring.RingNode;
+import io.troupe.sharding.ring.ShardingDispatcher;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.Reply;
@@ -33,7 +34,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 
@@ -179,7 +179,7 @@ public final class ShardedStore implements Extension {
     system.systemActorOf(
         LeaderSpreadActor.create(self.node(), known, surroundings),
         "troupe-leaders",
-        Props.empty());
+        ShardingDispatcher.SELECTOR);
     shards.complete(known);
     return system.systemActorOf(
         PlacementActor.create(
@@ -193,7 +193,7 @@ public final class ShardedStore implements Extension {
                 first,
                 this::healthOf)),
         "troupe-placement",
-        Props.empty());
+        ShardingDispatcher.SELECTOR);
   }
 
   private Shard start(

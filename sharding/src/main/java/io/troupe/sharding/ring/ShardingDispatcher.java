@@ -1,0 +1,12 @@
+package io.troupe.sharding.ring;
+
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** The dispatcher of this module's actors, but not of entities and plugins. Internal. */
+public final class ShardingDispatcher {
+  /** Selects it. */
+  public static final DispatcherSelector SELECTOR =
+      DispatcherSelector.fromConfig("troupe.sharding.dispatcher");
+
+  private ShardingDispatcher() {}
+}
