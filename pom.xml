@@ -21,6 +21,7 @@
 
   <modules>
     <module>protocols</module>
+    <module>leveldb</module>
     <module>persistence</module>
     <module>actors</module>
     <module>testkit</module>
@@ -42,6 +43,8 @@
     <pekko-projection.version>1.0.0</pekko-projection.version>
     <pekko-http.version>1.3.0</pekko-http.version>
     <leveldbjni.version>1.8</leveldbjni.version>
+    <pcmind-leveldb.version>1.2</pcmind-leveldb.version>
+    <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- What is used of it is the same in 4.2: applications may have either. -->
@@ -142,6 +145,11 @@
         <version>${leveldbjni.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.github.pcmind</groupId>
+        <artifactId>leveldb</artifactId>
+        <version>${pcmind-leveldb.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.iq80.leveldb</groupId>
         <artifactId>leveldb</artifactId>
         <version>${iq80-leveldb.version}</version>
@@ -205,6 +213,11 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
         <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-leveldb</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.troupe</groupId>
@@ -491,6 +504,23 @@
         <tests.concurrent>false</tests.concurrent>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
       </properties>
+    </profile>
+    <!-- All tests on the pure-Java LevelDB, as on ARM; the processes that they start inherit it. -->
+    <profile>
+      <id>java-engine</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <TROUPE_LEVELDB>java</TROUPE_LEVELDB>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The benchmarks bring their rivals with them, so the default build leaves them out. -->
     <profile>

@@ -48,8 +48,8 @@
     </dependency>
 
     <dependency>
-      <groupId>org.iq80.leveldb</groupId>
-      <artifactId>leveldb</artifactId>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-leveldb</artifactId>
     </dependency>
 
     <dependency>
@@ -90,6 +90,13 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <!-- For Pekko's own LevelDB plugin, and to write files as the releases did that had this engine. -->
+    <dependency>
+      <groupId>org.iq80.leveldb</groupId>
+      <artifactId>leveldb</artifactId>
       <scope>test</scope>
     </dependency>
 

@@ -1,11 +1,11 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.engine.Leveldb;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import org.iq80.leveldb.DBIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,11 +136,11 @@ public final class Cursor {
    * JNI copies key and value, and would cost more than all else that a replay does with an event.
    */
   static final class Stored implements Source {
-    private final DBIterator iterator;
+    private final Leveldb.Entries iterator;
     private Map.@Nullable Entry<byte[], byte[]> current;
     private boolean isTaken;
 
-    Stored(DBIterator iterator) {
+    Stored(Leveldb.Entries iterator) {
       this.iterator = iterator;
     }
 
@@ -165,7 +165,7 @@ public final class Cursor {
 
     private Map.@Nullable Entry<byte[], byte[]> current() {
       if (!isTaken) {
-        current = iterator.hasNext() ? iterator.next() : null;
+        current = iterator.next();
         isTaken = true;
       }
       return current;

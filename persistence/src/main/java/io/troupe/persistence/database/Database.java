@@ -1,23 +1,16 @@
 package io.troupe.persistence.database;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBException;
-import org.iq80.leveldb.DBIterator;
-import org.iq80.leveldb.ReadOptions;
-import org.iq80.leveldb.WriteBatch;
-import org.iq80.leveldb.WriteOptions;
-import org.iq80.leveldb.impl.DbImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +22,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads: any.
  */
 public final class Database implements AutoCloseable {
-  private static final int READS_AT_MOST = 3;
-  private static final WriteOptions UNSYNCED = new WriteOptions();
   private static final byte[] BEHIND_ALL_KEYS = {-1};
   private static final byte[] BEFORE_ALL_KEYS = {};
 
   private final Path path;
-  private final DB db;
-  private final boolean verifyChecksums;
+  private final Leveldb db;
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
   private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
   private final RecentEntries recent = new RecentEntries();
@@ -47,10 +37,9 @@ public final class Database implements AutoCloseable {
 
   private int compactions;
 
-  public Database(Path path, DB db, boolean verifyChecksums) {
+  public Database(Path path, Leveldb db) {
     this.path = path;
     this.db = db;
-    this.verifyChecksums = verifyChecksums;
   }
 
   public Path path() {
@@ -62,26 +51,15 @@ public final class Database implements AutoCloseable {
     return recent;
   }
 
-  /**
-   * Returns the value of a key, or null if there is none. A failed read is repeated, because the
-   * Java engine may delete a table that it has compacted before a reader has opened it.
-   */
+  /** Returns the value of a key, or null if there is none. */
   public byte @Nullable [] get(byte[] key) {
-    for (int tries = 1; ; tries++) {
-      try {
-        return using(open -> reading(() -> get(open, key)));
-      } catch (JournalException.Damaged e) {
-        if (tries == READS_AT_MOST) {
-          throw e;
-        }
-      }
-    }
+    return using(open -> reading(() -> get(open, key)));
   }
 
-  private byte @Nullable [] get(DB open, byte[] key) {
+  private byte @Nullable [] get(Leveldb open, byte[] key) {
     try (RecentEntries.View now = recent.view()) {
       Cursor.Source newest = now.find(key);
-      return newest == null ? open.get(key, readOptions()) : newest.value();
+      return newest == null ? open.get(key) : newest.value();
     }
   }
 
@@ -171,15 +149,11 @@ public final class Database implements AutoCloseable {
     return using(
         open -> {
           // LevelDB may get recent entries at any time. So it is looked at after them.
-          try (RecentEntries.View now = recent.view()) {
-            DBIterator iterator = open.iterator(readOptions().fillCache(false));
-            try {
-              List<Cursor.Source> sources = now.sources();
-              sources.add(new Cursor.Stored(iterator));
-              return body.apply(new Cursor(sources, this));
-            } finally {
-              close(iterator);
-            }
+          try (RecentEntries.View now = recent.view();
+              Leveldb.Entries stored = reading(open::entries)) {
+            List<Cursor.Source> sources = now.sources();
+            sources.add(new Cursor.Stored(stored));
+            return body.apply(new Cursor(sources, this));
           }
         });
   }
@@ -190,20 +164,17 @@ public final class Database implements AutoCloseable {
   Frozen freeze() {
     return using(
         open -> {
-          Frozen now = new Frozen(open.iterator(readOptions().fillCache(false)));
+          Frozen now = new Frozen(reading(open::entries));
           frozen.add(now);
           return now;
         });
   }
 
-  /**
-   * The entries of one moment. They are held by an iterator, since the Java engine ignores
-   * snapshots when it compacts.
-   */
+  /** The entries of one moment. */
   final class Frozen implements AutoCloseable {
-    private final DBIterator iterator;
+    private final Leveldb.Entries iterator;
 
-    private Frozen(DBIterator iterator) {
+    private Frozen(Leveldb.Entries iterator) {
       this.iterator = iterator;
     }
 
@@ -232,7 +203,7 @@ public final class Database implements AutoCloseable {
 
     private void release() {
       if (frozen.remove(this)) {
-        Database.close(iterator);
+        iterator.close();
       }
     }
   }
@@ -244,15 +215,10 @@ public final class Database implements AutoCloseable {
   public void write(List<Puts> changes) {
     using(
         open -> {
-          WriteBatch batch = open.createWriteBatch();
           writing.readLock().lock();
           try {
-            changes.forEach(each -> each.addTo(batch));
-            if (compactions > 0) {
-              batch.delete(BEFORE_ALL_KEYS);
-            }
-            open.write(batch, UNSYNCED);
-          } catch (DBException e) {
+            open.write(batch -> fill(batch, changes));
+          } catch (RuntimeException e) {
             String culprit = EngineErrors.isOfDisk(e) ? "" : culprit();
             if (culprit.isEmpty()) {
               throw e;
@@ -260,22 +226,24 @@ public final class Database implements AutoCloseable {
             throw JournalDamage.in(path, "takes no changes (" + e.getMessage() + ")" + culprit);
           } finally {
             writing.readLock().unlock();
-            close(batch);
           }
           return true;
         });
+  }
+
+  private void fill(Leveldb.Batch batch, List<Puts> changes) {
+    changes.forEach(each -> each.addTo(batch));
+    if (compactions > 0) {
+      batch.delete(BEFORE_ALL_KEYS);
+    }
   }
 
   /** Has LevelDB make a table of what is only in its own log yet. */
   public void makeTable() {
     using(
         open -> {
-          if (open instanceof DbImpl javaEngine) {
-            javaEngine.flushMemTable();
-          } else {
-            // It does so before it merges tables in a range of keys, of which there are none here.
-            open.compactRange(BEHIND_ALL_KEYS, BEHIND_ALL_KEYS);
-          }
+          // It does so before it merges tables in a range of keys, of which there are none here.
+          open.compact(BEHIND_ALL_KEYS, BEHIND_ALL_KEYS);
           return true;
         });
   }
@@ -292,9 +260,7 @@ public final class Database implements AutoCloseable {
     try {
       using(
           open -> {
-            if (!(open instanceof DbImpl)) {
-              open.compactRange(from, to);
-            }
+            open.compact(from, to);
             return true;
           });
     } finally {
@@ -311,13 +277,9 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Returns how many tables LevelDB has not merged yet; 0 if the engine does not tell. */
+  /** Returns how many tables LevelDB has not merged yet. */
   int newTables() {
-    return using(
-        open ->
-            Optional.ofNullable(open.getProperty("leveldb.num-files-at-level0"))
-                .map(Integer::parseInt)
-                .orElse(0));
+    return using(Leveldb::newTables);
   }
 
   /** Fails if {@link #close} has begun. */
@@ -334,7 +296,7 @@ public final class Database implements AutoCloseable {
     try {
       frozen.forEach(Frozen::release);
       recent.close();
-      close(db);
+      db.close();
     } finally {
       use.writeLock().unlock();
     }
@@ -362,26 +324,13 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  private <T extends @Nullable Object> T using(Function<DB, T> body) {
+  private <T extends @Nullable Object> T using(Function<Leveldb, T> body) {
     use.readLock().lock();
     try {
       requireOpen();
       return body.apply(db);
     } finally {
       use.readLock().unlock();
-    }
-  }
-
-  private ReadOptions readOptions() {
-    return new ReadOptions().verifyChecksums(verifyChecksums);
-  }
-
-  /** Closes what LevelDB has handed out. It does not fail in practice. */
-  static void close(java.io.Closeable closeable) {
-    try {
-      closeable.close();
-    } catch (IOException e) {
-      throw new DBException(e);
     }
   }
 }

@@ -1,71 +1,56 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.engine.JavaLeveldb;
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.CompressionType;
-import org.iq80.leveldb.DB;
-import org.iq80.leveldb.Options;
-import org.iq80.leveldb.impl.Iq80DBFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An implementation of LevelDB. Both write the same files. A directory may change from native to
- * Java at any time, but back only as long as the Java engine has not compacted: it notes wrong
- * sizes of the tables that it makes then.
+ * An implementation of LevelDB. Both write the same files, so a directory may change its engine.
  */
 enum Engine {
   /** LevelDB itself, through JNI. It runs on x86-64 only. */
   NATIVE {
     @Override
-    DB open(Path directory, Options options) throws IOException {
-      return JniDBFactory.factory.open(directory.toFile(), options);
+    Leveldb open(Path directory, DatabaseOptions options) throws IOException {
+      return NativeLeveldb.open(directory, options);
     }
   },
 
-  /**
-   * The port to Java. It is slower, runs everywhere, and verifies no checksums. So all tables are
-   * verified when the database is opened, and damage that happens later is noticed at the next
-   * start.
-   */
+  /** The port to Java. It is slower, and runs everywhere. */
   JAVA {
     @Override
-    DB open(Path directory, Options options) throws IOException {
-      // Its memory-mapped log syncs only the part that is mapped at the moment. Of a batch that
-      // crosses into the next megabyte, the first half would not be on the disk.
-      if (System.getProperty("leveldb.mmap") == null) {
-        System.setProperty("leveldb.mmap", "false");
-      }
-      if (Iq80DBFactory.USE_MMAP) {
-        throw new IOException(
-            "the pure-Java LevelDB was loaded with memory-mapped logs, which it does not sync as a"
-                + " whole; start the JVM with -Dleveldb.mmap=false");
-      }
-      return Iq80DBFactory.factory.open(directory.toFile(), options);
+    Leveldb open(Path directory, DatabaseOptions options) throws IOException {
+      return JavaLeveldb.open(directory, options.writeBufferBytes(), options.verifyChecksums());
     }
   };
 
+  /** The environment variable that puts a process and its children on the Java engine. */
+  private static final String VARIABLE = "TROUPE_LEVELDB";
+
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
-  /** Opens a database with LevelDB's own options. */
-  abstract DB open(Path directory, Options options) throws IOException;
-
   /** Opens the database in a directory, or makes one there. */
-  DB open(Path directory, DatabaseOptions options) throws IOException {
-    return open(
-        directory,
-        new Options()
-            .createIfMissing(true)
-            .paranoidChecks(true)
-            .verifyChecksums(true)
-            .compressionType(options.compresses() ? CompressionType.SNAPPY : CompressionType.NONE)
-            .writeBufferSize(options.writeBufferBytes()));
+  abstract Leveldb open(Path directory, DatabaseOptions options) throws IOException;
+
+  static boolean isJavaDemanded(@Nullable String value) {
+    if (value == null || value.isEmpty() || value.equals("native")) {
+      return false;
+    } else if (value.equals("java")) {
+      return true;
+    }
+    throw new IllegalArgumentException(
+        "the environment variable %s is \"%s\": set it to java or native, or unset it"
+            .formatted(VARIABLE, value));
   }
 
   /** Returns the native engine if it is wanted and can be loaded, or else the Java engine. */
   static Engine choose(boolean useNative) {
-    if (!useNative) {
+    if (!useNative || isJavaDemanded(System.getenv(VARIABLE))) {
       return JAVA;
     }
     String architecture = System.getProperty("os.arch", "unknown");

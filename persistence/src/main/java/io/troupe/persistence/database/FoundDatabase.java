@@ -2,17 +2,16 @@ package io.troupe.persistence.database;
 
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
-import org.iq80.leveldb.DB;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +28,9 @@ public final class FoundDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(FoundDatabase.class);
 
   /**
-   * A table that the Java engine has made in a compaction is so much smaller than its manifest
-   * says. It counts the end of a block that it never writes. Native LevelDB does not find the end
-   * of such a table.
+   * A table that org.iq80.leveldb 0.12 has made in a compaction is so much smaller than its
+   * manifest says. Earlier releases had that engine. Native LevelDB does not find the end of such a
+   * table; the Java engine does.
    */
   private static final int JAVA_SURPLUS_BYTES = 4;
 
@@ -123,26 +122,26 @@ public final class FoundDatabase {
     Engine engine = javaTables ? Engine.JAVA : Engine.choose(options.useNative());
     if (javaTables && options.useNative()) {
       LOG.warn(
-          "{} has tables that only the slower pure-Java engine can read, which made them. It is"
-              + " used therefore. To use native LevelDB, export the journal and import it",
+          "{} has tables from the pure-Java engine of an earlier release, which native LevelDB"
+              + " cannot read. The slower pure-Java engine is used until they have been compacted",
           database);
     }
-    if (engine == Engine.JAVA) {
-      requireReadableByJava();
+    if (engine == Engine.JAVA && needsLogs) {
+      requireUncompressed();
     }
     return open(database, engine, options);
   }
 
   private static Database open(Path path, Engine engine, DatabaseOptions options)
       throws IOException {
-    DB db;
+    Leveldb db;
     try {
       db = engine.open(path, options);
     } catch (IOException | RuntimeException e) {
       throw new IOException(
           "LevelDB does not open " + path + " (" + e + "); " + JournalDamage.FIX, e);
     }
-    Database database = new Database(path, db, options.verifyChecksums());
+    Database database = new Database(path, db);
     try {
       // LevelDB has renamed CURRENT, and begun a log and a manifest, without a sync of their names.
       Directories.sync(path);
@@ -154,21 +153,14 @@ public final class FoundDatabase {
     }
   }
 
-  /** Verifies all tables, since the Java engine does not verify what it reads. */
-  private void requireReadableByJava() throws IOException {
-    if (needsLogs) {
-      for (Path table : tables.values()) {
-        if (TableFile.isCompressed(table)) {
-          throw new DataDirectoryException(
-              table.getFileName()
-                  + " is compressed, as native LevelDB does it, which the pure-Java engine does not"
-                  + " read: do this on x86-64, with native = on");
-        }
+  private void requireUncompressed() throws IOException {
+    for (Path table : tables.values()) {
+      if (TableFile.isCompressed(table)) {
+        throw new DataDirectoryException(
+            table.getFileName()
+                + " is compressed, as native LevelDB does it, which the pure-Java engine does not"
+                + " read: do this on x86-64, with native = on");
       }
-    }
-    Optional<Path> damaged = TableFile.firstDamaged(database);
-    if (damaged.isPresent()) {
-      throw JournalDamage.of(damaged.get(), "is damaged");
     }
   }
 

@@ -1,11 +1,11 @@
 package io.troupe.persistence.database;
 
 import io.troupe.persistence.Varints;
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.iq80.leveldb.WriteBatch;
 
 /** Changes that become durable together or not at all. */
 public final class Puts {
@@ -101,7 +101,7 @@ public final class Puts {
     return values.get(index) == DELETE;
   }
 
-  void addTo(WriteBatch batch) {
+  void addTo(Leveldb.Batch batch) {
     for (int i = 0; i < keys.size(); i++) {
       if (deletes(i)) {
         batch.delete(keys.get(i));

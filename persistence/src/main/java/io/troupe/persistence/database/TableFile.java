@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Verifies the checksums of a LevelDB table. It cannot verify tables whose list of blocks is
- * compressed; the journal has none. Native LevelDB verifies tables when it reads them, but does not
- * say which file is damaged. The Java engine does not verify them at all.
+ * compressed; the journal has none. The engines verify tables when they read them, but do not say
+ * which file is damaged.
  *
  * <p>The format: a table has blocks, each followed by its compression type (1) and checksum (4).
  * The last 48 bytes point to the index block, whose values point to the data blocks.
@@ -149,7 +149,7 @@ final class TableFile {
       if (!condition.test(readBlock(index))) {
         return false;
       }
-      index.position(next); // the Java engine pads values
+      index.position(next); // org.iq80.leveldb pads values
     }
     return true;
   }

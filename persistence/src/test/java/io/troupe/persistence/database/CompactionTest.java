@@ -33,9 +33,14 @@ class CompactionTest {
     return Arrays.stream(files).mapToLong(File::length).sum();
   }
 
-  /** The first case has everything in the write buffer, the second in many tables. */
+  /** With the large write buffer everything is still in it; with the small one, in many tables. */
   @ParameterizedTest
-  @CsvSource({"true, 16000000, 1000", "true, 1000000, 12000"})
+  @CsvSource({
+    "true, 16000000, 1000",
+    "false, 16000000, 1000",
+    "true, 1000000, 5000",
+    "false, 1000000, 5000"
+  })
   void the_space_of_deleted_entries_comes_back_without_further_writes(
       boolean useNative, int writeBufferBytes, int entries) throws IOException {
     try (StateDatabase database = StateDatabase.open(directory, useNative, writeBufferBytes)) {

@@ -2,6 +2,7 @@ package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,7 +105,7 @@ class LogFileTest {
       }
     }
 
-    try (DB db = engine.open(directory, options)) {
+    try (Leveldb db = engine.open(directory, options)) {
       for (int i = 0; i < 100; i++) {
         assertThat(db.get(new byte[] {1, (byte) i})).isEqualTo(values.get(i));
       }

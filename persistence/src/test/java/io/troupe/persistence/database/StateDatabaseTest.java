@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -187,6 +188,15 @@ class StateDatabaseTest {
                 numbers(database);
               }
             });
+  }
+
+  @Test
+  void an_unknown_engine_in_the_environment_is_refused() {
+    assertThat(Engine.isJavaDemanded("java")).isTrue();
+    assertThat(Engine.isJavaDemanded("native")).isFalse();
+    assertThatExceptionOfType(IllegalArgumentException.class)
+        .isThrownBy(() -> Engine.isJavaDemanded("jaba"))
+        .withMessageContaining("TROUPE_LEVELDB is \"jaba\": set it to java or native");
   }
 
   @ParameterizedTest

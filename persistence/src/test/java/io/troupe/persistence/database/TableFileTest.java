@@ -3,10 +3,10 @@ package io.troupe.persistence.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,9 +18,10 @@ class TableFileTest {
   private Path table(boolean isCompressed) throws IOException {
     DatabaseOptions options = new DatabaseOptions(true, 64 << 10, true, isCompressed);
     for (int open = 1; open <= 2; open++) {
-      try (DB db = Engine.NATIVE.open(directory, options)) {
+      try (Leveldb db = Engine.NATIVE.open(directory, options)) {
         for (int i = 0; open == 1 && i < ENTRIES; i++) {
-          db.put(("key " + i).getBytes(UTF_8), new byte[100]);
+          byte[] key = ("key " + i).getBytes(UTF_8);
+          db.write(batch -> batch.put(key, new byte[100]));
         }
       }
     }

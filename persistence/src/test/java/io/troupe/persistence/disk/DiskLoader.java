@@ -12,9 +12,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Loads the journal and the pure-Java LevelDB once more, with the JDK's methods that change files
- * replaced by those of {@link Interposed}. A method that could change files and has no substitute
- * is refused when its class is loaded: so nothing escapes the record unseen.
+ * Loads the journal and the file access of the pure-Java LevelDB once more, with the JDK's methods
+ * that change files replaced by those of {@link Interposed}. A method that could change files and
+ * has no substitute is refused when its class is loaded: so nothing escapes the record unseen.
  */
 public final class DiskLoader extends ClassLoader {
   private static final String INTERPOSED = "io/troupe/persistence/disk/Interposed";
@@ -42,13 +42,10 @@ public final class DiskLoader extends ClassLoader {
           "size",
           "getLastModifiedTime");
 
-  /** Where random access does no harm: to lock, to read, and in what is switched off. */
+  /** Where random access does no harm: to read. */
   private static final Set<String> EXEMPT =
       Set.of(
-          "io.troupe.persistence.database.LogPart",
-          "org.iq80.leveldb.impl.DbLock",
-          "org.iq80.leveldb.impl.MMapLogWriter",
-          "org.iq80.leveldb.util.FileUtils");
+          "io.troupe.persistence.database.LogPart", "io.troupe.persistence.engine.DiskEnv$Input");
 
   static {
     registerAsParallelCapable();
@@ -71,11 +68,8 @@ public final class DiskLoader extends ClassLoader {
   }
 
   private static boolean isWatched(String name) {
-    return (name.startsWith("io.troupe.persistence.")
-            && !name.startsWith("io.troupe.persistence.disk."))
-        || name.startsWith("org.iq80.leveldb.impl.")
-        || name.startsWith("org.iq80.leveldb.table.")
-        || name.startsWith("org.iq80.leveldb.util.");
+    return name.startsWith("io.troupe.persistence.")
+        && !name.startsWith("io.troupe.persistence.disk.");
   }
 
   @Override
@@ -145,8 +139,7 @@ public final class DiskLoader extends ClassLoader {
       boolean changes =
           (owner.equals("java/nio/file/Files") && !HARMLESS_FILES.contains(called))
               || owner.equals("java/io/RandomAccessFile")
-              || owner.equals("java/io/FileWriter")
-              || (owner.equals("com/google/common/io/Files") && !called.equals("toString"));
+              || owner.equals("java/io/FileWriter");
       if (changes && !EXEMPT.contains(name)) {
         throw new IllegalStateException(
             name + " calls " + owner + "." + called + ", which is not recorded");

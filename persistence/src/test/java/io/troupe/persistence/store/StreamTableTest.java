@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.Puts;
+import io.troupe.persistence.engine.JavaLeveldb;
+import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -11,10 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBIterator;
-import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,8 +48,8 @@ class StreamTableTest {
   }
 
   private Database withEvents(Path directory, LongStream sequenceNrs) throws IOException {
-    DB db = JniDBFactory.factory.open(directory.toFile(), new Options().createIfMissing(true));
-    Database database = new Database(directory, counting(DB.class, db), true);
+    Leveldb db = JavaLeveldb.open(directory, 4 << 20, true);
+    Database database = new Database(directory, counting(Leveldb.class, db));
     Puts puts =
         new Puts().putNumbers(Keys.stream("a"), STREAM).putNumbers(Keys.event(STREAM + 1, 1), 0);
     sequenceNrs.forEach(number -> puts.putNumbers(Keys.event(STREAM, number), 0));
@@ -65,8 +63,8 @@ class StreamTableTest {
         (proxy, method, arguments) -> {
           seeks += method.getName().equals("seek") ? 1 : 0;
           Object result = method.invoke(real, arguments);
-          return result instanceof DBIterator iterator
-              ? counting(DBIterator.class, iterator)
+          return result instanceof Leveldb.Entries iterator
+              ? counting(Leveldb.Entries.class, iterator)
               : result;
         };
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));

@@ -1,0 +1,21 @@
+package io.troupe.sharding.plugin;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.contract.JournalContract;
+import java.nio.file.Path;
+
+/**
+ * The store on the engine of all machines but x86-64, with so small a buffer that tables matter.
+ */
+class JavaEngineJournalTest extends JournalContract {
+  @Override
+  protected Config config(Path directory) {
+    return ConfigFactory.parseString(
+            """
+            troupe.persistence.leveldb.journal.native = off
+            troupe.sharding.state { native = off, write-buffer-size = 256 KiB }
+            """)
+        .withFallback(OneNode.config(directory));
+  }
+}
