@@ -6,6 +6,9 @@ import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.persistence.database.StateDatabase.Visitor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -129,6 +132,19 @@ final class LeveldbStateDatabase implements StateDatabase {
   @Override
   public void compact(byte[] from, byte[] to) {
     compactor.request(from, to);
+  }
+
+  @Override
+  public long approximateBytes(byte[] from, byte[] to) {
+    try {
+      return Manifest.read(Manifest.fileOf(database.path())).tables().values().stream()
+          .filter(table -> table.beginsBetween(from, to))
+          .mapToLong(Manifest.Table::bytes)
+          .sum();
+    } catch (IOException | JournalException e) { // LevelDB may be writing the file
+      LOG.debug("The tables in {} could not be listed", database.path(), e);
+      return 0;
+    }
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -87,7 +88,14 @@ public final class Manifest {
    * @param firstKey as it stands in the table, with the number that LevelDB gave to its write. So
    *     no two tables begin with the same
    */
-  public record Table(long bytes, ByteBuffer firstKey) {}
+  public record Table(long bytes, ByteBuffer firstKey) {
+    /** Returns whether its first key lies in a range. LevelDB appends eight bytes to each key. */
+    boolean beginsBetween(byte[] from, byte[] to) {
+      byte[] key = new byte[firstKey.remaining() - Long.BYTES];
+      firstKey.get(0, key);
+      return Arrays.compareUnsigned(from, key) <= 0 && Arrays.compareUnsigned(key, to) <= 0;
+    }
+  }
 
   /** Returns the tables by their numbers. */
   public Map<Long, Table> tables() {

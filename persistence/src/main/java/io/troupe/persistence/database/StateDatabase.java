@@ -110,6 +110,14 @@ public interface StateDatabase extends AutoCloseable {
    */
   default void compact(byte[] from, byte[] to) {}
 
+  /**
+   * Returns about how many bytes of files hold the entries between two keys, deleted ones included;
+   * 0 if that is not known. This may read a file.
+   */
+  default long approximateBytes(byte[] from, byte[] to) {
+    return 0;
+  }
+
   /** Returns the value of a key, or empty if there is none. */
   Optional<ByteBuffer> get(byte[] key);
 

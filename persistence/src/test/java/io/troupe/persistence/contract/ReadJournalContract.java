@@ -105,6 +105,22 @@ public abstract class ReadJournalContract extends OnJournal {
             });
   }
 
+  /** Returns whether a live query completes if the events up to its last number are deleted. */
+  protected boolean completesAfterDeletedEvents() {
+    return true;
+  }
+
+  @Test
+  void a_live_query_for_events_that_are_deleted_completes() {
+    org.junit.jupiter.api.Assumptions.assumeTrue(completesAfterDeletedEvents());
+    journal.write(id, WRITER, 1, 30);
+    journal.delete(id, 20);
+    EventsByPersistenceIdQuery events = query(EventsByPersistenceIdQuery.class);
+
+    assertThat(all(events.eventsByPersistenceId(id, 1, 5))).isEmpty();
+    assertThat(sequenceNrs(all(events.eventsByPersistenceId(id, 1, 22)))).containsExactly(21L, 22L);
+  }
+
   @Test
   void events_of_an_id_keep_to_their_bounds_and_leave_out_deleted_ones() {
     journal.write(id, WRITER, 1, 9);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
+import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.Hosted;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -333,15 +334,19 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
     }
   }
 
-  private String persistenceId(String entityId) {
+  private String keyOf(String entityId) {
     return setup.entity().typeKey().name() + "|" + entityId;
   }
 
   private ActorRef<M> start(String entityId) {
     timers.cancel(new Restart(entityId));
-    setup.hosted().started(persistenceId(entityId), setup.term());
+    setup.hosted().started(keyOf(entityId), new HostTerm(setup.shard(), setup.term()));
     EntityContext<M> place = new EntityContext<>(setup.entity().typeKey(), entityId, shard);
-    Behavior<M> behavior = Behaviors.setup(context -> setup.entity().createBehavior().apply(place));
+    Behavior<M> behavior =
+        RecoveryInterceptor.around(
+            Behaviors.setup(context -> setup.entity().createBehavior().apply(place)),
+            setup.hosted(),
+            keyOf(entityId));
     ActorRef<Command> self = getContext().getSelf();
     ActorRef<M> actor =
         getContext()
@@ -374,7 +379,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   }
 
   private Behavior<Command> onStopped(Stopped stopped) {
-    setup.hosted().stopped(persistenceId(stopped.entityId()));
+    setup.hosted().stopped(keyOf(stopped.entityId()));
     EntityActors.Ending ending = entities.ended(stopped.entityId());
     if (isLeaving) {
       return entities.ids().isEmpty() ? Behaviors.stopped() : this;
@@ -403,7 +408,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
                   LOG.warn(
                       "entity {} was passivated, but is still remembered, and starts again with its"
                           + " shard's next leader",
-                      persistenceId(entityId),
+                      keyOf(entityId),
                       failure);
                 }
               });
@@ -413,7 +418,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   }
 
   private Behavior<Command> forgetAll() {
-    entities.ids().forEach(entityId -> setup.hosted().stopped(persistenceId(entityId)));
+    entities.ids().forEach(entityId -> setup.hosted().stopped(keyOf(entityId)));
     return Behaviors.same();
   }
 

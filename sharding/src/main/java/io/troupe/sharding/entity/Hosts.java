@@ -7,6 +7,7 @@ import io.troupe.sharding.entity.RegionMessage.HostFound;
 import io.troupe.sharding.entity.RegionMessage.Origin;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
 import io.troupe.sharding.ring.ShardingDispatcher;
+import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,7 +161,7 @@ final class Hosts {
                       setup.lifetimes(),
                       setup.settings(),
                       setup.store().clock())),
-              "shard-" + shard + "-" + place.leadership.term(),
+              new HostTerm(shard, place.leadership.term()).hostName(),
               ShardingDispatcher.SELECTOR);
       context.watchWith(host, new HostGone(shard));
       place.host = host;

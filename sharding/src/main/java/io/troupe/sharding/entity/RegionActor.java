@@ -204,6 +204,13 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
           message);
       return this;
     }
+    if (Shard.isTooLong(setup.type() + "|" + entityId)) {
+      LOG.error(
+          "a message to an entity of type {} is dropped: type and id take more than {} bytes",
+          setup.type(),
+          Shard.MAX_ID_BYTES);
+      return this;
+    }
     route(new EntityMessage(entityId, message, ++lastNumber, setup.store().clock().getAsLong()));
     return keepTrying();
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.plugin;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.store.proto.Reply;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import scala.concurrent.ExecutionContext;
@@ -30,6 +31,13 @@ final class Answers {
   static long newest(Reply reply) {
     done(reply);
     return reply.getDone().getNewest();
+  }
+
+  /** Returns what a stage has failed with. */
+  static Throwable causeOf(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
   }
 
   @SuppressWarnings("NullAway") // Void has no other value

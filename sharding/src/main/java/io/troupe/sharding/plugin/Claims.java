@@ -1,58 +1,77 @@
 package io.troupe.sharding.plugin;
 
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.HostTerm;
+import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.proto.Claim;
 import io.troupe.sharding.store.proto.Command;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * Takes over persistence ids for the actors of this ActorSystem that begin to recover. From then on
- * what others still send for the same id changes nothing that the new actor may have read.
+ * what others still send for the same id changes nothing that the new actor may have read. The
+ * claims of one id are made in order, so the last actor to ask has the id. Thread-safe.
  */
 final class Claims {
-  private Claims() {}
+  /**
+   * A claim that the shard has taken.
+   *
+   * @param newest the sequence number of the newest event
+   */
+  record Taken(long claim, long newest) {}
 
-  /** Takes over an id before the snapshot is read from which its actor goes on. */
-  static CompletionStage<Long> takeForSnapshot(ShardedStore store, String persistenceId) {
-    long claim = store.newRequest();
-    return take(store, persistenceId, claim)
-        .thenApply(
-            newest -> {
-              store.recoveries().begun(persistenceId, claim);
-              return newest;
-            });
+  private final Plugins plugins;
+  private final Pending pending;
+
+  Claims(Plugins plugins) {
+    this.plugins = plugins;
+    this.pending = new Pending(plugins.executor());
   }
 
   /**
-   * Takes over an id before its events are read, if that was not done for its snapshot. Completes
-   * with the number of the newest event. Fails with {@link
-   * io.troupe.persistence.JournalException.NotContiguous} if the actor has a successor: a later
-   * entity, or whoever has taken over since the snapshot was read.
+   * Takes over an id. Fails with {@link JournalException.NotContiguous} if the actor is an entity
+   * that has a successor.
+   *
+   * @param entity the actor's leadership, if it is an entity
+   * @param isAbandoned says whether nobody waits any more; then no claim is made
    */
-  static CompletionStage<Long> take(ShardedStore store, String persistenceId) {
-    long claim = store.recoveries().claimOf(persistenceId);
-    if (claim == 0) {
-      return take(store, persistenceId, store.newRequest());
-    }
-    return store
-        .shards()
-        .thenCompose(shards -> shards.of(persistenceId).newest(persistenceId, claim))
-        .thenApply(Answers::newest);
+  CompletionStage<Taken> take(
+      String persistenceId, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+    return pending.after(
+        persistenceId,
+        () ->
+            isAbandoned.getAsBoolean()
+                ? CompletableFuture.failedFuture(new CancellationException("nobody waits for it"))
+                : plugins
+                    .shardOf(persistenceId)
+                    .thenCompose(shard -> take(shard, persistenceId, Fence.of(entity, shard))));
   }
 
-  private static CompletionStage<Long> take(ShardedStore store, String persistenceId, long claim) {
-    Command command =
-        Command.newBuilder()
-            .setClaim(
-                Claim.newBuilder()
-                    .setPersistenceId(persistenceId)
-                    .setClaim(claim)
-                    .setHost(store.host())
-                    .setTerm(store.hosted().termOf(persistenceId)))
-            .build();
-    return store
-        .shards()
-        .thenCompose(shards -> shards.of(persistenceId).write(command))
+  private CompletionStage<Taken> take(Shard shard, String persistenceId, Fence fence) {
+    long number = plugins.store().newRequest();
+    Claim.Builder claim =
+        Claim.newBuilder()
+            .setPersistenceId(persistenceId)
+            .setClaim(number)
+            .setHost(plugins.store().host())
+            .setTerm(fence.term())
+            .setTermShard(fence.termShard());
+    return shard
+        .write(Command.newBuilder().setClaim(claim).build())
+        .thenApply(reply -> new Taken(number, Answers.newest(reply)));
+  }
+
+  /**
+   * Returns the sequence number of the newest event. Fails with {@link
+   * JournalException.NotContiguous} if another actor has taken the id over after this claim.
+   */
+  CompletionStage<Long> confirm(String persistenceId, long claim) {
+    return plugins
+        .shardOf(persistenceId)
+        .thenCompose(shard -> shard.newest(persistenceId, claim))
         .thenApply(Answers::newest);
   }
 }

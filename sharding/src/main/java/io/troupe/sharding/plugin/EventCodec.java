@@ -65,6 +65,11 @@ final class EventCodec {
     return parse(record).getOffset();
   }
 
+  /** Returns when an event was written, in milliseconds since 1970. */
+  long timestamp(ByteString record) {
+    return parse(record).getEvent().getTimestamp();
+  }
+
   private static EventRecord parse(ByteString record) {
     try {
       return EventRecord.parseFrom(record);

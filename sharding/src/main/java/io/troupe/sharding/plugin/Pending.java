@@ -1,10 +1,10 @@
 package io.troupe.sharding.plugin;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
@@ -13,21 +13,38 @@ import org.apache.pekko.Done;
  * same time may take effect in any order. Thread-safe.
  */
 final class Pending {
-  private final Map<String, CompletionStage<Done>> last = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<Done>> last = new ConcurrentHashMap<>();
+  private final Executor executor;
 
-  /** Makes a request when the one before it has ended, however it has. */
+  /**
+   * @param executor makes the requests, which may run users' serializers
+   */
+  Pending(Executor executor) {
+    this.executor = executor;
+  }
+
+  /** Makes a request when all before it have ended, however they have. */
   <T> CompletionStage<T> after(String persistenceId, Supplier<CompletionStage<T>> request) {
-    List<CompletionStage<T>> made = new ArrayList<>();
-    CompletionStage<Done> ended =
-        last.compute(
-            persistenceId,
-            (id, before) -> {
-              CompletionStage<T> next =
-                  before == null ? request.get() : before.thenCompose(done -> request.get());
-              made.add(next);
-              return next.handle((result, failure) -> Done.getInstance());
-            });
-    ended.thenRun(() -> last.remove(persistenceId, ended));
-    return made.get(0);
+    CompletableFuture<Done> ended = new CompletableFuture<>();
+    CompletionStage<T> result =
+        enqueue(persistenceId, ended).thenComposeAsync(done -> request.get(), executor);
+    result.whenComplete((value, failure) -> end(persistenceId, ended));
+    return result;
+  }
+
+  /** Has later requests wait for one that did not wait itself. */
+  <T> CompletionStage<T> beside(String persistenceId, CompletionStage<T> request) {
+    after(persistenceId, () -> request);
+    return request;
+  }
+
+  private CompletionStage<Done> enqueue(String persistenceId, CompletableFuture<Done> ended) {
+    CompletableFuture<Done> before = last.put(persistenceId, ended);
+    return before == null ? CompletableFuture.completedStage(Done.getInstance()) : before;
+  }
+
+  private void end(String persistenceId, CompletableFuture<Done> ended) {
+    last.remove(persistenceId, ended);
+    ended.complete(Done.getInstance());
   }
 }

@@ -1,32 +1,33 @@
 package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.proto.Append;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.DeleteEvents;
-import io.troupe.sharding.store.proto.Event;
-import io.troupe.sharding.store.proto.Item;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.ReadEvents;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
+import scala.PartialFunction;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
+import scala.runtime.BoxedUnit;
 
 /**
  * The plugin {@code troupe.sharding.journal}; Pekko creates it. An acknowledged event is on the
@@ -39,105 +40,101 @@ import scala.jdk.javaapi.FutureConverters;
 public final class ReplicatedJournal extends AsyncWriteJournal {
   private static final String PATH = "troupe.sharding.journal";
 
-  private final ShardedStore store;
+  private final Plugins plugins;
   private final EventCodec codec;
+  private final Appends appends;
+  private final Pending pending;
 
-  private final Pending pending = new Pending();
-
-  /** The event that is stored before those that were rejected since the last recovery. */
-  private final Map<String, Long> beforeRejected = new HashMap<>();
+  /** After so long without an event, an actor may have given its recovery up. */
+  private final Duration maxSilence;
 
   public ReplicatedJournal(Config config, String path) {
     Settings.rejectUnknownKeys(config, path, PATH);
-    this.store = ShardedStore.get(Adapter.toTyped(context().system()));
+    this.plugins = Plugins.get(context().system());
     this.codec = new EventCodec(context().system());
+    this.appends = new Appends(plugins.store(), codec);
+    this.pending = new Pending(plugins.executor());
+    this.maxSilence = config.getDuration("recovery-event-timeout").multipliedBy(9).dividedBy(10);
+  }
+
+  @Override
+  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    RecoveryMessages.asReplay(message)
+        .ifPresentOrElse(
+            request -> new Replay(request).start(), () -> super.aroundReceive(receive, message));
   }
 
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
-    List<Optional<Exception>> outcomes = new ArrayList<>();
-    Map<String, Append.Builder> appends = new LinkedHashMap<>();
+    CompletionStage<List<Optional<Exception>>> all = CompletableFuture.completedStage(List.of());
+    for (List<AtomicWrite> run : runsOfOneId(writes)) {
+      String id = run.get(0).persistenceId();
+      all =
+          all.thenCombine(
+              pending.after(id, () -> write(id, run)),
+              (before, now) ->
+                  before.isEmpty() ? now : Stream.concat(before.stream(), now.stream()).toList());
+    }
+    return FutureConverters.asScala(all.thenApply(rejections -> rejections));
+  }
+
+  private static List<List<AtomicWrite>> runsOfOneId(Iterable<AtomicWrite> writes) {
+    List<List<AtomicWrite>> runs = new ArrayList<>();
+    String id = null;
     for (AtomicWrite write : writes) {
-      outcomes.add(add(write, appends));
-    }
-    CompletionStage<Done> all = CompletableFuture.completedStage(Done.getInstance());
-    for (Map.Entry<String, Append.Builder> append : appends.entrySet()) {
-      CompletionStage<Done> done = write(append.getKey(), append.getValue().build());
-      all = all.thenCombine(done, (before, now) -> now);
-    }
-    return FutureConverters.asScala(all.thenApply(done -> outcomes));
-  }
-
-  /** Adds the events of an atomic write to what is sent, or returns why they are rejected. */
-  private Optional<Exception> add(AtomicWrite write, Map<String, Append.Builder> appends) {
-    String id = write.persistenceId();
-    long before = write.lowestSequenceNr() - 1;
-    List<Event> events = new ArrayList<>();
-    try {
-      for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-        events.add(codec.encode(event));
+      if (!write.persistenceId().equals(id)) {
+        id = write.persistenceId();
+        runs.add(new ArrayList<>());
       }
-    } catch (Exception rejected) {
-      Append.Builder begun = appends.get(id);
-      beforeRejected.putIfAbsent(id, begun == null ? before : newest(begun));
-      return Optional.of(rejected);
+      runs.get(runs.size() - 1).add(write);
     }
-    Long stored = beforeRejected.remove(id);
-    appends
-        .computeIfAbsent(
-            id,
-            key ->
-                Append.newBuilder()
-                    .setPersistenceId(id)
-                    .setWriter(write.payload().head().writerUuid())
-                    .setHost(store.host())
-                    .setClock(store.currentMicros())
-                    .setAfter(stored == null ? before : stored))
-        .addAllEvents(events);
-    return Optional.empty();
+    return runs;
   }
 
-  private static long newest(Append.Builder append) {
-    return append.getEvents(append.getEventsCount() - 1).getSequenceNr();
-  }
-
-  private CompletionStage<Done> write(String id, Append append) {
-    Command command = Command.newBuilder().setAppend(append).build();
-    return pending.after(
-        id,
-        () ->
-            store
-                .shards()
-                .thenCompose(shards -> shards.of(id).write(command))
-                .thenApply(Answers::done));
+  private CompletionStage<List<Optional<Exception>>> write(String id, List<AtomicWrite> writes) {
+    Appends.Encoded encoded = appends.encode(id, writes);
+    CompletionStage<Done> written = CompletableFuture.completedStage(Done.getInstance());
+    for (Append.Builder append : encoded.commands()) {
+      written =
+          written.thenCompose(done -> plugins.write(id, Command.newBuilder().setAppend(append)));
+    }
+    return written.thenApply(done -> encoded.rejections());
   }
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
-    Command delete =
-        Command.newBuilder()
-            .setDeleteEvents(
-                DeleteEvents.newBuilder()
-                    .setPersistenceId(persistenceId)
-                    .setTo(toSequenceNr)
-                    .setHost(store.host()))
-            .build();
+    DeleteEvents.Builder delete =
+        DeleteEvents.newBuilder()
+            .setPersistenceId(persistenceId)
+            .setTo(toSequenceNr)
+            .setHost(plugins.store().host());
     return Answers.nothing(
         pending.after(
             persistenceId,
-            () ->
-                store
-                    .shards()
-                    .thenCompose(shards -> shards.of(persistenceId).write(delete))
-                    .thenApply(Answers::done)));
+            () -> plugins.write(persistenceId, Command.newBuilder().setDeleteEvents(delete))));
   }
 
-  /** Pekko calls this first when a persistent actor recovers, so it is what claims the id. */
+  /** Takes the persistence id over, as every recovery does. */
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long from) {
-    beforeRejected.remove(persistenceId);
-    return FutureConverters.asScala(
-        pending.after(persistenceId, () -> Claims.take(store, persistenceId)));
+    return FutureConverters.asScala(highest(persistenceId, 0, Optional.empty(), () -> false));
+  }
+
+  /**
+   * Returns the highest sequence number, after the writes of an earlier incarnation have ended.
+   *
+   * @param snapshotClaim the claim that was made for the actor's snapshot; 0 to make one now
+   */
+  private CompletionStage<Long> highest(
+      String id, long snapshotClaim, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+    return pending.after(
+        id,
+        () -> {
+          appends.forgetRejected(id);
+          return snapshotClaim != 0
+              ? plugins.claims().confirm(id, snapshotClaim)
+              : plugins.claims().take(id, entity, isAbandoned).thenApply(Claims.Taken::newest);
+        });
   }
 
   @Override
@@ -146,37 +143,108 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
     return Answers.nothing(replay(persistenceId, from, to, max, replay));
   }
 
+  /** Ends with a failure if the consumer throws. */
   private CompletionStage<Done> replay(
       String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
-    if (max <= 0) {
+    if (max <= 0 || from > to || to <= 0) {
       return CompletableFuture.completedStage(Done.getInstance());
     }
-    Query query =
-        Query.newBuilder()
-            .setEvents(
-                ReadEvents.newBuilder()
-                    .setPersistenceId(id)
-                    .setFrom(from)
-                    .setTo(to)
-                    .setHost(store.host()))
-            .build();
-    return store
-        .shards()
-        .thenCompose(shards -> shards.of(id).read(query))
-        .thenCompose(
+    ReadEvents.Builder which =
+        ReadEvents.newBuilder()
+            .setPersistenceId(id)
+            .setFrom(from)
+            .setTo(to)
+            .setHost(plugins.store().host());
+    return plugins
+        .read(
+            id,
+            Query.newBuilder().setEvents(which),
             page -> {
-              List<Item> items = page.getItemsList();
-              items.stream()
+              page.getItemsList().stream()
                   .limit(max)
                   .forEach(item -> replay.accept(codec.decode(id, item.getBytes())));
+              return page;
+            })
+        .thenCompose(
+            page -> {
+              int count = page.getItemsCount();
               return page.getIsEnd()
                   ? CompletableFuture.completedStage(Done.getInstance())
-                  : replay(
-                      id,
-                      items.get(items.size() - 1).getNumber() + 1,
-                      to,
-                      max - items.size(),
-                      replay);
+                  : replay(id, page.getItems(count - 1).getNumber() + 1, to, max - count, replay);
             });
+  }
+
+  /** Sends an actor its events, for as long as the incarnation that has asked waits for them. */
+  private final class Replay {
+    private final RecoveryMessages.Replay request;
+    private final Recoveries.Replay begun;
+    private final LongSupplier clock = plugins.store().clock();
+    private volatile long lastSentNanos = clock.getAsLong();
+
+    private Replay(RecoveryMessages.Replay request) {
+      this.request = request;
+      this.begun =
+          plugins
+              .recoveries()
+              .beginReplay(request.actor(), request.persistenceId(), request.from());
+    }
+
+    private void start() {
+      String id = request.persistenceId();
+      if (begun.isMisled()) {
+        end(
+            RecoveryMessages.replayFailed(
+                failure("overlaps with an earlier one of the same actor")));
+        return;
+      }
+      Optional<HostTerm> entity = HostTerm.of(request.actor().path());
+      highest(id, begun.snapshotClaim(), entity, begun.recovery()::isAbandoned)
+          .thenCompose(
+              highest ->
+                  replay(
+                          id,
+                          request.from(),
+                          Math.min(request.to(), highest),
+                          request.max(),
+                          this::send)
+                      .thenApply(done -> highest))
+          .thenApply(
+              highest -> {
+                requireAwaited();
+                return RecoveryMessages.replayEnded(highest);
+              })
+          .exceptionally(RecoveryMessages::replayFailed)
+          .thenAccept(this::end);
+    }
+
+    private void send(PersistentRepr event) {
+      for (PersistentRepr adapted : CollectionConverters.asJava(adaptFromJournal(event))) {
+        requireAwaited();
+        begun.recovery().tell(RecoveryMessages.replayed(adapted));
+        lastSentNanos = clock.getAsLong();
+      }
+    }
+
+    private void requireAwaited() {
+      if (begun.recovery().isAbandoned()
+          || clock.getAsLong() - lastSentNanos > maxSilence.toNanos()) {
+        throw failure("had to wait for its shard for longer than recovery-event-timeout allows");
+      }
+    }
+
+    private JournalException failure(String why) {
+      return new JournalException.Unavailable(
+          "the recovery of "
+              + request.persistenceId()
+              + " "
+              + why
+              + "; the actor must start again");
+    }
+
+    private void end(Object last) {
+      plugins
+          .recoveries()
+          .endReplay(request.actor(), request.persistenceId(), begun.recovery(), last);
+    }
   }
 }

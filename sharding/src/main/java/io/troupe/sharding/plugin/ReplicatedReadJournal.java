@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
@@ -61,6 +62,7 @@ public final class ReplicatedReadJournal
 
   private final Persistence persistence;
   private final ShardedStore store;
+  private final Executor executor;
   private final EventCodec codec;
   private final Envelopes envelopes;
   private final Duration refresh;
@@ -69,6 +71,7 @@ public final class ReplicatedReadJournal
     Settings.rejectUnknownKeys(config, IDENTIFIER, IDENTIFIER);
     this.persistence = Persistence.get(system);
     this.store = ShardedStore.get(Adapter.toTyped(system));
+    this.executor = Plugins.get(system).executor();
     this.codec = new EventCodec(system);
     this.envelopes = new Envelopes(system, "troupe.sharding.journal");
     this.refresh = config.getDuration("refresh-interval");
@@ -141,12 +144,19 @@ public final class ReplicatedReadJournal
     return new Rounds<>(
         from ->
             read.apply(shard, events(id, from, to))
-                .thenApply(
+                .thenApplyAsync(
                     page ->
                         new Round<>(
                             envelopes(page.getItemsList(), Item::getNumber),
-                            last(page).map(item -> item.getNumber() + 1).orElse(from),
-                            page.getIsEnd())));
+                            nextAfter(page, from),
+                            page.getIsEnd()),
+                    executor));
+  }
+
+  /** Passes over numbers that have no event, because it was deleted or rejected. */
+  private static long nextAfter(Page page, long from) {
+    long read = Math.max(last(page).map(Item::getNumber).orElse(0L), page.getCompleteTo());
+    return Math.max(from, read + 1);
   }
 
   private static Query events(String id, long from, long to) {
@@ -161,9 +171,7 @@ public final class ReplicatedReadJournal
     return find(persistenceId, sequenceNr)
         .thenApply(
             found ->
-                found
-                    .map(item -> codec.decode(persistenceId, item.getBytes()).timestamp())
-                    .map(Instant::ofEpochMilli));
+                found.map(item -> codec.timestamp(item.getBytes())).map(Instant::ofEpochMilli));
   }
 
   /** Returns one event; fails with {@link NoSuchElementException} if it is not there. */
@@ -192,7 +200,7 @@ public final class ReplicatedReadJournal
         .shards()
         .thenCompose(
             shards -> shards.of(persistenceId).read(events(persistenceId, sequenceNr, sequenceNr)))
-        .thenApply(page -> page.getItemsList().stream().findFirst());
+        .thenApplyAsync(page -> page.getItemsList().stream().findFirst(), executor);
   }
 
   /**
@@ -302,7 +310,8 @@ public final class ReplicatedReadJournal
     return store
         .shards()
         .thenCompose(shards -> shards.of(persistenceId).newest(persistenceId, 0))
-        .thenApply(reply -> Optional.of(Answers.newest(reply)).filter(number -> number > 0));
+        .thenApplyAsync(
+            reply -> Optional.of(Answers.newest(reply)).filter(number -> number > 0), executor);
   }
 
   private <T> Source<T, NotUsed> withShards(Function<Shards, Source<T, NotUsed>> query) {

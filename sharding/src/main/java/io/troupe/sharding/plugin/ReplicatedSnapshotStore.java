@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Criteria;
 import io.troupe.sharding.store.proto.DeleteSnapshots;
@@ -14,14 +14,20 @@ import io.troupe.sharding.store.proto.ReadSnapshot;
 import io.troupe.sharding.store.proto.SaveSnapshot;
 import io.troupe.sharding.store.proto.Snapshot;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
+import scala.PartialFunction;
+import scala.concurrent.AwaitPermission$;
+import scala.concurrent.BlockContext$;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
+import scala.runtime.BoxedUnit;
 
 /**
  * The plugin {@code troupe.sharding.snapshot-store}; Pekko creates it. A confirmed snapshot is on
@@ -30,39 +36,76 @@ import scala.jdk.javaapi.OptionConverters;
 public final class ReplicatedSnapshotStore extends SnapshotStore {
   private static final String PATH = "troupe.sharding.snapshot-store";
 
-  private final ShardedStore store;
+  private final Plugins plugins;
   private final Objects objects;
-  private final Pending pending = new Pending();
+  private final Pending pending;
 
   public ReplicatedSnapshotStore(Config config, String path) {
     Settings.rejectUnknownKeys(config, path, PATH);
-    this.store = ShardedStore.get(Adapter.toTyped(context().system()));
+    this.plugins = Plugins.get(context().system());
     this.objects = new Objects(context().system());
+    this.pending = new Pending(plugins.executor());
+  }
+
+  @Override
+  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    RecoveryMessages.asLoad(message)
+        .ifPresentOrElse(load -> load(load, sender()), () -> super.aroundReceive(receive, message));
   }
 
   /**
-   * Pekko calls this first when a persistent actor recovers. The events behind the snapshot must
-   * still be there when they are read, so the id is taken over before.
+   * An actor asks for this first when it recovers. The events after the snapshot must still be
+   * there when they are read, so the id is taken over before.
    */
+  private void load(RecoveryMessages.Load load, ActorRef actor) {
+    String id = load.persistenceId();
+    Recovery recovery = plugins.recoveries().beginSnapshot(actor, id);
+    if (load.wantsNone()) {
+      recovery.tell(RecoveryMessages.loaded(load, Optional.empty()));
+      return;
+    }
+    plugins
+        .claims()
+        .take(id, HostTerm.of(actor.path()), recovery::isAbandoned)
+        .thenCompose(
+            taken ->
+                read(id, load.limited())
+                    .thenAccept(
+                        found ->
+                            recovery.tell(
+                                RecoveryMessages.loaded(load, found),
+                                new Recovery.LoadedSnapshot(
+                                    taken.claim(),
+                                    found.map(it -> it.metadata().sequenceNr()).orElse(0L)))))
+        .exceptionally(
+            failure -> {
+              recovery.tell(RecoveryMessages.loadFailed(failure));
+              return null;
+            });
+  }
+
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
-    Query query =
-        Query.newBuilder()
-            .setSnapshot(
-                ReadSnapshot.newBuilder()
-                    .setPersistenceId(persistenceId)
-                    .setCriteria(encoded(criteria)))
-            .build();
-    return FutureConverters.asScala(
-        Claims.takeForSnapshot(store, persistenceId)
-            .thenCompose(taken -> store.shards())
-            .thenCompose(shards -> shards.of(persistenceId).read(query))
-            .thenApply(
-                page ->
-                    page.getItemsList().stream()
-                        .findFirst()
-                        .map(item -> decode(persistenceId, item))));
+    return FutureConverters.asScala(read(persistenceId, criteria));
+  }
+
+  private CompletionStage<Optional<SelectedSnapshot>> read(
+      String persistenceId, SnapshotSelectionCriteria criteria) {
+    ReadSnapshot.Builder which =
+        ReadSnapshot.newBuilder().setPersistenceId(persistenceId).setCriteria(encoded(criteria));
+    return plugins.read(
+        persistenceId,
+        Query.newBuilder().setSnapshot(which),
+        page ->
+            page.getItemsList().stream()
+                .findFirst()
+                .map(item -> mayTakeLong(() -> decode(persistenceId, item))));
+  }
+
+  /** Lets the dispatcher start another thread meanwhile, for the other actors. */
+  private static <T> T mayTakeLong(Supplier<T> serializer) {
+    return BlockContext$.MODULE$.current().blockOn(serializer::get, AwaitPermission$.MODULE$);
   }
 
   private SelectedSnapshot decode(String persistenceId, Item item) {
@@ -83,6 +126,10 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+    return write(metadata.persistenceId(), () -> mayTakeLong(() -> save(metadata, state)));
+  }
+
+  private Command.Builder save(SnapshotMetadata metadata, Object state) {
     Snapshot.Builder snapshot =
         Snapshot.newBuilder()
             .setSequenceNr(metadata.sequenceNr())
@@ -90,14 +137,12 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
             .setState(objects.serialize(state));
     OptionConverters.toJava(metadata.metadata())
         .ifPresent(extra -> snapshot.setMetadata(objects.serialize(extra)));
-    return write(
-        metadata.persistenceId(),
-        Command.newBuilder()
-            .setSaveSnapshot(
-                SaveSnapshot.newBuilder()
-                    .setPersistenceId(metadata.persistenceId())
-                    .setSnapshot(snapshot)
-                    .setHost(store.host())));
+    return Command.newBuilder()
+        .setSaveSnapshot(
+            SaveSnapshot.newBuilder()
+                .setPersistenceId(metadata.persistenceId())
+                .setSnapshot(snapshot)
+                .setHost(plugins.store().host()));
   }
 
   @Override
@@ -120,23 +165,18 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   private Future<Void> delete(String persistenceId, Criteria.Builder criteria) {
     return write(
         persistenceId,
-        Command.newBuilder()
-            .setDeleteSnapshots(
-                DeleteSnapshots.newBuilder()
-                    .setPersistenceId(persistenceId)
-                    .setCriteria(criteria)
-                    .setHost(store.host())));
+        () ->
+            Command.newBuilder()
+                .setDeleteSnapshots(
+                    DeleteSnapshots.newBuilder()
+                        .setPersistenceId(persistenceId)
+                        .setCriteria(criteria)
+                        .setHost(plugins.store().host())));
   }
 
-  private Future<Void> write(String persistenceId, Command.Builder command) {
+  private Future<Void> write(String persistenceId, Supplier<Command.Builder> command) {
     return Answers.nothing(
-        pending.after(
-            persistenceId,
-            () ->
-                store
-                    .shards()
-                    .thenCompose(shards -> shards.of(persistenceId).write(command.build()))
-                    .thenApply(Answers::done)));
+        pending.after(persistenceId, () -> plugins.write(persistenceId, command.get())));
   }
 
   private static Criteria.Builder encoded(SnapshotSelectionCriteria criteria) {

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.proto.ChangeState;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Item;
@@ -17,7 +17,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
@@ -38,36 +37,43 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
   /** The plugin's place in the configuration. */
   public static final String IDENTIFIER = "troupe.sharding.durable-state";
 
-  private final ShardedStore store;
+  private final Plugins plugins;
+  private final Pending pending;
   private final Objects objects;
 
   ReplicatedStateStore(ExtendedActorSystem system, Config config, String path) {
     Settings.rejectUnknownKeys(config, path, IDENTIFIER);
-    this.store = ShardedStore.get(Adapter.toTyped(system));
+    this.plugins = Plugins.get(system);
+    this.pending = new Pending(plugins.executor());
     this.objects = new Objects(system);
   }
 
   /** The newest state, after all changes that were confirmed; revision 0 if there never was one. */
   @Override
   public CompletionStage<GetObjectResult<Object>> getObject(String persistenceId) {
-    boolean isEntity = store.hosted().termOf(persistenceId) != 0;
-    return isEntity
-        ? Claims.take(store, persistenceId).thenCompose(taken -> read(persistenceId))
-        : read(persistenceId);
+    plugins.store().hosted().reads(persistenceId);
+    Optional<HostTerm> entity = plugins.store().hosted().termOf(persistenceId);
+    // Changes wait for this read. Else its result could reach a later incarnation of the actor,
+    // after that one has changed the state.
+    return pending.beside(
+        persistenceId,
+        entity.isEmpty()
+            ? read(persistenceId)
+            : plugins
+                .claims()
+                .take(persistenceId, entity, () -> false)
+                .thenCompose(taken -> read(persistenceId)));
   }
 
   private CompletionStage<GetObjectResult<Object>> read(String persistenceId) {
-    Query query =
-        Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(persistenceId)).build();
-    return store
-        .shards()
-        .thenCompose(shards -> shards.of(persistenceId).read(query))
-        .thenApply(
-            page ->
-                page.getItemsList().stream()
-                    .findFirst()
-                    .map(this::decode)
-                    .orElseGet(() -> new GetObjectResult<>(Optional.empty(), 0)));
+    return plugins.read(
+        persistenceId,
+        Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(persistenceId)),
+        page ->
+            page.getItemsList().stream()
+                .findFirst()
+                .map(this::decode)
+                .orElseGet(() -> new GetObjectResult<>(Optional.empty(), 0)));
   }
 
   private GetObjectResult<Object> decode(Item item) {
@@ -115,10 +121,7 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
         revision < 1 ? refused(persistenceId, revision) : write(change(persistenceId, revision));
     return deleted.exceptionally(
         failure -> {
-          Throwable cause =
-              failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                  ? wrapped.getCause()
-                  : failure;
+          Throwable cause = Answers.causeOf(failure);
           throw cause instanceof JournalException.NotContiguous
               ? new DeleteRevisionException(cause.getMessage())
               : new CompletionException(cause);
@@ -139,16 +142,24 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
     return ChangeState.newBuilder()
         .setPersistenceId(persistenceId)
         .setRevision(revision)
-        .setTerm(store.hosted().termOf(persistenceId))
-        .setChange(store.newRequest())
+        .setChange(plugins.store().newRequest())
         .setTimestamp(System.currentTimeMillis());
   }
 
   private CompletionStage<Done> write(ChangeState.Builder change) {
-    Command command = Command.newBuilder().setChangeState(change).build();
-    return store
-        .shards()
-        .thenCompose(shards -> shards.of(change.getPersistenceId()).write(command))
-        .thenApply(Answers::done);
+    String id = change.getPersistenceId();
+    Optional<HostTerm> entity = plugins.store().hosted().termOf(id);
+    return pending
+        .after(
+            id,
+            () ->
+                plugins
+                    .shardOf(id)
+                    .thenApply(shard -> Fence.of(entity, shard))
+                    .thenApply(
+                        fence -> change.setTerm(fence.term()).setTermShard(fence.termShard()))
+                    .thenCompose(
+                        fenced -> plugins.write(id, Command.newBuilder().setChangeState(fenced))))
+        .whenCompleteAsync((done, failure) -> {}, plugins.executor()); // callers attach their code
   }
 }

@@ -25,6 +25,11 @@ final class Counters {
   private long stream;
   private long ticks;
 
+  /** The entry of {@link Places} of the newest event, and how many events were counted in it. */
+  private long entry;
+
+  private int inEntry;
+
   /**
    * @param shards how many there are in all
    */
@@ -32,7 +37,6 @@ final class Counters {
     this.keys = keys;
     this.shards = shards;
     this.overlay = overlay;
-    read();
   }
 
   private static long micros(String instant) {
@@ -44,11 +48,26 @@ final class Counters {
     Optional<ByteBuffer> stored = overlay.get(keys.counters());
     stream = stored.map(bytes -> bytes.getLong(0)).orElse(0L);
     ticks = stored.map(bytes -> bytes.getLong(Long.BYTES)).orElse(0L);
+    Optional<ByteBuffer> counted = stored.filter(bytes -> bytes.limit() > 2 * Long.BYTES);
+    entry = counted.map(bytes -> bytes.getLong(2 * Long.BYTES)).orElse(0L);
+    inEntry = counted.map(bytes -> (int) bytes.getLong(3 * Long.BYTES)).orElse(0);
   }
 
   /** Stores the numbers. Call it before the changes that need them are written. */
   void store() {
-    overlay.putLongs(keys.counters(), stream, ticks);
+    if (inEntry == 0) {
+      overlay.putLongs(keys.counters(), stream, ticks);
+    } else {
+      overlay.putLongs(keys.counters(), stream, ticks, entry, inEntry);
+    }
+  }
+
+  /** Counts the event of the last offset, and returns its number in its entry of {@link Places}. */
+  int countInEntry() {
+    long now = ticks / Places.TICKS_OF_ENTRY;
+    inEntry = now == entry ? inEntry + 1 : 1;
+    entry = now;
+    return inEntry;
   }
 
   /** Returns a number for a new persistence id, from 1. */

@@ -2,6 +2,8 @@ package io.troupe.sharding.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.MessageLite;
+import io.troupe.persistence.JournalException;
 import io.troupe.sharding.store.Places.Place;
 import io.troupe.sharding.store.proto.Append;
 import io.troupe.sharding.store.proto.Claim;
@@ -28,8 +30,10 @@ final class Events {
   private final Overlay overlay;
   private final Counters counters;
   private final Places places;
+  private final Digest digest;
 
-  Events(ShardKeys keys, Overlay overlay, Counters counters, Places places) {
+  Events(ShardKeys keys, Overlay overlay, Counters counters, Places places, Digest digest) {
+    this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -45,27 +49,38 @@ final class Events {
 
   Reply claim(Claim claim) {
     StreamRecord stream = stream(claim.getPersistenceId());
-    if (isOutdated(claim.getTerm(), stream)) {
+    if (isOutdated(claim.getTerm(), claim.getTermShard(), stream)) {
       return Replies.refused(Refused.Reason.NOT_NEXT, outdated(claim.getPersistenceId()));
     }
     if (stream.getClaim() != claim.getClaim()) { // else it is repeated
-      put(
-          claim.getPersistenceId(),
+      StreamRecord.Builder claimed =
           stream.toBuilder()
               .setClaim(claim.getClaim())
               .setClaimedBy(claim.getHost())
-              .setIsClaimed(true)
-              .setTerm(Math.max(stream.getTerm(), claim.getTerm())));
+              .setIsClaimed(true);
+      if (claim.getTerm() > 0) {
+        claimed.setTerm(claim.getTerm()).setTermShard(claim.getTermShard());
+      }
+      put(claim.getPersistenceId(), claimed);
     }
     return Replies.done(stream.getNewest());
   }
 
+  /** Answers a claim that was carried out before. */
+  Reply repeatedClaim(Claim claim) {
+    StreamRecord stream = stream(claim.getPersistenceId());
+    return isTakenOver(claim.getHost(), stream)
+        ? Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()))
+        : Replies.done(stream.getNewest());
+  }
+
   /**
    * Returns whether an entity has a successor: it ran while its node led the shard in {@code term},
-   * and since then one has begun to run in a later term. 0 for an actor that is no entity here.
+   * and since then one has begun to run in a later term. 0 for an actor that is no entity here. The
+   * terms of different shards cannot be compared.
    */
-  static boolean isOutdated(long term, StreamRecord stream) {
-    return term > 0 && term < stream.getTerm();
+  static boolean isOutdated(long term, int termShard, StreamRecord stream) {
+    return term > 0 && term < stream.getTerm() && termShard == stream.getTermShard();
   }
 
   static String outdated(String persistenceId) {
@@ -113,19 +128,19 @@ final class Events {
 
   private void put(long stream, Event event, long previous, Append append) {
     long passed = counters.passed();
-    long offset = counters.nextOffset(append.getClock());
-    Place place = new Place(offset, stream, event.getSequenceNr());
-    places.add(keys.ofType(EntityTypes.of(append.getPersistenceId())), place, passed);
+    Place place = new Place(counters.nextOffset(append.getClock()), stream, event.getSequenceNr());
+    int inEntry = digest.isKept() ? counters.countInEntry() : 0;
+    places.add(keys.ofType(EntityTypes.of(append.getPersistenceId())), place, passed, inEntry);
     for (String tag : event.getTagsList()) {
-      places.add(keys.tagged(tag), place, passed);
+      places.add(keys.tagged(tag), place, passed, inEntry);
     }
-    overlay.put(
+    put(
         keys.event(stream, event.getSequenceNr()),
         EventRecord.newBuilder()
             .setEvent(event)
             .setPrevious(previous)
             .setWriter(append.getWriter())
-            .setOffset(offset)
+            .setOffset(place.offset())
             .build());
   }
 
@@ -160,7 +175,8 @@ final class Events {
 
   /**
    * Whether this very write was carried out before, and is only repeated. Of the newest writer all
-   * events are stored, although some may be deleted by now.
+   * events are stored, although some may be deleted by now. Deleted events of others do not count,
+   * as each replica removes them at its own time.
    */
   private boolean isStored(Append append, StreamRecord stream) {
     long last = append.getEvents(append.getEventsCount() - 1).getSequenceNr();
@@ -169,10 +185,11 @@ final class Events {
     }
     for (Event event : append.getEventsList()) {
       boolean isSame =
-          overlay
-              .get(keys.event(stream.getNumber(), event.getSequenceNr()), EventRecord.parser())
-              .filter(record -> record.getWriter().equals(append.getWriter()))
-              .isPresent();
+          event.getSequenceNr() > stream.getDeletedTo()
+              && overlay
+                  .get(keys.event(stream.getNumber(), event.getSequenceNr()), EventRecord.parser())
+                  .filter(record -> record.getWriter().equals(append.getWriter()))
+                  .isPresent();
       if (!isSame) {
         return false;
       }
@@ -198,10 +215,30 @@ final class Events {
   }
 
   private void put(String persistenceId, StreamRecord.Builder stream) {
-    overlay.put(keys.stream(persistenceId), stream.build());
+    put(keys.stream(persistenceId), stream.build());
+  }
+
+  private void put(byte[] key, MessageLite record) {
+    byte[] value = record.toByteArray();
+    digest.add(key);
+    digest.add(value);
+    overlay.put(key, value);
   }
 
   /** Returns the persistence id that a stream's number stands for. */
+  String persistenceIdOf(long stream) {
+    return overlay
+        .get(keys.name(stream))
+        .map(Events::nameIn)
+        .orElseThrow(
+            () ->
+                new JournalException.Damaged(
+                    "persistence id number "
+                        + stream
+                        + " is missing in this node's state database"));
+  }
+
+  /** Returns the persistence id in what is stored under {@link ShardKeys#name}. */
   static String nameIn(ByteBuffer value) {
     return UTF_8.decode(value).toString();
   }

@@ -27,6 +27,7 @@ final class Overlay {
   private final NavigableMap<byte[], Optional<ByteBuffer>> changed =
       new TreeMap<>(Arrays::compareUnsigned);
   private long bytes;
+  private long freedBytes;
 
   Overlay(StateDatabase database) {
     this.database = database;
@@ -70,6 +71,16 @@ final class Overlay {
 
   void delete(byte[] key) {
     change(key, Optional.empty());
+  }
+
+  /** Counts the bytes of a value that is deleted, and that the database's files still hold. */
+  void freed(int valueBytes) {
+    freedBytes += valueBytes;
+  }
+
+  /** Returns the sum of what was {@link #freed}. */
+  long freedBytes() {
+    return freedBytes;
   }
 
   private void change(byte[] key, Optional<ByteBuffer> value) {

@@ -1,91 +1,169 @@
 package io.troupe.sharding.store;
 
+import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.store.proto.EventRecord;
-import io.troupe.sharding.store.proto.StreamRecord;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Frees the space of deleted events, some with each write, so that a large deletion holds up
- * nobody. What is left when a shard falls silent goes on with its next write.
+ * Removes deleted events from a replica's disk, in small steps between the commands, so that a
+ * large deletion holds up nobody. Each replica does this at its own time; no reader can tell. Not
+ * thread-safe.
  */
 final class Purge {
-  private static final int EVENTS_AT_ONCE = 500;
+  private static final int EVENTS_IN_STEP = 200;
+  private static final int BYTES_IN_STEP = 1 << 20;
+
+  /** Less than this is left to the database's own compactions. */
+  private static final long MIN_BYTES_TO_COMPACT = 1 << 20;
+
+  /** A compaction rewrites the shard, so it must free at least one part in so many. */
+  private static final int SHARE_TO_COMPACT = 4;
+
+  /** A stream with deleted events on disk, and the sequence number up to which they are gone. */
+  private record Work(long stream, long purgedTo) {}
 
   private final ShardKeys keys;
+  private final StateDatabase database;
   private final Overlay overlay;
   private final Events events;
   private final Places places;
-  private boolean isIdle;
 
-  Purge(ShardKeys keys, Overlay overlay, Events events, Places places) {
+  /** Steps go round the streams, so that none passes over the keys that earlier ones deleted. */
+  private long nextStream;
+
+  /** Whether no work lies before {@link #nextStream}. */
+  private boolean isRoundComplete = true;
+
+  private boolean hasEvents = true;
+  private long compactedBytes;
+  private long consideredBytes;
+
+  Purge(ShardKeys keys, StateDatabase database, Overlay overlay, Events events, Places places) {
     this.keys = keys;
+    this.database = database;
     this.overlay = overlay;
     this.events = events;
     this.places = places;
   }
 
-  /** There may be something to do. */
+  /** Events may have been deleted. */
   void wake() {
-    isIdle = false;
+    hasEvents = true;
+    isRoundComplete = false;
   }
 
-  void step() {
-    if (isIdle) {
-      return;
+  /** Returns whether {@link #step} has something to do. */
+  boolean hasWork() {
+    return hasEvents || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
+  }
+
+  /**
+   * Removes some events, and has the database give space back when all are removed.
+   *
+   * @param write writes the overlay
+   */
+  void step(Runnable write) {
+    write.run();
+    if (hasEvents) {
+      removeEvents();
+      write.run();
     }
-    NavigableMap<byte[], ByteBuffer> pending = overlay.startingWith(keys.allPurged());
-    isIdle = pending.isEmpty();
-    if (!isIdle) {
-      Map.Entry<byte[], ByteBuffer> first = pending.firstEntry();
-      purge(first.getKey(), first.getValue().getLong(0));
+    if (!hasEvents) {
+      compactIfWorthwhile();
     }
   }
 
-  private void purge(byte[] purgedKey, long purgedTo) {
-    long number = ShardKeys.lastLong(purgedKey);
-    String id =
-        overlay
-            .get(keys.name(number))
-            .map(Events::nameIn)
-            .orElseThrow(() -> new IllegalStateException("no persistence id for " + number));
-    StreamRecord stream = events.stream(id);
-    long to = Math.min(purgedTo + EVENTS_AT_ONCE, stream.getDeletedTo());
+  private void removeEvents() {
+    isRoundComplete |= nextStream == 0;
+    List<Work> pending = pending();
     Map<byte[], Set<Long>> offsets = new TreeMap<>(Arrays::compareUnsigned);
-    for (long sequenceNr = purgedTo + 1; sequenceNr <= to; sequenceNr++) {
-      byte[] key = keys.event(number, sequenceNr);
-      overlay
-          .get(key, EventRecord.parser())
-          .ifPresent(
-              event ->
-                  indexes(id, event)
-                      .forEach(
-                          index ->
-                              offsets
-                                  .computeIfAbsent(index, any -> new HashSet<>())
-                                  .add(event.getOffset())));
-      overlay.delete(key);
+    long maxFreedBytes = overlay.freedBytes() + BYTES_IN_STEP;
+    int left = EVENTS_IN_STEP;
+    for (Work work : pending) {
+      nextStream = work.stream();
+      String id = events.persistenceIdOf(work.stream());
+      long deletedTo = events.stream(id).getDeletedTo();
+      long purgedTo = work.purgedTo();
+      while (purgedTo < deletedTo && left > 0 && overlay.freedBytes() < maxFreedBytes) {
+        purgedTo = remove(id, work.stream(), purgedTo, deletedTo, offsets);
+        left--;
+      }
+      if (purgedTo < deletedTo) {
+        overlay.putLongs(keys.purged(work.stream()), purgedTo);
+        break;
+      }
+      overlay.delete(keys.purged(work.stream()));
     }
     offsets.forEach(places::delete);
-    if (to < stream.getDeletedTo()) {
-      overlay.putLongs(purgedKey, to);
-    } else {
-      overlay.delete(purgedKey);
+    if (pending.isEmpty()) {
+      nextStream = 0;
+      hasEvents = !isRoundComplete;
     }
   }
 
-  /** Returns the indexes in which an event has its place. */
-  private List<byte[]> indexes(String persistenceId, EventRecord record) {
+  private List<Work> pending() {
+    List<Work> pending = new ArrayList<>();
+    database.scan(
+        keys.purged(nextStream),
+        (key, value) ->
+            ShardKeys.hasPrefix(key, keys.allPurged())
+                && pending.add(new Work(ShardKeys.lastLong(key), value.getLong(0)))
+                && pending.size() < EVENTS_IN_STEP);
+    return pending;
+  }
+
+  /**
+   * Removes the event after a sequence number, notes its offset for each index that has it, and
+   * returns up to where the events are gone now.
+   */
+  private long remove(
+      String persistenceId, long stream, long after, long to, Map<byte[], Set<Long>> offsets) {
+    byte[] key = keys.event(stream, after + 1);
+    Optional<EventRecord> found = overlay.get(key, EventRecord.parser());
+    if (found.isEmpty()) {
+      return Math.min(to, firstAfter(stream, after) - 1);
+    }
+    EventRecord record = found.get();
     List<byte[]> indexes = new ArrayList<>();
     indexes.add(keys.ofType(EntityTypes.of(persistenceId)));
     record.getEvent().getTagsList().forEach(tag -> indexes.add(keys.tagged(tag)));
-    return indexes;
+    for (byte[] index : indexes) {
+      offsets.computeIfAbsent(index, any -> new HashSet<>()).add(record.getOffset());
+    }
+    overlay.freed(key.length + record.getSerializedSize());
+    overlay.delete(key);
+    return after + 1;
+  }
+
+  /** Sequence numbers have gaps, which are large where a copied journal begins. */
+  private long firstAfter(long stream, long after) {
+    long[] first = {Long.MAX_VALUE};
+    database.scan(
+        keys.event(stream, after + 1),
+        (key, value) -> {
+          if (ShardKeys.hasPrefix(key, keys.events(stream))) {
+            first[0] = ShardKeys.lastLong(key);
+          }
+          return false;
+        });
+    return first[0];
+  }
+
+  private void compactIfWorthwhile() {
+    consideredBytes = overlay.freedBytes();
+    long freed = consideredBytes - compactedBytes;
+    byte[] end = new ShardKeys(keys.shard() + 1).all();
+    if (freed >= MIN_BYTES_TO_COMPACT
+        && freed >= database.approximateBytes(keys.all(), end) / SHARE_TO_COMPACT) {
+      compactedBytes = consideredBytes;
+      database.compact(keys.all(), end);
+    }
   }
 }

@@ -20,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Answers queries. What waits in memory is written first if it may be part of the answer, which for
@@ -57,8 +56,11 @@ final class Reading {
     this.places = places;
   }
 
-  Reply answer(Query query) {
-    PageBuilder page = new PageBuilder(query.getSkip());
+  Reply answer(Query query, LargeItems largeItems) {
+    PageBuilder page = new PageBuilder(keys.shard(), query, largeItems);
+    if (page.addContinued()) {
+      return reply(page.build(false));
+    }
     return switch (query.getBodyCase()) {
       case EVENTS -> {
         String id = query.getEvents().getPersistenceId();
@@ -72,7 +74,8 @@ final class Reading {
       case STATE -> reply(state(query.getState().getPersistenceId(), page));
       case REMEMBERED -> reply(remembered(query.getRemembered(), page));
       case NEWEST -> newest(query.getNewest());
-      case BODY_NOT_SET -> throw new IllegalArgumentException("a query of a later release");
+      case FREE_SPACE, BODY_NOT_SET ->
+          throw new IllegalArgumentException("a query of a later release");
     };
   }
 
@@ -100,7 +103,7 @@ final class Reading {
     long from = Math.max(query.getFrom(), stream.getDeletedTo() + 1);
     long to = Math.min(query.getTo(), stream.getNewest());
     if (from > to) {
-      return page.build(true);
+      return page.build(true).setCompleteTo(Math.max(0, to));
     }
     writeChanges(keys.events(stream.getNumber()));
     boolean[] isEnd = {true};
@@ -116,12 +119,12 @@ final class Reading {
             last[0] = number;
             isEnd[0] = page.add(id, number, 0, value);
           }
-          return belongs && isEnd[0];
+          return belongs && isEnd[0] && number < to; // many deleted keys may follow
         });
     if (isEnd[0] && to == stream.getNewest() && last[0] != to) {
       throw missing(id, to);
     }
-    return page.build(isEnd[0]);
+    return page.build(isEnd[0]).setCompleteTo(isEnd[0] ? to : 0);
   }
 
   private static void requireNext(String id, long last, long from, ByteBuffer value) {
@@ -137,8 +140,7 @@ final class Reading {
             + number
             + " of persistence id "
             + persistenceId
-            + " is missing in this node's state database; the other replicas have it: rebuild this"
-            + " node from its peers on an empty directory");
+            + " is missing in this node's state database");
   }
 
   private Page.Builder byOffset(ReadByOffset query, PageBuilder page) {
@@ -148,8 +150,8 @@ final class Reading {
             : keys.tagged(query.getTag());
     write.run();
     List<Place> found =
-        places.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MOST_ITEMS);
-    boolean isEnd = found.size() < PageBuilder.MOST_ITEMS;
+        places.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
+    boolean isEnd = found.size() < PageBuilder.MAX_ITEMS;
     long completeTo =
         isEnd ? Math.min(counters.passed(), query.getTo()) : found.get(found.size() - 1).offset();
     long before = query.getAfter();
@@ -170,11 +172,7 @@ final class Reading {
   private boolean add(Place place, ReadByOffset query, PageBuilder page) {
     long stream = place.stream();
     long number = place.number();
-    String id =
-        Events.nameIn(
-            database
-                .get(keys.name(stream))
-                .orElseThrow(() -> new IllegalStateException("no persistence id for " + stream)));
+    String id = events.persistenceIdOf(stream);
     boolean isWanted = !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id);
     if (!isWanted || number <= events.stream(id).getDeletedTo()) {
       return true;
@@ -233,9 +231,14 @@ final class Reading {
           return belongs;
         });
     for (byte[] key : matching) {
-      Optional<ByteBuffer> value = database.get(ShardKeys.content(key));
-      value.ifPresent(
-          bytes -> page.add(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key), bytes));
+      ByteBuffer value =
+          database
+              .get(ShardKeys.content(key))
+              .orElseThrow(
+                  () ->
+                      new JournalException.Damaged(
+                          "a snapshot of " + id + " is missing in this node's state database"));
+      page.add(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key), value);
     }
     return page.build(true);
   }

@@ -1,32 +1,30 @@
 package io.troupe.sharding.store;
 
-import com.google.protobuf.ByteString;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.actors.Group;
 import io.troupe.actors.Outcome;
-import io.troupe.actors.Outcome.Reason;
-import io.troupe.actors.Troupe;
-import io.troupe.actors.spi.Surroundings;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Item;
 import io.troupe.sharding.store.proto.Page;
-import io.troupe.sharding.store.proto.Part;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.ReadNewest;
 import io.troupe.sharding.store.proto.Refused;
 import io.troupe.sharding.store.proto.Reply;
-import java.nio.ByteBuffer;
-import java.time.Duration;
+import io.troupe.sharding.store.proto.Request;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorSystem;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.Scheduler;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * One shard as its users on this node see it. Requests are held while the shard has no leader: they
@@ -34,47 +32,69 @@ import org.jspecify.annotations.Nullable;
  * What is too large for one message goes and comes in pieces. Thread-safe.
  */
 public final class Shard {
-  /** The largest command: with its frame and envelope it fits into a message between nodes. */
-  private static final int MOST_BYTES = 96 << 10;
+  /** The longest persistence id, in bytes of UTF-8: with it, a query fits into a message. */
+  public static final int MAX_ID_BYTES = 120 << 10;
 
-  /** At a time from one node: the shard has room for those of many nodes. */
-  private static final int MOST_UPLOADS = 4;
+  /** The level of compatibility from which commands are sent as numbered requests. */
+  static final int LEVEL_OF_REQUESTS = 2;
 
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  /**
+   * What all shards of a node share.
+   *
+   * @param host the random id of this run of the ActorSystem
+   * @param uploadBytes bounds the writes that are larger than a message
+   * @param largeReads bounds the reads that are
+   * @param executor one that the application cannot block
+   */
+  record Shared(
+      NodeId self,
+      long host,
+      StoreSettings settings,
+      Semaphore uploadBytes,
+      Turns largeReads,
+      Compatibility compatibility,
+      LongSupplier clock,
+      Scheduler scheduler,
+      ExecutionContextExecutor executor) {}
 
   private final int number;
-  private final NodeId self;
   private final Group<Command, Query, Reply> group;
+  private final News news;
+  private final Shared shared;
+  private final Retries retries;
+  private final RequestNumbers requests;
+  private final LargeWrites largeWrites;
   private volatile boolean isHere;
   private volatile List<NodeId> nodes;
   private volatile @Nullable NodeId leader;
-  private final News news;
-  private final StoreSettings settings;
-  private final ActorSystem<?> system;
-  private final Surroundings surroundings;
-  private final Turns uploads = new Turns(MOST_UPLOADS);
-  private final Semaphore uploadBytes;
 
   Shard(
       int number,
       Group<Command, Query, Reply> group,
-      NodeId self,
       List<NodeId> nodes,
       News news,
-      Semaphore uploadBytes,
-      StoreSettings settings,
-      ActorSystem<?> system) {
+      Shared shared) {
     this.number = number;
     this.group = group;
-    this.self = self;
     this.nodes = nodes;
-    this.isHere = nodes.contains(self);
+    this.isHere = nodes.contains(shared.self());
     this.news = news;
-    this.uploadBytes = uploadBytes;
-    this.settings = settings;
-    this.system = system;
-    this.surroundings = Troupe.get(system).surroundings();
+    this.shared = shared;
+    this.retries =
+        new Retries(
+            number,
+            shared.settings().holdTimeout(),
+            shared.clock(),
+            shared.scheduler(),
+            shared.executor());
+    this.requests = new RequestNumbers(shared.host());
+    this.largeWrites = new LargeWrites(this::send, shared.uploadBytes(), shared.executor());
     group.watchLeader(now -> leader = now.leader().orElse(null));
+  }
+
+  /** Returns whether an id takes more than {@link #MAX_ID_BYTES}. */
+  public static boolean isTooLong(String id) {
+    return id.length() > MAX_ID_BYTES / 3 && id.getBytes(UTF_8).length > MAX_ID_BYTES;
   }
 
   /** Returns its number, from 0. */
@@ -92,74 +112,61 @@ public final class Shard {
     return news;
   }
 
+  /** Returns whether all nodes understand numbered requests, and what came with them. */
+  public boolean isAtLevel2() {
+    return shared.compatibility().level() >= LEVEL_OF_REQUESTS;
+  }
+
   /**
-   * Has a command carried out. Fails with {@link JournalException.Unavailable} if that was not
-   * possible in time; then it may be carried out, or not.
+   * Has a command carried out, at most once. Fails with {@link JournalException.Overloaded} if it
+   * is too large, and with {@link JournalException.Unavailable} if it had no answer in time. Then
+   * it may be carried out or not, but never after a later command from this node.
    */
   public CompletionStage<Reply> write(Command command) {
-    byte[] encoded = command.toByteArray();
-    if (encoded.length <= MOST_BYTES) {
-      return held(() -> group.write(command));
-    }
-    if (encoded.length > settings.maxObjectBytes()) {
+    int maxBytes = shared.settings().maxObjectBytes();
+    if (command.getSerializedSize() > maxBytes) {
       return CompletableFuture.failedFuture(
           new JournalException.Overloaded(
               "a write takes "
-                  + encoded.length
+                  + command.getSerializedSize()
                   + " bytes; troupe.sharding.max-object-bytes is "
-                  + settings.maxObjectBytes()));
+                  + maxBytes));
     }
-    if (!uploadBytes.tryAcquire(encoded.length)) {
-      return CompletableFuture.failedFuture(
-          new JournalException.Overloaded(
-              "a write of "
-                  + encoded.length
-                  + " bytes is refused: the large writes that wait on this node take "
-                  + StoreSettings.MOST_LARGE_WRITES
-                  + " times troupe.sharding.max-object-bytes already"));
+    if (!isAtLevel2()) {
+      return sendOfAnySize(command);
     }
-    return uploads
-        .take(() -> upload(encoded))
-        .whenComplete((reply, failure) -> uploadBytes.release(encoded.length));
+    Request request = requests.begin(command);
+    long requestNumber = request.getNumber();
+    return sendOfAnySize(Command.newBuilder().setRequest(request).build())
+        .whenComplete((reply, failure) -> end(requestNumber, failure))
+        .thenApply(this::unlessExpired);
   }
 
-  private CompletionStage<Reply> upload(byte[] encoded) {
-    UUID random = UUID.randomUUID();
-    byte[] id =
-        ByteBuffer.allocate(2 * Long.BYTES)
-            .putLong(random.getMostSignificantBits())
-            .putLong(random.getLeastSignificantBits())
-            .array();
-    return upload(encoded, ByteString.copyFrom(id), 0)
-        .thenCompose(
-            reply -> isLost(reply) ? upload(encoded) : CompletableFuture.completedFuture(reply));
+  private void end(long requestNumber, @Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause == null || cause instanceof JournalException.Overloaded) { // that was never sent
+      requests.answered(requestNumber);
+    } else {
+      requests.givenUp(requestNumber);
+    }
   }
 
-  private CompletionStage<Reply> upload(byte[] encoded, ByteString id, int piece) {
-    int from = piece * MOST_BYTES;
-    int length = Math.min(MOST_BYTES, encoded.length - from);
-    boolean isLast = from + length == encoded.length;
-    Command part =
-        Command.newBuilder()
-            .setPart(
-                Part.newBuilder()
-                    .setUpload(id)
-                    .setNumber(piece)
-                    .setLast(isLast)
-                    .setBytes(ByteString.copyFrom(encoded, from, length)))
-            .build();
-    CompletionStage<Reply> done = held(() -> group.write(part));
-    return isLast
-        ? done
-        : done.thenCompose(
-            reply ->
-                isLost(reply)
-                    ? CompletableFuture.completedStage(reply)
-                    : upload(encoded, id, piece + 1));
+  private Reply unlessExpired(Reply reply) {
+    if (reply.getRefused().getReason() == Refused.Reason.EXPIRED) {
+      throw new JournalException.Unavailable(
+          "shard " + number + " did not answer within troupe.sharding.hold-timeout");
+    }
+    return reply;
   }
 
-  private static boolean isLost(Reply reply) {
-    return reply.getRefused().getReason() == Refused.Reason.UPLOAD_LOST;
+  private CompletionStage<Reply> sendOfAnySize(Command command) {
+    return command.getSerializedSize() <= LargeWrites.PIECE_BYTES
+        ? send(command)
+        : largeWrites.write(command);
+  }
+
+  private CompletionStage<Reply> send(Command command) {
+    return retries.untilAnswered(() -> group.write(command));
   }
 
   /**
@@ -167,13 +174,13 @@ public final class Shard {
    * {@link JournalException.NotContiguous} if whoever asks has a successor.
    */
   public CompletionStage<Page> read(Query query) {
-    return whole(query, Item.getDefaultInstance(), next -> held(() -> group.read(next)));
+    return page(query, group::read);
   }
 
   /** Other nodes hold the shard from now on. */
   void place(List<NodeId> now) {
     nodes = now;
-    isHere = now.contains(self);
+    isHere = now.contains(shared.self());
   }
 
   /** Returns the node that shall lead the shard. */
@@ -205,10 +212,7 @@ public final class Shard {
    * Returns a page of what this node has, if it has a replica, which may lack the newest writes.
    */
   public CompletionStage<Page> readHere(Query query) {
-    return whole(
-        query,
-        Item.getDefaultInstance(),
-        next -> held(() -> isHere ? group.readLocal(next) : group.read(next)));
+    return page(query, next -> isHere ? group.readLocal(next) : group.read(next));
   }
 
   /**
@@ -220,95 +224,13 @@ public final class Shard {
   public CompletionStage<Reply> newest(String persistenceId, long claim) {
     ReadNewest which =
         ReadNewest.newBuilder().setPersistenceId(persistenceId).setClaim(claim).build();
-    return held(() -> group.read(Query.newBuilder().setNewest(which).build()));
+    return retries.untilAnswered(() -> group.read(Query.newBuilder().setNewest(which).build()));
   }
 
-  private interface Reader {
-    CompletionStage<Reply> read(Query query);
-  }
-
-  /**
-   * @param begun what there is of the first item; if it was replaced meanwhile, all begins anew
-   */
-  private CompletionStage<Page> whole(Query query, Item begun, Reader reader) {
-    return reader
-        .read(query.toBuilder().setSkip(begun.getBytes().size()).build())
-        .thenCompose(
-            reply -> {
-              if (reply.hasRefused()) {
-                return CompletableFuture.failedFuture(
-                    new JournalException.NotContiguous(reply.getRefused().getMessage()));
-              }
-              Page page = reply.getPage();
-              if (page.getItemsCount() == 0) {
-                return CompletableFuture.completedFuture(page);
-              }
-              Item first = page.getItems(0);
-              boolean isOther =
-                  first.getNumber() != begun.getNumber() || first.getOffset() != begun.getOffset();
-              if (begun.getBytes().size() > 0 && isOther) {
-                return whole(query, Item.getDefaultInstance(), reader);
-              }
-              Item now =
-                  first.toBuilder().setBytes(begun.getBytes().concat(first.getBytes())).build();
-              return now.getBytes().size() < now.getTotalBytes()
-                  ? whole(query, now, reader)
-                  : CompletableFuture.completedFuture(page.toBuilder().setItems(0, now).build());
-            });
-  }
-
-  private CompletionStage<Reply> held(Supplier<CompletionStage<Outcome<Reply>>> request) {
-    return attempt(request, surroundings.nanoTime() + settings.holdTimeout().toNanos());
-  }
-
-  private CompletionStage<Reply> attempt(
-      Supplier<CompletionStage<Outcome<Reply>>> request, long deadlineNanos) {
-    return request
-        .get()
-        .thenCompose(
-            outcome ->
-                outcome.match(
-                    committed -> CompletableFuture.completedFuture(committed.reply()),
-                    rejected ->
-                        again(
-                            request,
-                            deadlineNanos,
-                            rejected.reason() == Reason.TOO_LARGE,
-                            rejected.message()),
-                    unknown -> again(request, deadlineNanos, false, unknown.message())));
-  }
-
-  private CompletionStage<Reply> again(
-      Supplier<CompletionStage<Outcome<Reply>>> request,
-      long deadlineNanos,
-      boolean isHopeless,
-      String why) {
-    if (isHopeless || surroundings.nanoTime() - deadlineNanos > 0) {
-      return CompletableFuture.failedFuture(
-          new JournalException.Unavailable(
-              "shard "
-                  + number
-                  + " did not answer within troupe.sharding.hold-timeout ("
-                  + settings.holdTimeout().toSeconds()
-                  + " s): "
-                  + why));
-    }
-    CompletableFuture<Reply> result = new CompletableFuture<>();
-    system
-        .scheduler()
-        .scheduleOnce(
-            PAUSE,
-            () ->
-                attempt(request, deadlineNanos)
-                    .whenComplete(
-                        (reply, failure) -> {
-                          if (failure == null) {
-                            result.complete(reply);
-                          } else {
-                            result.completeExceptionally(failure);
-                          }
-                        }),
-            system.executionContext());
-    return result;
+  private CompletionStage<Page> page(
+      Query query, Function<Query, CompletionStage<Outcome<Reply>>> read) {
+    return new PageRead(
+            query, next -> retries.untilAnswered(() -> read.apply(next)), shared.largeReads())
+        .whole();
   }
 }

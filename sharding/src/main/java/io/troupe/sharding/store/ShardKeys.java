@@ -27,6 +27,21 @@ record ShardKeys(int shard) {
     return of('c', 0).array();
   }
 
+  /** A DigestRecord. */
+  byte[] digest() {
+    return of('g', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #session}. */
+  byte[] sessions() {
+    return of('h', 0).array();
+  }
+
+  /** A SessionRecord. */
+  byte[] session(long host) {
+    return numbered(sessions(), host);
+  }
+
   /** A StreamRecord. */
   byte[] stream(String persistenceId) {
     return ofText('s', persistenceId);

@@ -4,10 +4,12 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.FrozenState;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.store.proto.Command;
+import io.troupe.sharding.store.proto.Page;
 import io.troupe.sharding.store.proto.Part;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.Refused;
 import io.troupe.sharding.store.proto.Reply;
+import io.troupe.sharding.store.proto.Request;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -34,7 +36,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Reading reading;
   private final Durability durability;
   private final Transfer transfer;
-  private final Runnable onEvents;
+  private final Sessions sessions;
+  private final Digest digest;
+  private final ReplicaLink link;
   private final int mostUnwritten;
   private boolean hasNewEvents;
   private long applied;
@@ -47,36 +51,55 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
    * @param shards how many there are in all
    * @param durability of this shard, the same for all its machines
    * @param mostUnwritten when so many bytes are in memory only, they are written
-   * @param onEvents called when there are new events to read; must return at once
    */
-  public ShardMachine(
+  ShardMachine(
       StateDatabase database,
       int shard,
       int shards,
       Durability durability,
       int mostUnwritten,
-      Runnable onEvents) {
+      ReplicaLink link) {
     this.keys = new ShardKeys(shard);
     this.overlay = new Overlay(database);
     this.counters = new Counters(keys, shards, overlay);
     Places places = new Places(shards, overlay, database);
-    this.events = new Events(keys, overlay, counters, places);
-    this.snapshots = new Snapshots(keys, overlay, events);
-    this.states = new States(keys, overlay, events);
+    this.digest = new Digest(keys, overlay);
+    this.sessions = new Sessions(keys, overlay);
+    this.events = new Events(keys, overlay, counters, places, digest);
+    this.snapshots = new Snapshots(keys, overlay, events, digest);
+    this.states = new States(keys, overlay, events, digest);
     this.remembered = new Remembered(keys, overlay);
     this.uploads = new Uploads(keys, overlay);
-    this.purge = new Purge(keys, overlay, events, places);
+    this.purge = new Purge(keys, database, overlay, events, places);
     this.reading = new Reading(keys, database, overlay, this::write, events, counters, places);
     this.transfer = new Transfer(keys, database);
     this.durability = durability;
-    this.onEvents = onEvents;
+    this.link = link;
     this.mostUnwritten = mostUnwritten;
-    this.applied = storedIndex();
-    this.written = applied;
-    if (applied == 0) {
+    if (storedIndex() == 0) {
       transfer.deleteAll(); // what a deletion or a restoration that was interrupted has left
-      counters.read();
     }
+    readState();
+  }
+
+  /** Takes from the database what is kept in memory, too. */
+  private void readState() {
+    counters.read();
+    sessions.read();
+    digest.read();
+    applied = storedIndex();
+    written = applied;
+    purge.wake();
+    publishStatus();
+  }
+
+  private void publishStatus() {
+    link.publish(
+        new ReplicaLink.Status(
+            purge.hasWork(),
+            digest.hasChanged(),
+            digest.checkpointIndex(),
+            digest.checkpointDigest()));
   }
 
   private long storedIndex() {
@@ -85,6 +108,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public Reply apply(Command command, long index) {
+    Reply reply = carryOut(command, index);
+    Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
+    if (!inner.hasCheckpoint() && !inner.hasDigestReport()) { // or a shard would never rest
+      digest.decided(reply);
+    }
+    return reply;
+  }
+
+  private Reply carryOut(Command command, long index) {
     return switch (command.getBodyCase()) {
       case CLAIM -> events.claim(command.getClaim());
       case APPEND -> {
@@ -104,10 +136,29 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       }
       case REMEMBER -> remembered.change(command.getRemember());
       case PART -> apply(command.getPart(), index);
+      case REQUEST -> apply(command.getRequest(), index);
+      case CHECKPOINT -> {
+        digest.checkpoint(command.getCheckpoint(), index);
+        yield Replies.DONE;
+      }
+      case DIGEST_REPORT -> {
+        digest.compare(command.getDigestReport());
+        yield Replies.DONE;
+      }
       case BODY_NOT_SET ->
           throw new IllegalStateException(
               "a command of a later release of Troupe: upgrade this node");
     };
+  }
+
+  private Reply apply(Request request, long index) {
+    digest.begin();
+    Command command = request.getCommand();
+    return sessions.answer(
+        request,
+        index,
+        () -> carryOut(command, index),
+        () -> command.hasClaim() ? events.repeatedClaim(command.getClaim()) : Replies.DONE);
   }
 
   private Reply apply(Part part, long index) {
@@ -115,13 +166,18 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       return UPLOAD_LOST;
     }
     return part.getLast()
-        ? uploads.finish(part).map(whole -> apply(whole, index)).orElse(UPLOAD_LOST)
+        ? uploads.finish(part).map(whole -> carryOut(whole, index)).orElse(UPLOAD_LOST)
         : Replies.DONE;
   }
 
   @Override
   public Reply query(Query query) {
-    return reading.answer(query);
+    if (!query.hasFreeSpace()) {
+      return reading.answer(query, link.largeItems());
+    }
+    purge.step(this::write);
+    publishStatus();
+    return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!purge.hasWork())).build();
   }
 
   @Override
@@ -131,20 +187,22 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public void commit(long index) {
-    purge.step();
     applied = index;
     if (overlay.bytes() >= mostUnwritten) {
       write();
     }
     if (hasNewEvents) {
       hasNewEvents = false;
-      onEvents.run();
+      link.announceEvents();
     }
+    publishStatus();
   }
 
   private void write() {
-    if (written < applied) {
+    if (written < applied || overlay.bytes() > 0) {
       counters.store();
+      sessions.store();
+      digest.store();
       overlay.putLongs(keys.applied(), applied);
       overlay.write();
       written = applied;
@@ -175,10 +233,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     overlay.forget();
     durability.begin();
     transfer.restore(snapshot);
-    counters.read();
-    applied = storedIndex();
-    written = applied;
-    purge.wake();
-    onEvents.run();
+    readState();
+    link.announceEvents();
   }
 }

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.Group;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -20,8 +21,11 @@ import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.Reply;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -36,6 +40,7 @@ import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * The Pekko extension that keeps this node's shards and reaches all others. It starts with the
@@ -52,11 +57,9 @@ public final class ShardedStore implements Extension {
   private final ShardDatabase database;
   private final News news = new News();
 
-  /** Bytes of writes that are larger than a message, and not done. */
-  private final Semaphore uploadBytes;
-
+  private final Shard.Shared shared;
+  private final LargeItems largeItems;
   private final Hosted hosted = new Hosted();
-  private final Recoveries recoveries = new Recoveries();
   private final long host;
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
@@ -74,8 +77,20 @@ public final class ShardedStore implements Extension {
     this.host = random.nextLong();
     this.lastRequest = new AtomicLong(random.nextLong());
     this.settings = StoreSettings.read(system.settings().config());
-    this.uploadBytes = new Semaphore(settings.mostUploadBytes());
     this.self = LocalNode.join(system);
+    ExecutionContextExecutor executor = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);
+    this.shared =
+        new Shard.Shared(
+            self.node(),
+            host,
+            settings,
+            new Semaphore(settings.mostUploadBytes()),
+            new Turns(StoreSettings.MOST_LARGE_WRITES, executor),
+            Troupe.get(system).compatibility(),
+            surroundings::nanoTime,
+            system.scheduler(),
+            executor);
+    this.largeItems = new LargeItems(settings.mostUploadBytes());
     this.database =
         new ShardDatabase(surroundings, Troupe.get(system).directory("shards"), settings);
     Adapter.toClassic(system).registerOnTermination(database::close);
@@ -164,6 +179,7 @@ public final class ShardedStore implements Extension {
   private ActorRef<PlacementActor.Event> begin(RingNode ring, Placement first) {
     List<Shard> all = new ArrayList<>();
     List<PlacementActor.Part> parts = new ArrayList<>();
+    List<ReplicaLink> links = new ArrayList<>();
     KeySpace keys = first.table().keys();
     for (int number = 0; number < keys.shards(); number++) {
       List<NodeId> nodes = first.nodesOf(number);
@@ -172,13 +188,24 @@ public final class ShardedStore implements Extension {
           nodes.contains(self.node())
               || Troupe.get(system).hasReplica(new GroupId(NAME + number))
               || database.hasState(number);
-      all.add(start(number, keys.shards(), nodes, hasReplica, !first.moved().contains(number)));
+      News shardNews = new News();
+      ReplicaLink link = new ReplicaLink(() -> tell(shardNews), largeItems);
+      Group<Command, Query, Reply> group =
+          start(number, keys.shards(), nodes, hasReplica, !first.moved().contains(number), link);
+      links.add(link);
+      all.add(new Shard(number, group, nodes, shardNews, shared));
       parts.add(new PlacementActor.Part(hasReplica, hasReplica ? List.of() : nodes));
     }
     Shards known = new Shards(keys, all);
     system.systemActorOf(
         LeaderSpreadActor.create(self.node(), known, surroundings),
         "troupe-leaders",
+        ShardingDispatcher.SELECTOR);
+    raiseLevel();
+    system.systemActorOf(
+        MaintenanceActor.create(
+            new MaintenanceActor.Setup(shared, all, links, largeItems, this::raiseLevel)),
+        "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
     shards.complete(known);
     return system.systemActorOf(
@@ -196,9 +223,22 @@ public final class ShardedStore implements Extension {
         ShardingDispatcher.SELECTOR);
   }
 
-  private Shard start(
-      int number, int count, List<NodeId> nodes, boolean hasReplica, boolean isFirst) {
-    News shardNews = new News();
+  private void raiseLevel() {
+    if (shared.compatibility().level() < Compatibility.NEWEST) {
+      Placement now = Objects.requireNonNull(newest.get());
+      Set<NodeId> nodes = new HashSet<>(now.nodes());
+      nodes.addAll(now.keepers());
+      shared.compatibility().raiseIfUnderstoodBy(nodes);
+    }
+  }
+
+  private Group<Command, Query, Reply> start(
+      int number,
+      int count,
+      List<NodeId> nodes,
+      boolean hasReplica,
+      boolean isFirst,
+      ReplicaLink link) {
     ReplicatedGroup<Command, Query, Reply> description =
         ReplicatedGroup.onDisk(
             NAME + number,
@@ -212,16 +252,14 @@ public final class ShardedStore implements Extension {
                             count,
                             durability,
                             settings.mostUnwrittenBytes(count),
-                            () -> tell(shardNews))),
+                            link)),
             new ProtobufCodec<>(Command.parser()),
             new ProtobufCodec<>(Query.parser()),
             new ProtobufCodec<>(Reply.parser()));
     Config section =
         settings.section(isFirst ? RingNode.votersOf(nodes) : RingNode.joining(nodes, self.node()));
     Troupe troupe = Troupe.get(system);
-    Group<Command, Query, Reply> group =
-        hasReplica ? troupe.start(description, section) : troupe.call(description, section);
-    return new Shard(number, group, self.node(), nodes, shardNews, uploadBytes, settings, system);
+    return hasReplica ? troupe.start(description, section) : troupe.call(description, section);
   }
 
   private void tell(News shardNews) {
@@ -229,7 +267,12 @@ public final class ShardedStore implements Extension {
     news.tell();
   }
 
-  /** Returns what tells this life of this ActorSystem from all others. */
+  /** Returns the largest command that a shard takes, in bytes. */
+  public int maxObjectBytes() {
+    return settings.maxObjectBytes();
+  }
+
+  /** Returns a random id of this run of the ActorSystem. */
   public long host() {
     return host;
   }
@@ -252,11 +295,6 @@ public final class ShardedStore implements Extension {
   /** Returns the entities that run here because this node leads their shard. */
   public Hosted hosted() {
     return hosted;
-  }
-
-  /** Returns the persistent actors that are about to read their events. */
-  public Recoveries recoveries() {
-    return recoveries;
   }
 
   /** Returns what tells of new events in any shard that this node has. */

@@ -12,8 +12,10 @@ final class Snapshots {
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Events events;
+  private final Digest digest;
 
-  Snapshots(ShardKeys keys, Overlay overlay, Events events) {
+  Snapshots(ShardKeys keys, Overlay overlay, Events events, Digest digest) {
+    this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
     this.events = events;
@@ -29,8 +31,10 @@ final class Snapshots {
     long number = snapshot.getSequenceNr();
     delete(id, Criteria.newBuilder().setMinSequenceNr(number).setMaxSequenceNr(number));
     byte[] key = keys.snapshot(id, number, snapshot.getTimestamp());
+    byte[] value = snapshot.toByteArray();
+    digest.add(value);
     overlay.putLongs(key);
-    overlay.put(ShardKeys.content(key), snapshot);
+    overlay.put(ShardKeys.content(key), value);
     return Replies.DONE;
   }
 
@@ -47,6 +51,8 @@ final class Snapshots {
     Criteria which = criteria.build();
     for (byte[] key : overlay.startingWith(keys.snapshots(persistenceId)).keySet()) {
       if (matches(key, which)) {
+        digest.add(key);
+        overlay.get(ShardKeys.content(key)).ifPresent(value -> overlay.freed(value.remaining()));
         overlay.delete(key);
         overlay.delete(ShardKeys.content(key));
       }

@@ -10,8 +10,10 @@ final class States {
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Events events;
+  private final Digest digest;
 
-  States(ShardKeys keys, Overlay overlay, Events events) {
+  States(ShardKeys keys, Overlay overlay, Events events, Digest digest) {
+    this.digest = digest;
     this.events = events;
     this.keys = keys;
     this.overlay = overlay;
@@ -26,7 +28,7 @@ final class States {
       return Replies.DONE;
     }
     String id = change.getPersistenceId();
-    if (Events.isOutdated(change.getTerm(), events.stream(id))) {
+    if (Events.isOutdated(change.getTerm(), change.getTermShard(), events.stream(id))) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.outdated(id));
     }
     if (change.getRevision() != 0 && change.getRevision() != next) {
@@ -51,7 +53,12 @@ final class States {
     if (change.hasState()) {
       record.setState(change.getState());
     }
-    overlay.put(key, record.build());
+    byte[] value = record.build().toByteArray();
+    digest.add(value);
+    overlay.put(key, value);
+    if (!change.hasState()) {
+      overlay.freed(newest.getSerializedSize());
+    }
     return Replies.DONE;
   }
 }

@@ -9,11 +9,13 @@ import java.time.Duration;
  * The settings by which this node keeps and reaches shards, from {@code troupe.sharding}.
  *
  * @param holdTimeout how long a request is tried again before it fails
+ * @param compareInterval how often the replicas of a busy shard compare their digests
  * @param maxObjectBytes the largest command
  * @param raft what differs in the groups of shards from other groups
  */
 record StoreSettings(
     Duration holdTimeout,
+    Duration compareInterval,
     int maxObjectBytes,
     boolean useNative,
     int writeBufferBytes,
@@ -29,10 +31,14 @@ record StoreSettings(
   /** More at once would not make a write cheaper. */
   private static final int MOST_UNWRITTEN_BYTES = 64 << 10;
 
+  /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
+  private static final int MAX_COMMAND_BYTES = 128 << 10;
+
   static StoreSettings read(Config system) {
     Config sharding = system.getConfig("troupe.sharding");
     return new StoreSettings(
         sharding.getDuration("hold-timeout"),
+        compareInterval(sharding),
         bytes(sharding, "max-object-bytes"),
         sharding.getBoolean("state.native"),
         bytes(sharding, "state.write-buffer-size"),
@@ -43,6 +49,7 @@ record StoreSettings(
   Config section(Config voters) {
     return voters
         .withFallback(raft.atPath("raft"))
+        .withValue("client.max-command-bytes", ConfigValueFactory.fromAnyRef(MAX_COMMAND_BYTES))
         .withValue("announce-leaders", ConfigValueFactory.fromAnyRef(false));
   }
 
@@ -53,6 +60,17 @@ record StoreSettings(
   /** Returns how many bytes of a shard may wait in memory to be written to LevelDB together. */
   int mostUnwrittenBytes(int shards) {
     return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MOST_UNWRITTEN_BYTES);
+  }
+
+  private static Duration compareInterval(Config sharding) {
+    Duration interval = sharding.getDuration("state.compare-interval");
+    if (interval.compareTo(Duration.ofSeconds(3)) < 0) {
+      throw new TroupeConfigurationException(
+          "troupe.sharding.state.compare-interval = "
+              + interval.toMillis()
+              + " ms: use 3s or more, so that all replicas have time to answer");
+    }
+    return interval;
   }
 
   private static int bytes(Config sharding, String key) {

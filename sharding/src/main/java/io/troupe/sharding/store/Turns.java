@@ -4,18 +4,22 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /** Has a few requests under way at a time; the others wait for their turn. Thread-safe. */
 final class Turns {
   private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private final Executor executor;
   private int free;
 
   /**
    * @param most requests under way at a time
+   * @param executor makes the requests that had to wait
    */
-  Turns(int most) {
+  Turns(int most, Executor executor) {
+    this.executor = executor;
     this.free = most;
   }
 
@@ -49,6 +53,6 @@ final class Turns {
       free--;
       next = waiting.remove();
     }
-    next.run();
+    executor.execute(next);
   }
 }

@@ -71,6 +71,12 @@ final class Uploads {
   }
 
   private void deleteParts(ByteString upload) {
-    overlay.startingWith(keys.parts(upload.toByteArray())).keySet().forEach(overlay::delete);
+    overlay
+        .startingWith(keys.parts(upload.toByteArray()))
+        .forEach(
+            (key, value) -> {
+              overlay.freed(value.remaining());
+              overlay.delete(key);
+            });
   }
 }

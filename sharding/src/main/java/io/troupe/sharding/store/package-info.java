@@ -3,8 +3,8 @@
  * io.troupe.sharding.store.ShardMachine} is the state machine that its group replicates; commands,
  * queries and records are protobuf messages ({@code troupe/sharding/store.proto}).
  *
- * <p>Every command may be repeated, and counts once. So whoever does not know what became of one
- * sends it again.
+ * <p>Whoever does not know what became of a command sends it again; {@code Sessions} has it count
+ * once.
  */
 @NullMarked
 package io.troupe.sharding.store;

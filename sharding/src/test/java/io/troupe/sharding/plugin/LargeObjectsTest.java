@@ -2,6 +2,7 @@ package io.troupe.sharding.plugin;
 
 import static io.troupe.persistence.contract.Streams.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -9,6 +10,7 @@ import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -64,12 +66,42 @@ class LargeObjectsTest extends OnJournal {
         .isEqualTo(large);
   }
 
+  @Test
+  void a_snapshot_of_half_the_limit_is_loaded_before_its_actor_would_give_up() {
+    byte[] large = megabytes(32);
+    snapshotStore(new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata(id, 7, 0), large));
+
+    Object answer =
+        snapshotStore(new SnapshotProtocol.LoadSnapshot(id, SnapshotSelectionCriteria.latest(), 7));
+
+    Object loaded = ((SnapshotProtocol.LoadSnapshotResult) answer).snapshot().get().snapshot();
+    assertThat(Arrays.equals((byte[]) loaded, large)).isTrue();
+  }
+
+  @Test
+  void atomic_writes_that_are_over_the_limit_only_together_are_stored() {
+    restartWith("troupe.sharding.max-object-bytes = 1500 KiB");
+
+    journal.write(
+        JournalDriver.atomic(id, WRITER, 1, (Object) megabytes(1)),
+        JournalDriver.atomic(id, WRITER, 2, (Object) megabytes(1)));
+
+    assertThat(journal.replay(id).numbers()).containsExactly(1L, 2L);
+    restart();
+  }
+
+  @Test
+  void a_state_whose_id_is_too_long_to_be_read_back_is_refused_with_the_reason() {
+    assertThatThrownBy(() -> get(states().upsertObject("x".repeat(200_000), 1, "state", "")))
+        .hasStackTraceContaining("use a shorter one");
+  }
+
   private Object snapshotStore(Object request) {
     TestKit probe = new TestKit(journal.system());
     Persistence.get(journal.system())
         .snapshotStoreFor("", ConfigFactory.empty())
         .tell(request, probe.getRef());
-    return probe.expectMsgAnyClassOf(PATIENCE, Object.class);
+    return probe.expectMsgAnyClassOf(Duration.ofSeconds(30), Object.class);
   }
 
   @Test

@@ -3,15 +3,18 @@ package io.troupe.sharding.store;
 import com.google.protobuf.ByteString;
 import io.troupe.sharding.store.proto.Append;
 import io.troupe.sharding.store.proto.ChangeState;
+import io.troupe.sharding.store.proto.Checkpoint;
 import io.troupe.sharding.store.proto.Claim;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Criteria;
 import io.troupe.sharding.store.proto.DeleteEvents;
 import io.troupe.sharding.store.proto.DeleteSnapshots;
+import io.troupe.sharding.store.proto.DigestReport;
 import io.troupe.sharding.store.proto.Event;
 import io.troupe.sharding.store.proto.Part;
 import io.troupe.sharding.store.proto.PassOffset;
 import io.troupe.sharding.store.proto.Remember;
+import io.troupe.sharding.store.proto.Request;
 import io.troupe.sharding.store.proto.SaveSnapshot;
 import io.troupe.sharding.store.proto.Serialized;
 import io.troupe.sharding.store.proto.Snapshot;
@@ -67,6 +70,25 @@ final class Commands {
           DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setHost(host).build();
       return Command.newBuilder().setDeleteEvents(delete).build();
     }
+  }
+
+  /** A command as a host sends it that waits for nothing older than {@code oldest}. */
+  static Command request(long host, long number, long oldest, Command command) {
+    Request.Builder request =
+        Request.newBuilder().setHost(host).setNumber(number).setOldest(oldest).setCommand(command);
+    return Command.newBuilder().setRequest(request).build();
+  }
+
+  static Command checkpoint(String... nodes) {
+    return Command.newBuilder()
+        .setCheckpoint(Checkpoint.newBuilder().addAllNodes(List.of(nodes)))
+        .build();
+  }
+
+  static Command report(String node, long index, long digest) {
+    return Command.newBuilder()
+        .setDigestReport(DigestReport.newBuilder().setNode(node).setIndex(index).setDigest(digest))
+        .build();
   }
 
   static Command deleteEvents(String id, long to) {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.store;
 
-import static io.troupe.sharding.store.Commands.passOffset;
 import static io.troupe.sharding.store.Commands.remember;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,13 +43,6 @@ class CopiesTest {
     return bytes.toByteArray();
   }
 
-  /** Has all deleted events purged, which takes some writes. */
-  private static void settle(OneShard shard) {
-    for (int i = 0; i < 100; i++) {
-      shard.apply(passOffset(0));
-    }
-  }
-
   @Test
   void a_replica_that_is_restarted_again_and_again_has_the_state_of_one_that_never_was()
       throws IOException {
@@ -70,8 +62,8 @@ class CopiesTest {
       copy.restart();
       copy.applyAll(run.subList(half, run.size()));
     }
-    settle(original);
-    settle(copy);
+    original.freeSpace();
+    copy.freeSpace();
 
     assertThat(copy.content()).as("seed " + seed).isEqualTo(original.content());
     assertThat(copy.machine().appliedIndex()).isEqualTo(original.machine().appliedIndex());

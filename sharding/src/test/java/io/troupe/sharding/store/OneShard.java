@@ -3,6 +3,7 @@ package io.troupe.sharding.store;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.EventRecord;
+import io.troupe.sharding.store.proto.FreeSpace;
 import io.troupe.sharding.store.proto.Item;
 import io.troupe.sharding.store.proto.Page;
 import io.troupe.sharding.store.proto.Query;
@@ -11,12 +12,16 @@ import io.troupe.sharding.store.proto.ReadEvents;
 import io.troupe.sharding.store.proto.ReadNewest;
 import io.troupe.sharding.store.proto.Reply;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /** One replica of a shard, with the log from which it is made again. */
 final class OneShard implements AutoCloseable {
@@ -27,6 +32,8 @@ final class OneShard implements AutoCloseable {
   private final Path directory;
   private final int number;
   private final List<Command> log = new ArrayList<>();
+  private final ReplicaLink link = new ReplicaLink(() -> {}, new LargeItems(64 << 20));
+  private final LongAdder bytesMoved = new LongAdder();
   private StateDatabase database;
   private Durability durability;
   private ShardMachine machine;
@@ -40,7 +47,7 @@ final class OneShard implements AutoCloseable {
   }
 
   private ShardMachine newMachine() {
-    return new ShardMachine(database, number, SHARDS, durability, MOST_UNWRITTEN_BYTES, () -> {});
+    return new ShardMachine(metered(), number, SHARDS, durability, MOST_UNWRITTEN_BYTES, link);
   }
 
   /** Starts the machine anew, as a replica does whose journal has failed. */
@@ -51,6 +58,58 @@ final class OneShard implements AutoCloseable {
 
   ShardMachine machine() {
     return machine;
+  }
+
+  /** Returns the database, with a count of the bytes that go in and come out. */
+  private StateDatabase metered() {
+    InvocationHandler meter =
+        (proxy, method, arguments) -> {
+          if (arguments != null && arguments[0] instanceof StateDatabase.Changes changes) {
+            bytesMoved.add(changes.bytes());
+          } else if (method.getName().equals("scan")) {
+            StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[1];
+            arguments[1] =
+                (StateDatabase.Visitor)
+                    (key, value) -> {
+                      bytesMoved.add(key.length + value.remaining());
+                      return visitor.visit(key, value);
+                    };
+          }
+          Object result = method.invoke(database, arguments);
+          if (result instanceof Optional<?> value) {
+            value.ifPresent(bytes -> bytesMoved.add(((ByteBuffer) bytes).remaining()));
+          }
+          return result;
+        };
+    return (StateDatabase)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {StateDatabase.class}, meter);
+  }
+
+  /** Returns how many bytes the machine reads from its database and writes to it for some work. */
+  long costOf(Runnable work) {
+    long before = bytesMoved.sum();
+    work.run();
+    return bytesMoved.sum() - before;
+  }
+
+  /** Removes a key from the database, and so from what the machine finds. */
+  void lose(byte[] key) {
+    machine.durableIndex(); // writes what waits in memory
+    database.write(new StateDatabase.Changes().delete(key));
+  }
+
+  ReplicaLink.Status status() {
+    return link.status();
+  }
+
+  /** Has all deleted events removed from the disk; returns in how many steps. */
+  int freeSpace() {
+    int steps = 0;
+    for (; status().hasSpaceToFree(); steps++) {
+      read(Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()));
+    }
+    return steps;
   }
 
   /** Has a command committed. */

@@ -290,9 +290,7 @@ class ShardMachineTest {
     shard.apply(deleteEvents(ID, 3_000));
 
     assertThat(shard.offsets("red", 0)).hasSize(1);
-    for (int writes = 0; writes < 10; writes++) {
-      shard.apply(passOffset(0));
-    }
+    shard.freeSpace();
     assertThat(shard.bytes()).isCloseTo(bytes, within(20)); // numbers have grown
     assertThat(shard.events(ID)).containsExactly(3_001L);
   }

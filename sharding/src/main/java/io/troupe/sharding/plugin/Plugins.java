@@ -1,0 +1,94 @@
+package io.troupe.sharding.plugin;
+
+import io.troupe.sharding.store.Shard;
+import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.proto.Command;
+import io.troupe.sharding.store.proto.Page;
+import io.troupe.sharding.store.proto.Query;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+
+/** The Pekko extension with what the plugins of one ActorSystem share. Thread-safe. */
+final class Plugins implements Extension {
+  /** Runs the plugins, and users' serializers and event adapters. */
+  private static final String DISPATCHER = "troupe.sharding.plugin-dispatcher";
+
+  private static final ExtensionId<Plugins> ID =
+      new ExtensionId<>() {
+        @Override
+        public Plugins createExtension(ActorSystem<?> system) {
+          return new Plugins(system);
+        }
+      };
+
+  private final ShardedStore store;
+  private final Executor executor;
+  private final Recoveries recoveries = new Recoveries();
+  private final Claims claims;
+
+  private Plugins(ActorSystem<?> system) {
+    this.store = ShardedStore.get(system);
+    this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    this.claims = new Claims(this);
+  }
+
+  static Plugins get(org.apache.pekko.actor.ActorSystem system) {
+    return ID.apply(Adapter.toTyped(system));
+  }
+
+  ShardedStore store() {
+    return store;
+  }
+
+  /** Returns where users' code runs. No thread that consensus needs may run it. */
+  Executor executor() {
+    return executor;
+  }
+
+  Recoveries recoveries() {
+    return recoveries;
+  }
+
+  Claims claims() {
+    return claims;
+  }
+
+  /**
+   * Returns the shard of a persistence id. Fails with {@link IllegalArgumentException} if the id is
+   * too long.
+   */
+  CompletionStage<Shard> shardOf(String persistenceId) {
+    if (Shard.isTooLong(persistenceId)) {
+      return CompletableFuture.failedFuture(
+          new IllegalArgumentException(
+              "the persistence id that begins with "
+                  + persistenceId.substring(0, 40)
+                  + " takes more than "
+                  + Shard.MAX_ID_BYTES
+                  + " bytes: use a shorter one"));
+    }
+    return store.shards().thenApply(shards -> shards.of(persistenceId));
+  }
+
+  /** Fails with {@link JournalException.NotContiguous} if the shard refuses the command. */
+  CompletionStage<Done> write(String persistenceId, Command.Builder command) {
+    Command built = command.build();
+    return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Answers::done);
+  }
+
+  /** Reads a page, and decodes it where users' code runs. */
+  <T> CompletionStage<T> read(String persistenceId, Query.Builder query, Function<Page, T> decode) {
+    Query built = query.build();
+    return shardOf(persistenceId)
+        .thenCompose(shard -> shard.read(built))
+        .thenApplyAsync(decode, executor);
+  }
+}

@@ -1,0 +1,64 @@
+package io.troupe.sharding.store;
+
+import io.troupe.sharding.store.proto.Item;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The items that are being read in pieces from this node's shards, so that each is read from the
+ * disk once and not for each piece. An item stays until its last piece is read, or until nobody has
+ * asked for it between two calls of {@link #dropUnused}. Thread-safe.
+ */
+final class LargeItems {
+  /** The time between two calls of {@link #dropUnused}. */
+  static final Duration MAX_IDLE = Duration.ofSeconds(10);
+
+  private record Key(int shard, Item withoutBytes) {}
+
+  private final Map<Key, ByteBuffer> values = new HashMap<>();
+  private final Set<Key> used = new HashSet<>();
+  private long freeBytes;
+
+  /**
+   * @param maxBytes of all items together; further ones are not kept
+   */
+  LargeItems(long maxBytes) {
+    this.freeBytes = maxBytes;
+  }
+
+  synchronized Optional<ByteBuffer> get(int shard, Item withoutBytes) {
+    Key key = new Key(shard, withoutBytes);
+    Optional<ByteBuffer> value = Optional.ofNullable(values.get(key));
+    value.ifPresent(found -> used.add(key));
+    return value.map(ByteBuffer::duplicate);
+  }
+
+  synchronized void keep(int shard, Item withoutBytes, ByteBuffer value) {
+    Key key = new Key(shard, withoutBytes);
+    if (value.remaining() <= freeBytes && values.putIfAbsent(key, value.duplicate()) == null) {
+      freeBytes -= value.remaining();
+      used.add(key);
+    }
+  }
+
+  synchronized void drop(int shard, Item withoutBytes) {
+    drop(new Key(shard, withoutBytes));
+  }
+
+  private void drop(Key key) {
+    ByteBuffer value = values.remove(key);
+    freeBytes += value == null ? 0 : value.remaining();
+    used.remove(key);
+  }
+
+  /** Drops the items whose readers have gone away. */
+  synchronized void dropUnused() {
+    values.keySet().stream().filter(key -> !used.contains(key)).toList().forEach(this::drop);
+    used.clear();
+  }
+}

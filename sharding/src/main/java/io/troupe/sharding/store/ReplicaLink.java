@@ -1,0 +1,44 @@
+package io.troupe.sharding.store;
+
+/**
+ * What a shard's {@link ShardMachine} and the rest of its node tell each other. It lives as long as
+ * the node. Thread-safe.
+ */
+final class ReplicaLink {
+  /**
+   * The work that a replica has for the {@link MaintenanceActor}.
+   *
+   * @param hasChanged whether it has applied commands after its last checkpoint
+   * @param checkpointIndex the place of that checkpoint in the log; 0 if there was none
+   */
+  record Status(
+      boolean hasSpaceToFree, boolean hasChanged, long checkpointIndex, long checkpointDigest) {}
+
+  private final Runnable onEvents;
+  private final LargeItems largeItems;
+  private volatile Status status = new Status(false, false, 0, 0);
+
+  /**
+   * @param onEvents called when there are new events to read; must return at once
+   */
+  ReplicaLink(Runnable onEvents, LargeItems largeItems) {
+    this.onEvents = onEvents;
+    this.largeItems = largeItems;
+  }
+
+  void announceEvents() {
+    onEvents.run();
+  }
+
+  LargeItems largeItems() {
+    return largeItems;
+  }
+
+  void publish(Status now) {
+    status = now;
+  }
+
+  Status status() {
+    return status;
+  }
+}

@@ -1,0 +1,113 @@
+package io.troupe.sharding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.proto.Claim;
+import io.troupe.sharding.store.proto.Command;
+import io.troupe.sharding.store.proto.Reply;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An entity of an earlier term cannot take its persistence id back, whatever that id is. */
+class FencingTest {
+  private static final EntityTypeKey<Ping> TYPE = EntityTypeKey.create(Ping.class, "Thing");
+
+  record Ping(ActorRef<String> replyTo) {}
+
+  private static final class WithEvents extends EventSourcedBehavior<Ping, String, String> {
+    WithEvents(String id) {
+      super(PersistenceId.ofUniqueId(id));
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<Ping, String, String> commandHandler() {
+      return (state, ping) -> Effect().reply(ping.replyTo(), state);
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return (state, event) -> event;
+    }
+  }
+
+  private static final class WithState extends DurableStateBehavior<Ping, String> {
+    WithState(String id) {
+      super(PersistenceId.ofUniqueId(id));
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Ping, String>
+        commandHandler() {
+      return (state, ping) -> Effect().reply(ping.replyTo(), state);
+    }
+  }
+
+  private static Behavior<Ping> create(String id) {
+    if (id.startsWith("state")) {
+      return new WithState(id);
+    } else if (id.startsWith("events")) {
+      return new WithEvents(id);
+    }
+    return Behaviors.setup(
+        context -> {
+          ActorRef<Ping> child = context.spawn(new WithEvents(id), "child");
+          return Behaviors.receiveMessage(
+              ping -> {
+                child.tell(ping);
+                return Behaviors.same();
+              });
+        });
+  }
+
+  @Test
+  void an_entity_whose_persistence_id_is_not_made_of_its_type_and_id_is_fenced_by_its_term(
+      @TempDir Path directory) {
+    String settings = "pekko.persistence.state.plugin = troupe.sharding.durable-state";
+    try (Nodes nodes = new Nodes(directory, 1, settings)) {
+      ShardedStore.Shards first = Nodes.get(ShardedStore.get(nodes.system(0)).shards());
+      first.all().forEach(shard -> Nodes.get(shard.findLeader()));
+      nodes.stop(0);
+      nodes.restart(0); // term 1 is over in every shard
+      ClusterSharding sharding = ReplicatedSharding.get(nodes.system(0));
+      sharding.init(Entity.of(TYPE, entity -> create(entity.getEntityId())));
+      ShardedStore.Shards shards = Nodes.get(ShardedStore.get(nodes.system(0)).shards());
+
+      for (String id :
+          List.of("events-1", "events-2", "state-1", "state-2", "child-1", "child-2")) {
+        Nodes.get(sharding.entityRefFor(TYPE, id).ask(Ping::new, Nodes.PATIENCE));
+        int ofEntity = shards.numberOf(TYPE.name() + "|" + id);
+        Claim.Builder late = Claim.newBuilder().setPersistenceId(id).setHost(1).setClaim(1);
+        late.setTerm(1).setTermShard(ofEntity == shards.numberOf(id) ? 0 : ofEntity + 1);
+
+        Reply reply = Nodes.get(shards.of(id).write(Command.newBuilder().setClaim(late).build()));
+
+        assertThat(reply.getRefused().getMessage()).as(id).contains("runs on another node");
+      }
+    }
+  }
+}

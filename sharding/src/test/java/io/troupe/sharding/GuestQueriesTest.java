@@ -1,0 +1,60 @@
+package io.troupe.sharding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.store.proto.Append;
+import io.troupe.sharding.store.proto.Command;
+import io.troupe.sharding.store.proto.Event;
+import io.troupe.sharding.store.proto.Serialized;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that holds no shard reads through messages, which have a limit. */
+class GuestQueriesTest {
+  private static final int BYTE_ARRAY_SERIALIZER = 4;
+
+  @Test
+  void a_node_without_the_shard_reads_many_tiny_events_whatever_the_length_of_their_id(
+      @TempDir Path directory) {
+    try (Nodes nodes = new Nodes(directory, 1, "")) {
+      ActorSystem<?> guest = nodes.system(nodes.startGuest());
+      ShardedStore.Shards shards = Nodes.get(ShardedStore.get(nodes.system(0)).shards());
+      String cart = "ShoppingCartOfCustomer|" + UUID.randomUUID();
+      String longest = "x".repeat(120 << 10);
+      Nodes.get(shards.of(cart).write(append(cart, 2_000, 1)));
+      Nodes.get(shards.of(longest).write(append(longest, 2, 150_000)));
+
+      List<Long> numbers =
+          Nodes.get(
+              PersistenceQuery.get(guest)
+                  .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+                  .currentEventsByTag("red", Offset.noOffset())
+                  .map(event -> event.sequenceNr())
+                  .runWith(Sink.seq(), guest));
+
+      assertThat(numbers).hasSize(2_002);
+    }
+  }
+
+  private static Command append(String id, int events, int bytes) {
+    Append.Builder append = Append.newBuilder().setPersistenceId(id).setWriter("w".repeat(36));
+    Serialized.Builder payload =
+        Serialized.newBuilder()
+            .setSerializerId(BYTE_ARRAY_SERIALIZER)
+            .setPayload(ByteString.copyFrom(new byte[bytes]));
+    for (int number = 1; number <= events; number++) {
+      append.addEvents(Event.newBuilder().setSequenceNr(number).addTags("red").setEvent(payload));
+    }
+    return Command.newBuilder().setAppend(append).build();
+  }
+}

@@ -1,0 +1,131 @@
+package io.troupe.sharding.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.contract.JournalDriver;
+import io.troupe.persistence.contract.OnJournal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SaveSnapshotSuccess;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.serialization.JSerializer;
+import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Test;
+
+/** A user's serializer that takes long holds up only the actor whose object it works on. */
+class SlowSerializerTest extends OnJournal {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Semaphore BEGUN = new Semaphore(0);
+  private static final Semaphore MAY_END = new Semaphore(0);
+
+  @Override
+  protected Config config(Path directory) {
+    return ConfigFactory.parseString(
+            """
+            troupe.dispatcher.fork-join-executor.parallelism-max = 1
+            pekko.actor.serializers.slow = "%s"
+            pekko.actor.serialization-bindings { "%s" = slow }
+            """
+                .formatted(SlowSerializer.class.getName(), Slow.class.getName()))
+        .withFallback(OneNode.config(directory));
+  }
+
+  record Slow() {}
+
+  /** Ends when the test lets it. */
+  public static final class SlowSerializer extends JSerializer {
+    @Override
+    public int identifier() {
+      return 9_002;
+    }
+
+    @Override
+    public boolean includeManifest() {
+      return false;
+    }
+
+    @Override
+    public byte[] toBinary(Object slow) {
+      BEGUN.release();
+      MAY_END.acquireUninterruptibly();
+      return new byte[0];
+    }
+
+    @Override
+    public Object fromBinaryJava(byte[] bytes, Class<?> manifest) {
+      toBinary(bytes);
+      return new Slow();
+    }
+  }
+
+  private void requireOthersGoOnBeside(int slowCalls) throws InterruptedException {
+    try {
+      assertThat(BEGUN.tryAcquire(slowCalls, TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      String other = UUID.randomUUID().toString();
+      journal.write(other, WRITER, 1, 3);
+      assertThat(journal.replay(other).numbers()).containsExactly(1L, 2L, 3L);
+      snapshotStore(new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata(other, 3, 0), "quick"))
+          .expectMsgClass(TIMEOUT, SaveSnapshotSuccess.class);
+    } finally {
+      MAY_END.release(slowCalls);
+    }
+  }
+
+  private TestKit snapshotStore(Object request) {
+    TestKit probe = new TestKit(journal.system());
+    Persistence.get(journal.system())
+        .snapshotStoreFor("", ConfigFactory.empty())
+        .tell(request, probe.getRef());
+    return probe;
+  }
+
+  @Test
+  void others_go_on_while_more_snapshots_than_there_are_threads_are_saved_and_loaded()
+      throws InterruptedException {
+    List<String> ids = IntStream.range(0, 20).mapToObj(number -> id + number).toList();
+
+    List<TestKit> saving =
+        ids.stream()
+            .map(
+                it -> new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata(it, 1, 0), new Slow()))
+            .map(this::snapshotStore)
+            .toList();
+    requireOthersGoOnBeside(ids.size());
+    saving.forEach(probe -> probe.expectMsgClass(TIMEOUT, SaveSnapshotSuccess.class));
+
+    List<TestKit> loading =
+        ids.stream()
+            .map(it -> new SnapshotProtocol.LoadSnapshot(it, SnapshotSelectionCriteria.latest(), 1))
+            .map(this::snapshotStore)
+            .toList();
+    requireOthersGoOnBeside(ids.size());
+    loading.forEach(it -> it.expectMsgClass(TIMEOUT, SnapshotProtocol.LoadSnapshotResult.class));
+  }
+
+  @Test
+  void others_go_on_while_an_event_is_written_and_replayed() throws InterruptedException {
+    AtomicWrite write = JournalDriver.atomic(id, WRITER, 1, new Slow());
+
+    TestKit writing = journal.send(write);
+    requireOthersGoOnBeside(1);
+    journal.answers(writing, write);
+
+    CompletableFuture<List<Object>> replay =
+        CompletableFuture.supplyAsync(
+            () -> journal.replay(id).payloads(), task -> new Thread(task).start());
+    requireOthersGoOnBeside(1);
+    assertThat(replay.join()).containsExactly(new Slow());
+  }
+}
