@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       EntityBenchmark.class,
       EventsBenchmark.class,
       StoreBenchmark.class,
+      OverloadBenchmark.class,
       CellCommand.class,
       EventsCellCommand.class,
       GroupsCellCommand.class,

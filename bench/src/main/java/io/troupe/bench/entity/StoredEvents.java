@@ -117,10 +117,14 @@ public final class StoredEvents implements AutoCloseable {
   }
 
   private CompletionStage<Tally.Answer> ask(int entity, boolean isMore) {
+    return ask(entity, isMore, PATIENCE);
+  }
+
+  CompletionStage<Tally.Answer> ask(int entity, boolean isMore, Duration timeout) {
     return contestant
         .sharding(nodes.get(entity % nodes.size()))
         .entityRefFor(Tally.TYPE, "tally-" + entity)
-        .ask(replyTo -> new Tally.Count(isMore, 0, replyTo), PATIENCE);
+        .ask(replyTo -> new Tally.Count(isMore, 0, replyTo), timeout);
   }
 
   /** Returns how many events each entity has. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.sharding.entity.RegionMessage.ToHost;
+import io.troupe.sharding.store.Activity;
 import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.Hosted;
 import java.net.URLDecoder;
@@ -110,6 +111,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
       Group<?, ?, ?> group,
       Memory memory,
       Hosted hosted,
+      Activity activity,
       Lifetimes lifetimes,
       EntitySettings settings,
       LongSupplier clock) {}
@@ -197,7 +199,10 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   private Behavior<Command> ask() {
     getContext()
         .pipeToSelf(
-            rememberNew().thenCompose(done -> setup.group().confirmLeader(setup.term())),
+            setup
+                .activity()
+                .count(
+                    rememberNew().thenCompose(done -> setup.group().confirmLeader(setup.term()))),
             (answer, failure) -> new Confirmed(failure == null ? answer : LeaderConfirmation.NO));
     return this;
   }

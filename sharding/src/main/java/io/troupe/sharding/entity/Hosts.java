@@ -158,6 +158,7 @@ final class Hosts {
                       group.group(),
                       new Memory(group, setup.type()),
                       setup.store().hosted(),
+                      setup.store().activity(),
                       setup.lifetimes(),
                       setup.settings(),
                       setup.store().clock())),

@@ -28,7 +28,9 @@ public final class Regions {
   private final EntitySettings settings;
   private final Doors doors;
   private final ActorRef<ClusterShardingQuery> state;
-  private final Map<String, ActorRef<Object>> regions = new ConcurrentHashMap<>();
+  private final Map<String, Region> regions = new ConcurrentHashMap<>();
+
+  private record Region(ActorRef<Object> actor, Asks asks) {}
 
   public Regions(ActorSystem<?> system) {
     this.system = system;
@@ -55,10 +57,11 @@ public final class Regions {
   public <M, E> ActorRef<E> init(Entity<M, E> entity) {
     return regions
         .computeIfAbsent(entity.typeKey().name(), type -> start(entity, type))
+        .actor()
         .unsafeUpcast();
   }
 
-  private <M, E> ActorRef<Object> start(Entity<M, E> entity, String type) {
+  private <M, E> Region start(Entity<M, E> entity, String type) {
     ActorRef<Object> region =
         system.systemActorOf(
             RegionActor.create(
@@ -76,17 +79,18 @@ public final class Regions {
               region.tell(new RegionActor.Flush(done));
               return done;
             });
-    return region;
+    return new Region(
+        region, new Asks(type, settings.refusesHopelessAsks(), store.clock(), store.activity()));
   }
 
   /**
-   * Returns a reference to an entity. It is Pekko's own, which wraps messages in Pekko's envelope
-   * and gives them to a region: here, to one of Troupe's.
+   * Returns a reference to an entity. It stands on Pekko's own, which wraps messages in Pekko's
+   * envelope and gives them to a region: here, to one of Troupe's.
    *
    * @throws IllegalStateException if the type was not started on this node
    */
   public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> type, String entityId) {
-    ActorRef<Object> region =
+    Region region =
         Optional.ofNullable(regions.get(type.name()))
             .orElseThrow(
                 () ->
@@ -94,7 +98,12 @@ public final class Regions {
                         "entities of type "
                             + type.name()
                             + " are not started on this node: call init first"));
-    return new EntityRefImpl<>(
-        Adapter.toClassic(region), entityId, (EntityTypeKeyImpl<M>) type, Option.empty());
+    return new LimitedEntityRef<>(
+        new EntityRefImpl<>(
+            Adapter.toClassic(region.actor()),
+            entityId,
+            (EntityTypeKeyImpl<M>) type,
+            Option.empty()),
+        region.asks());
   }
 }

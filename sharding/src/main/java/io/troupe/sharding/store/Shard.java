@@ -52,6 +52,7 @@ public final class Shard {
       StoreSettings settings,
       Semaphore uploadBytes,
       Turns largeReads,
+      Activity activity,
       Compatibility compatibility,
       LongSupplier clock,
       Scheduler scheduler,
@@ -166,7 +167,7 @@ public final class Shard {
   }
 
   private CompletionStage<Reply> send(Command command) {
-    return retries.untilAnswered(() -> group.write(command));
+    return shared.activity().count(retries.untilAnswered(() -> group.write(command)));
   }
 
   /**

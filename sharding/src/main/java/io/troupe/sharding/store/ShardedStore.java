@@ -86,6 +86,7 @@ public final class ShardedStore implements Extension {
             settings,
             new Semaphore(settings.mostUploadBytes()),
             new Turns(StoreSettings.MOST_LARGE_WRITES, executor),
+            new Activity(),
             Troupe.get(system).compatibility(),
             surroundings::nanoTime,
             system.scheduler(),
@@ -265,6 +266,11 @@ public final class ShardedStore implements Extension {
   private void tell(News shardNews) {
     shardNews.tell();
     news.tell();
+  }
+
+  /** Returns what tells whether this node keeps its shards busy. */
+  public Activity activity() {
+    return shared.activity();
   }
 
   /** Returns the largest command that a shard takes, in bytes. */

@@ -1,0 +1,131 @@
+package io.troupe.sharding.entity;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Bounds the asks of one node to one type of entity, while they come faster than the store can
+ * answer. Without a bound they would wait in the entities' mailboxes and stashes until all answers
+ * are late, and for long after the overload has ended.
+ *
+ * <p>Many unanswered asks alone are no overload: they may be a burst, or wait for a failover, or
+ * for something that their entities wait for. So there is no bound until all of this has held in
+ * two windows in a row:
+ *
+ * <ul>
+ *   <li>the store was never idle;
+ *   <li>asks were answered, but none quickly;
+ *   <li>more than twice as many came as ended;
+ *   <li>at the rate of answers, a new ask would wait for longer than its timeout.
+ * </ul>
+ *
+ * <p>Then as many asks are let in as are answered in a quarter of the timeout. Thread-safe.
+ */
+final class AskLimit {
+  private static final long WINDOW_NANOS = Duration.ofMillis(100).toNanos();
+  private static final int WINDOWS_TO_BEGIN = 2;
+  private static final int WINDOWS_TO_END = 10;
+
+  /** Fewer unanswered asks are no overload. */
+  private static final int MIN_TO_BEGIN = 1_000;
+
+  /** So many asks are always let in: their answers show when the entities have caught up. */
+  private static final int MIN_LIMIT = 100;
+
+  private static final int UNLIMITED = Integer.MAX_VALUE;
+
+  /** What has happened since a moment. */
+  private static final class Window {
+    private final long startNanos;
+    private final long busyPeriod;
+    private long fastestNanos = Long.MAX_VALUE;
+    private int asked;
+    private int answered;
+    private int timedOut;
+    private int refused;
+
+    private Window(long startNanos, long busyPeriod) {
+      this.startNanos = startNanos;
+      this.busyPeriod = busyPeriod;
+    }
+  }
+
+  private final LongSupplier busyPeriod;
+  private final Consumer<Boolean> onOverload;
+  private Window window;
+  private double answersPerNano;
+  private int unanswered;
+  private int limit = UNLIMITED;
+
+  /** Counts the windows in a row that speak for beginning the bound, or for ending it. */
+  private int windows;
+
+  /**
+   * @param busyPeriod see {@link io.troupe.sharding.store.Activity#busyPeriod}
+   * @param onOverload told true when the bound begins, and false when it ends
+   */
+  AskLimit(long nowNanos, LongSupplier busyPeriod, Consumer<Boolean> onOverload) {
+    this.busyPeriod = busyPeriod;
+    this.onOverload = onOverload;
+    this.window = new Window(nowNanos, busyPeriod.getAsLong());
+  }
+
+  /** Returns whether an ask may be sent. If so, its end must be told. */
+  synchronized boolean admit(long nowNanos, long timeoutNanos) {
+    if (nowNanos - window.startNanos >= WINDOW_NANOS) {
+      endWindow(nowNanos, timeoutNanos);
+    }
+    window.asked++;
+    if (unanswered >= limit) {
+      window.refused++;
+      return false;
+    }
+    unanswered++;
+    return true;
+  }
+
+  synchronized void answered(long tookNanos) {
+    unanswered--;
+    window.answered++;
+    window.fastestNanos = Math.min(window.fastestNanos, tookNanos);
+  }
+
+  synchronized void timedOut() {
+    unanswered--;
+    window.timedOut++;
+  }
+
+  private void endWindow(long nowNanos, long timeoutNanos) {
+    Window ended = window;
+    window = new Window(nowNanos, busyPeriod.getAsLong());
+    long lengthNanos = nowNanos - ended.startNanos;
+    double rate = (double) ended.answered / lengthNanos;
+    answersPerNano = (answersPerNano + rate) / 2;
+    boolean wasBusy = window.busyPeriod == ended.busyPeriod;
+    boolean wasLimited = limit != UNLIMITED;
+    boolean isLimited;
+    if (wasLimited) {
+      int length = (int) Math.min(WINDOWS_TO_END, lengthNanos / WINDOW_NANOS);
+      windows = wasBusy && ended.refused > 0 ? 0 : windows + length;
+      isLimited = windows < WINDOWS_TO_END;
+    } else {
+      boolean isOverloaded =
+          wasBusy
+              && ended.answered > 0
+              && ended.fastestNanos > Math.min(WINDOW_NANOS, timeoutNanos / 10)
+              && ended.asked > 2 * (ended.answered + ended.timedOut)
+              && unanswered > Math.max(MIN_TO_BEGIN, Math.max(rate, answersPerNano) * timeoutNanos);
+      windows = isOverloaded ? windows + 1 : 0;
+      isLimited = windows >= WINDOWS_TO_BEGIN;
+    }
+    limit =
+        isLimited
+            ? (int) Math.min(UNLIMITED - 1, Math.max(MIN_LIMIT, answersPerNano * timeoutNanos / 4))
+            : UNLIMITED;
+    if (isLimited != wasLimited) {
+      windows = 0;
+      onOverload.accept(isLimited);
+    }
+  }
+}
