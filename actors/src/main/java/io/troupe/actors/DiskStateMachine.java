@@ -14,7 +14,10 @@ import java.util.function.Consumer;
  * <p>What {@link StateMachine} says holds here as well, except that a call may wait for the disk,
  * and may say that the disk has failed by throwing {@code JournalException.Unavailable}. The
  * replica stops then, and starts again after a pause with a new machine. The supplier of machines
- * may throw the same.
+ * may throw the same. {@code JournalException.Damaged} stops the replica for good.
+ *
+ * <p>A replica whose state is behind what its log has kept, as a new and empty one is, gets the
+ * state of the leader. Until then it votes, but neither leads nor answers from its own state.
  */
 public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
   /**

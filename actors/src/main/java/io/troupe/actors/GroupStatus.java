@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param members as this replica knows them, and how far a change of them has come
  * @param fed how much of the state, in per cent, new members have got from this replica, if it
  *     leads
+ * @param lacksState whether this replica has lost its state on disk, and waits for the leader's
  */
 public record GroupStatus(
     GroupId group,
@@ -29,7 +30,34 @@ public record GroupStatus(
     long lastIndex,
     long snapshotIndex,
     Members members,
-    Map<NodeId, Integer> fed) {
+    Map<NodeId, Integer> fed,
+    boolean lacksState) {
+  /** Makes the status of a replica that has its state. */
+  public GroupStatus(
+      GroupId group,
+      NodeId node,
+      RoleKind role,
+      long term,
+      Optional<NodeId> leader,
+      long commitIndex,
+      long lastIndex,
+      long snapshotIndex,
+      Members members,
+      Map<NodeId, Integer> fed) {
+    this(
+        group,
+        node,
+        role,
+        term,
+        leader,
+        commitIndex,
+        lastIndex,
+        snapshotIndex,
+        members,
+        fed,
+        false);
+  }
+
   /** Creates the status of a group whose members are not being changed. */
   public GroupStatus(
       GroupId group,

@@ -144,6 +144,11 @@ public final class DataDirectory implements AutoCloseable {
     DurableFile.delete(resolve(NEW));
   }
 
+  /** Notes that the owner has to make its files again. The directory is new when this returns. */
+  public void emptied() throws IOException {
+    DurableFile.write(resolve(NEW), out -> {});
+  }
+
   /** Releases the lock; the files stay. Closing twice does no harm. */
   @Override
   public synchronized void close() {

@@ -21,6 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Keeps the actors running that do a node's part in all its groups, synods and registers. One that
@@ -33,6 +34,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(KeeperActor.class);
+
+  /** Of the failures after which an actor starts again, one in so long is logged as an error. */
+  private static final long QUIET_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** One of the actors. Its methods are called by the keeper and return at once. */
   public interface Part {
@@ -94,6 +98,8 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
   private final Map<String, Started> byId = new LinkedHashMap<>();
   private final Map<String, Kept> byName = new LinkedHashMap<>();
   private @Nullable String whyStopped;
+  private boolean hasLogged;
+  private long loggedNanos;
 
   private KeeperActor(
       ActorContext<KeeperCommand> context,
@@ -189,12 +195,18 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
       timers.cancel(kept.name);
       giveUp(kept, failure.what(), failure.cause());
     } else {
-      LOG.error(
-          "{}: {}; the {} starts again from its journal after a pause",
-          kept.owner.id,
-          failure.what(),
-          kept.part.name(),
-          failure.cause());
+      // A disk that fails stops all actors of the node, again and again.
+      long now = nanoTime.getAsLong();
+      boolean isNews = !hasLogged || now - loggedNanos >= QUIET_NANOS;
+      hasLogged = true;
+      loggedNanos = isNews ? now : loggedNanos;
+      LOG.atLevel(isNews ? Level.ERROR : Level.DEBUG)
+          .setCause(failure.cause())
+          .log(
+              "{}: {}; the {} starts again from its journal after a pause",
+              kept.owner.id,
+              failure.what(),
+              kept.part.name());
     }
     return this;
   }
@@ -236,7 +248,7 @@ public final class KeeperActor extends AbstractBehavior<KeeperCommand> {
     kept.part.stopped();
     if (!kept.hasFailed) {
       Duration pause = kept.pause.after(Duration.ofNanos(nanoTime.getAsLong() - kept.startedNanos));
-      LOG.info(
+      LOG.debug(
           "{}: the {} starts again in {} s", kept.owner.id, kept.part.name(), pause.toSeconds());
       timers.startSingleTimer(kept.name, new KeeperCommand.Restart(kept.name), pause);
     }

@@ -92,7 +92,7 @@ final class FollowerReads {
      */
     @Override
     public void committedEncoded(Bytes members, long index) {
-      if (replica.commitIndex() < index || !replica.machineKeepsUp()) {
+      if (replica.commitIndex() < index || replica.lacksState() || !replica.machineKeepsUp()) {
         reads.forEach(this::giveToLeader);
         return;
       }

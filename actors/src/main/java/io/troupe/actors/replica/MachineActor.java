@@ -95,6 +95,9 @@ final class MachineActor<C, Q, R> {
       snapshots.tell(new SnapshotCommand.OnDisk(context.getSelf()));
       onDisk.watch(thrown -> replica.tell(failure("keeping its state", thrown)));
     }
+    if (group.isOnDisk()) {
+      replica.tell(new ReplicaCommand.StateOpened(onDisk == null ? 0 : onDisk.appliedIndex()));
+    }
   }
 
   /**

@@ -71,6 +71,14 @@ final class OperatorLog {
             now.why());
   }
 
+  void lacksState() {
+    LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
+        .log(
+            "node {} group {}: the state on disk is lost; the leader is asked for its own",
+            self,
+            group);
+  }
+
   void lostLog() {
     LOG.error(
         "group {}: this node has lost the log that it had, and with it what it promised, so it"

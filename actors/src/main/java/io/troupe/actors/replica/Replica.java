@@ -105,10 +105,17 @@ final class Replica {
         ledNanos + OFFER_TIMEOUTS * setup.settings().raft().electionTimeoutNanos();
   }
 
-  void start(long incarnation) {
+  /**
+   * @param hasState whether the machine can be brought to where the log goes on
+   */
+  void start(long incarnation, boolean hasState) {
     long now = now();
     log.started(now);
-    outputs.carryOut(raft.start(incarnation, now));
+    outputs.carryOut(
+        hasState ? raft.start(incarnation, now) : raft.startWithoutState(incarnation, now));
+    if (lacksState()) {
+      log.lacksState();
+    }
     setAlarm(now);
   }
 
@@ -187,6 +194,11 @@ final class Replica {
 
   RoleKind role() {
     return raft.role();
+  }
+
+  /** Returns whether the machine must not be asked, because its state is lost. */
+  boolean lacksState() {
+    return raft.lacksState();
   }
 
   long term() {
@@ -307,7 +319,8 @@ final class Replica {
         raft.log().last().index(),
         raft.log().snapshot().index(),
         raft.committedMembers(),
-        fed());
+        fed(),
+        lacksState());
   }
 
   /**

@@ -17,6 +17,7 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -75,7 +76,8 @@ public final class ReplicaActor {
                     return Behaviors.stopped();
                   }
                   Replica.Setup parts = spawnParts(context, setup);
-                  return recovering(context, stash, setup, parts, false);
+                  return recovering(
+                      context, stash, setup, parts, new StoredState(setup.group().isOnDisk()));
                 }));
   }
 
@@ -98,25 +100,32 @@ public final class ReplicaActor {
   /**
    * The replica takes no part before its parts are there.
    *
-   * @param isOpened whether the snapshots are
+   * @param stored what the snapshots and the machine have said by now
    */
   private static Behavior<ReplicaCommand> recovering(
       ActorContext<ReplicaCommand> context,
       StashBuffer<ReplicaCommand> stash,
       Setup setup,
       Replica.Setup parts,
-      boolean isOpened) {
+      StoredState stored) {
     return Behaviors.receive(ReplicaCommand.class)
         .onMessage(
             ReplicaCommand.SnapshotsOpened.class,
             opened -> {
               parts.logShare().snapshotHas(opened.newestBytes());
-              return stash.unstashAll(recovering(context, stash, setup, parts, true));
+              stored.snapshotsAre(opened.positions());
+              return stash.unstashAll(recovering(context, stash, setup, parts, stored));
+            })
+        .onMessage(
+            ReplicaCommand.StateOpened.class,
+            opened -> {
+              stored.machineHas(opened.appliedIndex());
+              return stash.unstashAll(recovering(context, stash, setup, parts, stored));
             })
         .onMessage(
             ReplicaCommand.LogRecovered.class,
             recovered -> {
-              if (!isOpened) {
+              if (!stored.isKnown()) {
                 stash.stash(recovered);
                 return Behaviors.same();
               }
@@ -143,7 +152,11 @@ public final class ReplicaActor {
                       setup.settings().raft().electionTimeoutNanos(),
                       incarnation << 20);
               Replica replica = new Replica(parts, forwarding, raft);
-              replica.start(incarnation);
+              replica.start(incarnation, stored.reaches(raft.log().snapshot()));
+              if (raft.lacksState() && raft.members().all().equals(List.of(setup.self()))) {
+                giveUp(stash);
+                return failed(replica, stored.lostForGood(raft.log().snapshot()));
+              }
               return stash.unstashAll(ReplicaBehavior.of(context, replica));
             })
         .onMessage(

@@ -144,6 +144,8 @@ abstract sealed class ReplicaBehavior extends AbstractBehavior<ReplicaCommand>
       replica.setup.snapshots().tell(work);
     } else if (command instanceof ReplicaCommand.ChunkRead chunk) {
       replica.send(chunk);
+    } else if (command instanceof ReplicaCommand.LocalRead read && replica.lacksState()) {
+      take(new Request.Read(read.query(), read.replyTo(), replica.now(), 0));
     } else if (command instanceof ReplicaCommand.LocalRead read) {
       replica.readLocally(read);
     } else if (command instanceof ReplicaCommand.GetStatus get) {

@@ -7,6 +7,7 @@ import io.troupe.actors.common.Awaited;
 import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.wire.CarriedOutcome;
 import io.troupe.protocols.Bytes;
+import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.PersistentState;
 import io.troupe.protocols.raft.RaftHeader;
@@ -26,6 +27,7 @@ public sealed interface ReplicaCommand extends Awaited
         ReplicaCommand.Forwarded,
         ReplicaCommand.ForwardedReply,
         ReplicaCommand.SnapshotsOpened,
+        ReplicaCommand.StateOpened,
         ReplicaCommand.LogRecovered,
         ReplicaCommand.LogPersisted,
         ReplicaCommand.Happened,
@@ -77,7 +79,10 @@ public sealed interface ReplicaCommand extends Awaited
       implements ReplicaCommand {}
 
   /** The directory of snapshots exists, by which this node knows that it has a replica. */
-  record SnapshotsOpened(long newestBytes) implements ReplicaCommand {}
+  record SnapshotsOpened(long newestBytes, List<LogPosition> positions) implements ReplicaCommand {}
+
+  /** The machine has opened its state on disk, which has all up to this index. */
+  record StateOpened(long appliedIndex) implements ReplicaCommand {}
 
   /** The journal was read back. */
   record LogRecovered(PersistentState state) implements ReplicaCommand {}

@@ -135,6 +135,14 @@ final class ReplicaOutputs implements Output.Handler {
 
   @Override
   public void onSend(Output.Send output) {
+    if (output.message() instanceof RaftMessage.AppendRejected wish && wish.asksForSnapshot()) {
+      // It counts as a voter, so its leader must hear it while it waits for its turn.
+      isRefilled = setup.refills().begin(setup.group(), replica.now());
+      replica.send(
+          output.to(),
+          isRefilled ? wish : RaftMessage.AppendRejected.ofAll(wish.term(), wish.round()));
+      return;
+    }
     boolean asksForAll =
         output.message() instanceof RaftMessage.AppendRejected && raft.log().last().index() == 0;
     if (asksForAll) {

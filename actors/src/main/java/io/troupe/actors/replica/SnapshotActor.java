@@ -85,7 +85,9 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
           try {
             SnapshotFiles files = new SnapshotFiles(setup.directory());
             files.prepare();
-            setup.replica().tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes()));
+            setup
+                .replica()
+                .tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes(), files.positions()));
           } catch (IOException | RuntimeException failed) {
             String what = setup.directory() + " cannot be used for snapshots";
             setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
@@ -234,7 +236,11 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     try {
       opened = files.open(position);
     } catch (CorruptFileException | NoSuchFileException lasting) {
-      command.replyTo().tell(new MachineCommand.RestoreFailed(position, lasting));
+      if (machineOnDisk == null) {
+        command.replyTo().tell(new MachineCommand.RestoreFailed(position, lasting));
+      } else {
+        askAgain(files.path(position), lasting);
+      }
       return this;
     } catch (IOException failed) {
       String what = files.path(position) + " cannot be read now";
@@ -250,6 +256,16 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       command.replyTo().tell(new MachineCommand.RestoreFailed(position, failed));
     }
     return this;
+  }
+
+  /** The snapshot of a state on disk came from a leader: the next start asks for another. */
+  private void askAgain(Path snapshot, IOException damage) {
+    try {
+      DurableFile.delete(snapshot);
+    } catch (IOException failed) {
+      damage.addSuppressed(failed);
+    }
+    setup.replica().tell(new ReplicaCommand.Failed(snapshot + " is damaged", damage, false));
   }
 
   private Behavior<SnapshotCommand> onPrune(SnapshotCommand.Prune command) {

@@ -104,6 +104,11 @@ final class SnapshotFiles {
     return all.isEmpty() ? 0 : Files.size(all.get(all.size() - 1));
   }
 
+  /** Returns the positions of all snapshots. */
+  List<LogPosition> positions() throws IOException {
+    return list().stream().flatMap(file -> parse(file).stream()).toList();
+  }
+
   /** Deletes the snapshots before {@code index}. */
   void deleteBefore(long index) throws IOException {
     for (Path file : list()) {

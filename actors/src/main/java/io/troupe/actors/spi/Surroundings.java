@@ -87,6 +87,13 @@ public interface Surroundings {
     return StateDatabase.open(directory, useNative, writeBufferBytes);
   }
 
+  /**
+   * Has the next {@link #openStates} find an empty database, see {@link StateDatabase#setAside}.
+   */
+  default void setStatesAside(Path directory, String name) throws IOException {
+    StateDatabase.setAside(directory, name);
+  }
+
   /** A replica of this node took an input, and is about to carry out what came of it. */
   default void stepped(GroupId group, NodeId node, RaftInput input, List<Output> outputs) {}
 

@@ -12,13 +12,13 @@ class RestartPauseTest {
   private final RestartPause pause = new RestartPause();
 
   @Test
-  void pauses_double_up_to_five_seconds() {
+  void pauses_grow_to_two_seconds() {
     assertThat(Stream.generate(() -> pause.after(SHORT_LIFE)).limit(5).map(Duration::toSeconds))
-        .containsExactly(1L, 2L, 4L, 5L, 5L);
+        .containsExactly(1L, 2L, 2L, 2L, 2L);
   }
 
   @Test
-  void after_a_life_longer_than_that_they_begin_anew() {
+  void after_a_life_longer_than_five_seconds_they_begin_anew() {
     pause.after(SHORT_LIFE);
     pause.after(SHORT_LIFE);
 

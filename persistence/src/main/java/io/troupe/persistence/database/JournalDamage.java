@@ -16,6 +16,15 @@ public final class JournalDamage {
     return new JournalException.Damaged("journal file " + file + " " + what + "; " + FIX);
   }
 
+  /** Returns the same error for a database that is no journal, and is mended in another way. */
+  public static JournalException.Damaged withoutFix(JournalException.Damaged damage) {
+    String what = String.valueOf(damage.getMessage()).replace("; " + FIX, "");
+    JournalException.Damaged plain =
+        new JournalException.Damaged(what.replaceFirst("^journal ", ""));
+    plain.setStackTrace(damage.getStackTrace());
+    return plain;
+  }
+
   /** Returns the error for something in a database that is missing or altered. */
   public static JournalException.Damaged in(Path database, String what) {
     return new JournalException.Damaged("journal database " + database + ": " + what + "; " + FIX);

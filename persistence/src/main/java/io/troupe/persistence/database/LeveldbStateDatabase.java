@@ -2,6 +2,7 @@ package io.troupe.persistence.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DurableFile;
@@ -43,6 +44,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private final DataDirectory directory;
   private final Database database;
   private final Compactor compactor;
+  private final TableScan tableScan;
 
   /** LevelDB may hang. Then no second thread waits for it. */
   private final AtomicBoolean isMakingTable = new AtomicBoolean();
@@ -54,6 +56,7 @@ final class LeveldbStateDatabase implements StateDatabase {
     this.directory = directory;
     this.database = database;
     this.compactor = new Compactor(database);
+    this.tableScan = new TableScan(database);
   }
 
   /** See {@link StateDatabase#open}. */
@@ -63,7 +66,25 @@ final class LeveldbStateDatabase implements StateDatabase {
       return open(directory, useNative, writeBufferBytes);
     } catch (Throwable e) {
       directory.close();
+      if (e instanceof CorruptFileException
+          || (e instanceof IOException && EngineErrors.isCorruption(e))) {
+        throw JournalDamage.in(path, "does not open (" + e.getMessage() + ")");
+      }
       throw e;
+    }
+  }
+
+  /**
+   * See {@link StateDatabase#setAside}. After a crash between its two steps the files are missing,
+   * which is damage, and leads here again.
+   */
+  static void setAside(Path path, String name) throws IOException {
+    try (DataDirectory directory = DataDirectory.openToFill(path, OWNER)) {
+      if (!directory.isNew() && Files.exists(directory.resolve(FILES))) {
+        Files.move(directory.resolve(FILES), directory.resolve(name));
+      }
+      Directories.sync(directory.path());
+      directory.emptied();
     }
   }
 
@@ -178,6 +199,11 @@ final class LeveldbStateDatabase implements StateDatabase {
     public void close() {
       entries.close();
     }
+  }
+
+  @Override
+  public long verifyNext() throws IOException {
+    return tableScan.next();
   }
 
   @Override

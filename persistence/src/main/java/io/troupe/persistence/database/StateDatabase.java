@@ -39,6 +39,16 @@ public interface StateDatabase extends AutoCloseable {
     return LeveldbStateDatabase.open(path, useNative, writeBufferBytes);
   }
 
+  /**
+   * Moves the files of a closed database into a subdirectory, so that the next {@link #open} finds
+   * an empty one. To undo that, give the subdirectory the name {@code db} again.
+   *
+   * @param name of the subdirectory, which must not exist
+   */
+  static void setAside(Path path, String name) throws IOException {
+    LeveldbStateDatabase.setAside(path, name);
+  }
+
   /** Changes that are made together or not at all. Not thread-safe. */
   final class Changes {
     /** About how many bytes an entry takes beyond its key and value. */
@@ -134,6 +144,18 @@ public interface StateDatabase extends AutoCloseable {
 
     @Override
     void close();
+  }
+
+  /**
+   * Verifies the next of the files that the database had when this round of calls began. For one
+   * thread at a time.
+   *
+   * @return how many bytes were read; 0 if the round is over, and the next call begins another
+   * @throws io.troupe.persistence.JournalException.Damaged naming the file
+   * @throws IOException if a file cannot be read; the next call goes on behind it
+   */
+  default long verifyNext() throws IOException {
+    return 0;
   }
 
   /**

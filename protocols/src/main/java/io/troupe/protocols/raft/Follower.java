@@ -112,7 +112,13 @@ final class Follower implements RaftRole {
     if (nowNanos < electionDeadlineNanos) {
       return this;
     }
-    if (!context.membership.mayStand(context.commitIndex(), holdsMore)) {
+    if (context.lacksState && !holdsMore) {
+      // A leader at rest would not notice this replica, which asks for no votes.
+      RaftMessage here = AppendRejected.ofAll(context.term(), 0);
+      context.membership.peers().forEach(peer -> context.outbox.sendInParallel(peer, here));
+      context.because("no leader heard, and it has no state to lead with");
+      return withoutLeader(context, nowNanos);
+    } else if (!context.membership.mayStand(context.commitIndex(), holdsMore)) {
       context.because("no leader heard, and it is no member that may lead");
       return withoutLeader(context, nowNanos);
     }
@@ -151,7 +157,7 @@ final class Follower implements RaftRole {
    */
   void onSnapshotChunkStored(SnapshotChunkStored stored) {
     LogPosition position = stored.file().position();
-    if (leader == null || position.index() <= context.commitIndex()) {
+    if (leader == null || !context.needsSnapshot(position)) {
       return;
     }
     if (stored.complete()) {
@@ -257,6 +263,11 @@ final class Follower implements RaftRole {
     return new AppendAccepted(context.term(), round, match);
   }
 
+  private void askForSnapshot(NodeId from, long round) {
+    context.outbox.sendInParallel(
+        from, new AppendRejected(context.term(), round, 0, context.log().snapshot()));
+  }
+
   private void reject(NodeId from, AppendEntries request) {
     RaftLog log = context.log();
     long prev = request.prev().index();
@@ -304,6 +315,9 @@ final class Follower implements RaftRole {
     public RaftRole onAppendEntries(AppendEntries request) {
       if (request.term() < context.term()) {
         context.answerOlderTerm(from);
+      } else if (context.lacksState) {
+        hear(from, nowNanos);
+        askForSnapshot(from, request.round());
       } else {
         hear(from, nowNanos);
         append(from, request, nowNanos);
@@ -323,14 +337,16 @@ final class Follower implements RaftRole {
         return Follower.this;
       }
       hear(from, nowNanos);
-      if (request.file().position().index() <= context.commitIndex()) {
-        long match = Math.min(context.commitIndex(), context.durableLog.index());
-        context.outbox.sendInParallel(from, accepted(request.round(), match));
-      } else {
+      if (context.needsSnapshot(request.file().position())) {
         leaderSends = request.file();
         snapshotRound = request.round();
         context.outbox.emit(
             new Output.StoreSnapshotChunk(request.file(), request.offset(), request.chunk()));
+      } else if (context.lacksState) {
+        askForSnapshot(from, request.round());
+      } else {
+        long match = Math.min(context.commitIndex(), context.durableLog.index());
+        context.outbox.sendInParallel(from, accepted(request.round(), match));
       }
       return Follower.this;
     }
@@ -338,6 +354,7 @@ final class Follower implements RaftRole {
     @Override
     public RaftRole onTimeoutNow(TimeoutNow message) {
       return message.term() == context.term()
+              && !context.lacksState
               && context.membership.mayStand(context.commitIndex(), holdsMore)
           ? Candidate.onTransfer(context, from, nowNanos)
           : Follower.this;

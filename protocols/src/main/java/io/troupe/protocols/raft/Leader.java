@@ -26,6 +26,9 @@ import java.util.Optional;
  * with its followers and counts itself only for what is durable; commits by counting only entries
  * of its own term (§5.4.2); steps down when it does not hear from a quorum (check-quorum, diss.
  * §6.2) or when its disk stalls.
+ *
+ * <p>A leader without a state commits nothing. It passes its log on, and hands over to the first
+ * follower that takes it.
  */
 final class Leader implements RaftRole {
   /** After so many heartbeat intervals without news the group is at rest. */
@@ -68,6 +71,9 @@ final class Leader implements RaftRole {
     this.reconfiguration = new Reconfiguration(context, replication);
     this.busyNanos = nowNanos;
     this.leaveNanos = reconfiguration.endsLeadership() ? nowNanos : Long.MAX_VALUE;
+    if (context.lacksState) {
+      this.leaveNanos = nowNanos + context.settings.electionTimeoutNanos();
+    }
   }
 
   /**
@@ -132,7 +138,8 @@ final class Leader implements RaftRole {
     if (leaveNanos < Long.MAX_VALUE
         && transfer.target().isEmpty()
         && (hasWaited || nowNanos >= leaveNanos)) {
-      return stepDown("it does not count any more", nowNanos);
+      return stepDown(
+          context.lacksState ? "it has no state" : "it does not count any more", nowNanos);
     } else if (hasWaited && transfer.hasAsked() && context.hasLeases()) {
       return Candidate.onTransfer(
           context, context.self, nowNanos); // no lease is possible in this term
@@ -245,6 +252,9 @@ final class Leader implements RaftRole {
    * on until it is asked to hand over, so that whatever relies on its leadership can finish.
    */
   private void continueChange(long nowNanos) {
+    if (context.lacksState) {
+      return;
+    }
     if (context.log().splitOffAt() > 0) {
       context.compaction.wantSnapshot(nowNanos);
     }
@@ -350,6 +360,9 @@ final class Leader implements RaftRole {
     if (context.membership.members().isDestroyed()) {
       return Optional.of(new NoSuchChange("the group was destroyed"));
     }
+    if (context.lacksState) {
+      return Optional.of(new Refusal.NotLeader(Optional.empty()));
+    }
     if (transfer.target().isPresent()) {
       return Optional.of(new TransferInProgress(transfer.target().get()));
     }
@@ -380,7 +393,7 @@ final class Leader implements RaftRole {
    * leader's own term (§5.4.2, Figure 8).
    */
   private void advanceCommit(long nowNanos) {
-    if (nowNanos < othersUntilNanos) {
+    if (nowNanos < othersUntilNanos || context.lacksState) {
       return;
     }
     long before = context.commitIndex();
@@ -424,6 +437,9 @@ final class Leader implements RaftRole {
                 replication.onAccepted(peer, reply, nowNanos);
                 noteRest(nowNanos);
                 advanceCommit(nowNanos);
+                if (context.lacksState) {
+                  transfer.begin(Optional.of(from), nowNanos);
+                }
                 transfer.proceed(nowNanos);
               });
       return Leader.this;
@@ -431,6 +447,9 @@ final class Leader implements RaftRole {
 
     @Override
     public RaftRole onAppendRejected(AppendRejected reply) {
+      if (reply.rejected() == 0 && feeds(from)) {
+        wake(nowNanos); // it may be looking for its leader, and know neither term nor round
+      }
       hear(reply.term(), reply.round())
           .ifPresent(
               peer -> {

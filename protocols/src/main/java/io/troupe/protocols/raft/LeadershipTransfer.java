@@ -98,7 +98,7 @@ final class LeadershipTransfer {
     NodeId target = underWay.target();
     long match = replication.find(target).map(Peer::matchIndex).orElse(0L);
     long last = context.log().last().index();
-    if (match == last && context.commitIndex() == last) {
+    if (match == last && (context.commitIndex() == last || context.lacksState)) {
       hasAsked = true;
       context.outbox.sendInParallel(target, new TimeoutNow(context.term()));
       underWay = new UnderWay(target, underWay.deadlineNanos(), true);

@@ -173,6 +173,11 @@ final class Peer {
     return hasLost;
   }
 
+  /** Forgets what earlier lives of the follower acknowledged: it cannot go on from there. */
+  void forgetEarlierLives() {
+    acknowledged = 0;
+  }
+
   /**
    * Returns whether the follower keeps up with the log: lately it got whatever there was at some
    * moment within {@code patienceNanos} of it (diss. §4.2.1). To be asked again and again.

@@ -44,6 +44,9 @@ final class RaftContext {
 
   final Promises promises;
 
+  /** See {@link RaftReplica#startWithoutState}. The commit index stands still meanwhile. */
+  boolean lacksState;
+
   private final RandomGenerator random;
 
   /** The leader that may rely on this replica. */
@@ -277,7 +280,7 @@ final class RaftContext {
    * the time it gets the answer.
    */
   void answerOlderTerm(NodeId leader) {
-    outbox.sendInParallel(leader, new RaftMessage.AppendRejected(term(), 0, 0, LogPosition.ORIGIN));
+    outbox.sendInParallel(leader, RaftMessage.AppendRejected.ofAll(term(), 0));
   }
 
   /** Says why the role is about to change. */
@@ -289,7 +292,14 @@ final class RaftContext {
     return why;
   }
 
-  /** Adopts a leader's snapshot, complete and durable, that is ahead of the commit index. */
+  /** Returns whether a leader's snapshot at {@code position} would bring this replica forward. */
+  boolean needsSnapshot(LogPosition position) {
+    return lacksState ? position.index() >= commitIndex : position.index() > commitIndex;
+  }
+
+  /**
+   * Adopts a leader's snapshot, complete and durable, that it {@linkplain #needsSnapshot needs}.
+   */
   void installSnapshot(SnapshotFile file) {
     LogPosition position = file.position();
     boolean held = position.index() <= log().last().index() && log().contains(position);
@@ -314,6 +324,7 @@ final class RaftContext {
               state.logName()));
     }
     commitIndex = position.index();
+    lacksState = false;
     compaction.snapshotInstalled();
     restoreSnapshot();
   }

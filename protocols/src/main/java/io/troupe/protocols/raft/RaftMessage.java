@@ -179,12 +179,28 @@ public sealed interface RaftMessage {
    * The sender's log does not hold the position before the frames, or the sender's term is larger.
    * Never advances anything but the leader's knowledge of where to try next.
    *
+   * <p>Every log holds index 0. To reject it says that the sender takes no entries, whatever they
+   * are. With a hint, it also asks for a snapshot, see {@link #asksForSnapshot}.
+   *
    * @param round the round of the request answered
    * @param rejected the index of the position that was not held
    * @param hint the last position of the sender's log that may match (conflict hint, §5.3)
    */
   record AppendRejected(long term, long round, long rejected, LogPosition hint)
       implements RaftMessage {
+    /** Returns the answer of a replica that takes no entries now, and asks for nothing. */
+    public static AppendRejected ofAll(long term, long round) {
+      return new AppendRejected(term, round, 0, LogPosition.ORIGIN);
+    }
+
+    /**
+     * Returns whether the sender has lost its state, and needs a snapshot that is not before {@code
+     * hint}, which is committed. A leader that does not know this takes it for a late answer.
+     */
+    public boolean asksForSnapshot() {
+      return rejected == 0 && hint.index() > 0;
+    }
+
     @Override
     public boolean isAnswer() {
       return true;

@@ -75,11 +75,32 @@ public final class RaftReplica {
     context.persist(new Started(incarnation));
     role = Follower.withoutLeader(context, nowNanos);
     announced = announcement();
-    if (context.log().snapshot().index() > 0) {
+    if (context.log().snapshot().index() > 0 && !context.lacksState) {
       context.restoreSnapshot();
     }
     context.outbox.emit(announced);
     return context.drain(nowNanos);
+  }
+
+  /**
+   * Starts this life, in the place of {@link #start}, when the snapshot that the log refers to is
+   * lost. The log and the votes count as before, so nothing is forgotten that was promised. Until
+   * it has installed a leader's snapshot, the replica takes no entries and applies none.
+   *
+   * <p>It stands only if its log keeps a candidate from being elected. If it wins, it passes that
+   * log on and hands over; to the shell it is a candidate all the while.
+   *
+   * <p>The leader's shell must be able to send its state as the snapshot at any committed position.
+   */
+  public List<Output> startWithoutState(long incarnation, long nowNanos) {
+    long needed = context.log().snapshot().index();
+    context.lacksState = needed > 0 && !context.membership.at(needed).isDestroyed();
+    return start(incarnation, nowNanos);
+  }
+
+  /** Returns whether this replica waits for a snapshot, see {@link #startWithoutState}. */
+  public boolean lacksState() {
+    return context.lacksState;
   }
 
   /** Takes one input; returns what the shell must do, in order. */
@@ -113,7 +134,11 @@ public final class RaftReplica {
   }
 
   public RoleKind role() {
-    return role.kind();
+    return leadsWithoutState() ? RoleKind.CANDIDATE : role.kind();
+  }
+
+  private boolean leadsWithoutState() {
+    return context.lacksState && role instanceof Leader;
   }
 
   public long term() {
@@ -122,7 +147,7 @@ public final class RaftReplica {
 
   /** Returns the leader of the current term, if known. */
   public Optional<NodeId> leader() {
-    return role.leader();
+    return leadsWithoutState() ? Optional.empty() : role.leader();
   }
 
   /**
@@ -210,7 +235,7 @@ public final class RaftReplica {
   }
 
   private Output.RoleChanged announcement() {
-    return new Output.RoleChanged(role.kind(), context.term(), role.leader(), context.why());
+    return new Output.RoleChanged(role(), context.term(), leader(), context.why());
   }
 
   private final class Inputs implements RaftInput.Handler {
@@ -371,7 +396,7 @@ public final class RaftReplica {
 
     @Override
     public void onGoOnAlone(RaftInput.GoOnAlone input) {
-      boolean isEmpty = context.log().last().index() == 0;
+      boolean isEmpty = context.log().last().index() == 0 || context.lacksState;
       if (isEmpty || role instanceof Leader || role.hearsLeader(nowNanos)) {
         String why = isEmpty ? "this node has nothing of the group" : "the group has a leader";
         context.outbox.emit(new Output.ProposalRefused(input.id(), new NoSuchChange(why)));

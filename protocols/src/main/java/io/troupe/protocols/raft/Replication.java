@@ -325,6 +325,11 @@ final class Replication {
 
   /** Goes back to where the logs may agree; an answer that is out of date changes nothing (R12). */
   void onRejected(Peer peer, AppendRejected reply, long nowNanos) {
+    // A follower loses its state between two lives, and accepts nothing until it has one again.
+    if (reply.rejected() == 0 && peer.matchIndex() == 0) {
+      onRejectedAll(peer, reply, nowNanos);
+      return;
+    }
     boolean current =
         reply.rejected() > peer.matchIndex()
             && (peer.progress() instanceof Probing probing
@@ -342,6 +347,27 @@ final class Replication {
     LogPosition agreed = log.contains(reply.hint()) ? reply.hint() : log.lastNotAfter(reply.hint());
     peer.become(new Probing(Math.max(agreed.index(), peer.matchIndex()) + 1, false));
     feed(peer, nowNanos);
+  }
+
+  /**
+   * Sends the state as it is now to a follower that asks for it. What that follower knows to be
+   * committed is so, also if this leader cannot find a quorum that takes entries. For one that does
+   * not ask yet, no log is kept and no snapshot begun.
+   */
+  private void onRejectedAll(Peer peer, AppendRejected reply, long nowNanos) {
+    boolean isSent =
+        peer.progress() instanceof Snapshotting sent
+            && sent.position().index() >= reply.hint().index();
+    if (isSent) {
+      return;
+    }
+    if (reply.asksForSnapshot() && !context.lacksState && context.log().contains(reply.hint())) {
+      context.commitTo(reply.hint().index());
+      startSnapshot(peer, context.log().before(context.commitIndex() + 1), nowNanos);
+    } else if (peer.progress() instanceof Probing) {
+      peer.forgetEarlierLives();
+      peer.become(new Probing(context.log().last().index() + 1, true));
+    }
   }
 
   /**
@@ -454,7 +480,12 @@ final class Replication {
   }
 
   private void startSnapshot(Peer peer, long nowNanos) {
-    LogPosition position = context.log().snapshot();
+    if (!context.lacksState) {
+      startSnapshot(peer, context.log().snapshot(), nowNanos);
+    }
+  }
+
+  private void startSnapshot(Peer peer, LogPosition position, long nowNanos) {
     Members members = context.membership.at(position.index());
     sendSnapshot(peer, new Snapshotting(position, members, 0, nowNanos, nowNanos));
   }

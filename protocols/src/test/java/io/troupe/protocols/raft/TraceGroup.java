@@ -104,6 +104,16 @@ final class TraceGroup {
     }
 
     void start() {
+      start(true);
+    }
+
+    /** Starts with the journal, and without the snapshot that it refers to. */
+    void startWithoutState() {
+      storedBytes.clear();
+      start(false);
+    }
+
+    private void start(boolean hasState) {
       PersistentState state = new PersistentState();
       durable.forEach(state::apply);
       Members members = Members.of(nodes.keySet());
@@ -111,7 +121,11 @@ final class TraceGroup {
       RaftReplica replica =
           new RaftReplica(settings, id, members, true, state, () -> 0L, Promises.NONE);
       running = Optional.of(replica);
-      carryOut(replica.start(++incarnation, nowNanos));
+      incarnation++;
+      carryOut(
+          hasState
+              ? replica.start(incarnation, nowNanos)
+              : replica.startWithoutState(incarnation, nowNanos));
     }
 
     /** What was not synced is lost, and all messages to and from the node. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Says what is degraded in the sharded store, as one node sees it. It goes by the nodes that this
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
  * @param degraded the other shards that lack a replica
  * @param canMove whether the ring group has a majority, without which no shard begins to move
  * @param report what the racks and weights of the members do not allow
+ * @param refilled the nodes whose state was damaged or lost, until they have all their shards again
  * @param here what is wrong with the state on this node's disk
  */
 public record Health(
@@ -25,12 +27,14 @@ public record Health(
     List<Integer> degraded,
     boolean canMove,
     PlacementReport report,
+    List<NodeId> refilled,
     List<String> here) {
 
   public Health {
     away = List.copyOf(away);
     unavailable = List.copyOf(unavailable);
     degraded = List.copyOf(degraded);
+    refilled = List.copyOf(refilled);
     here = List.copyOf(here);
   }
 
@@ -41,12 +45,16 @@ public record Health(
       List<Integer> degraded,
       boolean canMove,
       PlacementReport report) {
-    this(away, unavailable, degraded, canMove, report, List.of());
+    this(away, unavailable, degraded, canMove, report, List.of(), List.of());
   }
 
-  /** Returns the same, with what is wrong with the state on this node's disk. */
-  public Health with(List<String> problemsHere) {
-    return new Health(away, unavailable, degraded, canMove, report, problemsHere);
+  /** Returns the same with what a node knows of its own disk, before the ring group does. */
+  public Health with(NodeId self, boolean isRefilled, List<String> problemsHere) {
+    List<NodeId> all =
+        isRefilled
+            ? Stream.concat(refilled.stream(), Stream.of(self)).distinct().sorted().toList()
+            : refilled;
+    return new Health(away, unavailable, degraded, canMove, report, all, problemsHere);
   }
 
   /** Returns the health of the shards that are placed like this. */
@@ -65,12 +73,20 @@ public record Health(
         lacking.stream().filter(isServed.negate()).toList(),
         lacking.stream().filter(isServed).toList(),
         Ring.hasMajority(placement.keepers(), isReachable),
-        planner.report(placement.members()));
+        planner.report(placement.members()),
+        placement.refilled().stream().filter(placement.nodes()::contains).toList(),
+        List.of());
   }
 
   /** Returns a line for each thing that is wrong, or none if all is well. */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(here);
+    if (!refilled.isEmpty()) {
+      problems.add(
+          "nodes whose state was damaged, and is being filled again from the others: "
+              + refilled
+              + ". Stop no other node meanwhile");
+    }
     if (!away.isEmpty()) {
       problems.add("nodes that are away: " + away);
     }

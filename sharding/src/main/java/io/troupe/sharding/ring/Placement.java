@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param drained nodes that take no shards
  * @param moved the shards that had other nodes before
  * @param isCurrent whether the ring group has said so since this node started; else it may be old
+ * @param refilled the nodes that have said that they lack the state of a shard
  */
 public record Placement(
     ShardTable table,
@@ -30,13 +31,27 @@ public record Placement(
     List<NodeId> keepers,
     List<NodeId> drained,
     Set<Integer> moved,
-    boolean isCurrent) {
+    boolean isCurrent,
+    List<NodeId> refilled) {
   public Placement {
+    refilled = List.copyOf(refilled);
     moves = Map.copyOf(moves);
     members = List.copyOf(members);
     keepers = List.copyOf(keepers);
     drained = List.copyOf(drained);
     moved = Set.copyOf(moved);
+  }
+
+  /** Makes one in which no node lacks a state. */
+  public Placement(
+      ShardTable table,
+      Map<Integer, List<NodeId>> moves,
+      List<RingMember> members,
+      List<NodeId> keepers,
+      List<NodeId> drained,
+      Set<Integer> moved,
+      boolean isCurrent) {
+    this(table, moves, members, keepers, drained, moved, isCurrent, List.of());
   }
 
   /** Returns what a state that has a table says. */
@@ -52,12 +67,18 @@ public record Placement(
             .filter(shard -> state.getTable().getRows(shard).getMoved())
             .boxed()
             .collect(Collectors.toSet()),
-        isCurrent);
+        isCurrent,
+        state.getRefilledList().stream().map(NodeId::new).toList());
   }
 
   /** Returns the nodes of a shard, the preferred leader first. */
   public List<NodeId> nodesOf(int shard) {
     return table.replicas().get(shard);
+  }
+
+  /** Returns whether every shard is on more than one node. */
+  public boolean isReplicated() {
+    return table.replicas().stream().allMatch(nodes -> nodes.size() > 1);
   }
 
   /** Returns the members, and all other nodes that still hold a shard, by name. */

@@ -7,6 +7,7 @@ import io.troupe.sharding.ring.proto.Member;
 import io.troupe.sharding.ring.proto.Move;
 import io.troupe.sharding.ring.proto.Moves;
 import io.troupe.sharding.ring.proto.Proposal;
+import io.troupe.sharding.ring.proto.Refill;
 import io.troupe.sharding.ring.proto.RingCommand;
 import io.troupe.sharding.ring.proto.RingQuery;
 import io.troupe.sharding.ring.proto.RingState;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -54,6 +56,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
                   .clearKeepers()
                   .addAllKeepers(command.getKeepers().getNodesList())
                   .build();
+          case REFILL -> refill(command.getRefill());
           case BODY_NOT_SET ->
               throw new IllegalStateException(
                   "a command of a later release of Troupe: upgrade this node");
@@ -118,6 +121,16 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
     List<String> drained = new ArrayList<>(state.getDrainedList());
     drained.remove(node);
     return state.toBuilder().clearDrained().addAllDrained(drained).build();
+  }
+
+  private RingState refill(Refill refill) {
+    TreeSet<String> nodes = new TreeSet<>(state.getRefilledList());
+    if (refill.getIsUnderWay()) {
+      nodes.add(refill.getNode());
+    } else {
+      nodes.remove(refill.getNode());
+    }
+    return state.toBuilder().clearRefilled().addAllRefilled(nodes).build();
   }
 
   /** A member stays one if its shards would have fewer replicas without it. */

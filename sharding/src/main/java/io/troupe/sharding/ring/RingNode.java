@@ -15,6 +15,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.ring.proto.Founding;
 import io.troupe.sharding.ring.proto.Move;
+import io.troupe.sharding.ring.proto.Refill;
 import io.troupe.sharding.ring.proto.RingCommand;
 import io.troupe.sharding.ring.proto.RingQuery;
 import io.troupe.sharding.ring.proto.RingState;
@@ -120,6 +121,19 @@ public final class RingNode {
     Move move = Move.newBuilder().setShard(shard).setRow(Ring.row(nodes)).build();
     coordinator.tell(
         new RingCoordinatorActor.Write(RingCommand.newBuilder().setFinish(move).build()));
+  }
+
+  /** Has all nodes learn whether this one is being filled again. May be said again. */
+  public void sayRefilled(NodeId self, boolean isUnderWay) {
+    Refill refill = Refill.newBuilder().setNode(self.value()).setIsUnderWay(isUnderWay).build();
+    coordinator.tell(
+        new RingCoordinatorActor.Write(RingCommand.newBuilder().setRefill(refill).build()));
+  }
+
+  /** Returns whether other nodes have the shards of this one, as far as its directory says. */
+  public static boolean knowsOtherReplicas(Troupe troupe) {
+    RingState known = read(troupe.directory("ring"));
+    return known.hasTable() && Placement.of(known, false).isReplicated();
   }
 
   /**

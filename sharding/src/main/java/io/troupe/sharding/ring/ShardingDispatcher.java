@@ -8,5 +8,8 @@ public final class ShardingDispatcher {
   public static final DispatcherSelector SELECTOR =
       DispatcherSelector.fromConfig("troupe.sharding.dispatcher");
 
+  /** Selects the one for actors that block on files. */
+  public static final DispatcherSelector IO = DispatcherSelector.fromConfig("troupe.io-dispatcher");
+
   private ShardingDispatcher() {}
 }

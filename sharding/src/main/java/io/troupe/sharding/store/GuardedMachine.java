@@ -2,6 +2,7 @@ package io.troupe.sharding.store;
 
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.FrozenState;
+import io.troupe.persistence.JournalException;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.Reply;
@@ -37,9 +38,14 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
     return database.guarded(opening, () -> machine.apply(command, index));
   }
 
+  /** The only replica goes on with what it can read: only who asks for the rest is told. */
   @Override
   public Reply query(Query query) {
-    return database.guarded(opening, () -> machine.query(query));
+    try {
+      return database.guarded(opening, () -> machine.query(query));
+    } catch (JournalException.Damaged damage) {
+      throw database.isOnlyCopy() ? new IllegalStateException(damage.getMessage(), damage) : damage;
+    }
   }
 
   @Override

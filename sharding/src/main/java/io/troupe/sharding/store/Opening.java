@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class Opening {
   /** Stops the newest machine of each shard. */
   private final Map<Integer, Consumer<RuntimeException>> watchers = new TreeMap<>();
 
+  private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile @Nullable RuntimeException failure;
 
   Opening(StateDatabase database) {
@@ -50,6 +52,11 @@ final class Opening {
     failure().ifPresent(cause -> watcher.accept(unavailable(cause)));
   }
 
+  /** Returns whether a replica of the shard has started on this opening. */
+  synchronized boolean hasMachine(int shard) {
+    return watchers.containsKey(shard);
+  }
+
   /** Ends the use of this opening and tells all machines. Returns whether it was in use. */
   boolean fail(RuntimeException cause) {
     List<Consumer<RuntimeException>> all;
@@ -67,6 +74,18 @@ final class Opening {
   /** Returns why this opening is not used any more; empty while it is. */
   Optional<RuntimeException> failure() {
     return Optional.ofNullable(failure);
+  }
+
+  /** Returns whether damage has ended this opening. */
+  boolean isDamaged() {
+    return failure instanceof JournalException.Damaged;
+  }
+
+  /** Closes the database, once. */
+  void close() {
+    if (!isClosed.getAndSet(true)) {
+      database.close();
+    }
   }
 
   /**

@@ -2,7 +2,9 @@ package io.troupe.sharding.store;
 
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Query;
@@ -11,16 +13,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one database that holds all shards of this node. When the disk fails, the replicas of all
- * shards stop. The first that starts again opens the database again, and each applies from its log
- * what was not durable.
+ * The one database that holds all shards of this node. When it fails, the replicas of all shards
+ * stop, and the first that starts again opens it again.
+ *
+ * <ul>
+ *   <li>If the disk had failed, it is the same database, and each replica applies from its log what
+ *       was not durable.
+ *   <li>If it is damaged, it is set aside and an empty one takes its place. Each replica finds that
+ *       it lacks its state, and gets its leader's. No step of that needs to be remembered: after a
+ *       crash the replicas find the same again.
+ * </ul>
  *
  * <p>Thread-safe. It has no thread of its own: it blocks those who start a machine.
  */
@@ -30,12 +41,29 @@ final class ShardDatabase implements AutoCloseable {
   /** Replicas that start within so long after a failed attempt to open do not try again. */
   private static final long RETRY_NANOS = Duration.ofMillis(250).toNanos();
 
+  /** Code that uses the database. */
+  @FunctionalInterface
+  interface Use<T, E extends Exception> {
+    T get() throws E;
+  }
+
   private final Surroundings surroundings;
   private final Path directory;
   private final StoreSettings settings;
 
-  /** The newest opening, which may have failed. */
-  private volatile Opening opening;
+  /** The newest opening, which may have failed; none if the database was damaged at the start. */
+  private volatile @Nullable Opening opening;
+
+  /** Whether other nodes have the shards, too. */
+  private volatile boolean hasOtherReplicas;
+
+  /** The last opening whose files were set aside. */
+  private @Nullable Opening setAside;
+
+  /** Why the damaged database stays in its place; null if there is none that does. */
+  private volatile @Nullable String whyKept;
+
+  private volatile List<Path> copies;
 
   /** Why the last attempt to open failed, until one succeeds. */
   private @Nullable Exception notOpened;
@@ -46,29 +74,56 @@ final class ShardDatabase implements AutoCloseable {
   /**
    * Opens the database.
    *
+   * @param hasOtherReplicas as far as is known yet
    * @throws UncheckedIOException if the directory cannot be used
+   * @throws JournalException.Damaged if it is damaged, and will not be filled again
    */
-  ShardDatabase(Surroundings surroundings, Path directory, StoreSettings settings) {
+  ShardDatabase(
+      Surroundings surroundings, Path directory, StoreSettings settings, boolean hasOtherReplicas) {
     this.surroundings = surroundings;
     this.directory = directory;
     this.settings = settings;
+    this.hasOtherReplicas = hasOtherReplicas;
     try {
-      this.opening = open(surroundings, directory, settings);
+      this.copies = DamagedCopies.in(directory);
+      try {
+        this.opening = open();
+      } catch (JournalException.Damaged found) {
+        Optional<String> objection = whyNotRefilled();
+        if (objection.isPresent()) {
+          throw new JournalException.Damaged(found.getMessage() + ". " + objection.get(), found);
+        }
+        report(found);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static Opening open(Surroundings surroundings, Path directory, StoreSettings settings)
-      throws IOException {
-    return new Opening(
-        surroundings.openStates(directory, settings.useNative(), settings.writeBufferBytes()));
+  private Opening open() throws IOException {
+    try {
+      return new Opening(
+          surroundings.openStates(directory, settings.useNative(), settings.writeBufferBytes()));
+    } catch (JournalException.Damaged found) {
+      throw JournalDamage.withoutFix(found);
+    }
+  }
+
+  /** Takes note whether every shard is on another node, too. */
+  void setReplicated(boolean isReplicated) {
+    hasOtherReplicas = isReplicated;
+  }
+
+  /** Returns whether no other node can answer in the place of this one. */
+  boolean isOnlyCopy() {
+    return !hasOtherReplicas;
   }
 
   /**
    * Returns a new machine of a shard, which stops when the database fails.
    *
    * @throws JournalException.Unavailable if the database cannot be used now
+   * @throws JournalException.Damaged if it is damaged, and will not be filled again
    */
   DiskStateMachine<Command, Query, Reply> machine(
       int shard, BiFunction<StateDatabase, Durability, ShardMachine> create) {
@@ -77,27 +132,36 @@ final class ShardDatabase implements AutoCloseable {
     return new GuardedMachine(this, now, shard, machine);
   }
 
+  /** Returns the opening that is in use; empty while there is none. Does not block. */
+  Optional<Opening> inUse() {
+    return Optional.ofNullable(opening).filter(now -> now.failure().isEmpty());
+  }
+
   /** Returns whether the database has anything of a shard; false if it cannot be read now. */
   boolean hasState(int shard) {
-    Opening now = opening;
     try {
-      return guarded(now, () -> new Transfer(new ShardKeys(shard), now.database()).hasState());
+      return inUse()
+          .filter(
+              now ->
+                  guarded(now, () -> new Transfer(new ShardKeys(shard), now.database()).hasState()))
+          .isPresent();
     } catch (JournalException unreadable) {
       return false;
     }
   }
 
-  /** Code that uses the database. */
-  @FunctionalInterface
-  interface Use<T, E extends Exception> {
-    T get() throws E;
-  }
-
-  /** Runs code that uses an opening, and ends that opening if the disk fails. */
+  /**
+   * Runs code that uses an opening, and ends that opening if the disk fails or there is damage.
+   *
+   * @throws JournalException.Unavailable if the opening has ended
+   * @throws JournalException.Damaged if the code meets damage, and the database stays in use
+   */
   <T, E extends Exception> T guarded(Opening used, Use<T, E> code) throws E {
     used.requireUsable();
     try {
       return code.get();
+    } catch (JournalException.Damaged found) {
+      throw onDamage(used, JournalDamage.withoutFix(found));
     } catch (JournalException.Unavailable | UncheckedIOException failed) {
       if (used.fail(failed)) {
         LOG.error(
@@ -110,32 +174,109 @@ final class ShardDatabase implements AutoCloseable {
     }
   }
 
-  /** Returns what is wrong with the database, for the operator. */
+  /** Damage that is met after the disk has failed is left for the next opening to find. */
+  private JournalException onDamage(Opening used, JournalException.Damaged found) {
+    Optional<String> objection = whyNotRefilled();
+    if (objection.isPresent()) {
+      keep(found, objection.get());
+      return found;
+    } else if (used.fail(found)) {
+      report(found);
+    }
+    return Opening.unavailable(found);
+  }
+
+  /** Returns why a damaged database must stay in its place, and the fix; empty if it need not. */
+  private Optional<String> whyNotRefilled() {
+    if (!hasOtherReplicas) {
+      return Optional.of(
+          "No other node has these shards, so it is kept as it is: restore this node's data"
+              + " directory from a backup");
+    } else if (!settings.refills()) {
+      return Optional.of(
+          "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to"
+              + " have it filled from the other replicas");
+    } else if (copies.size() >= DamagedCopies.MAX) {
+      return Optional.of(
+          "It was damaged again and again while it was filled (" + copies + "): replace the disk");
+    }
+    return Optional.empty();
+  }
+
+  private void keep(JournalException.Damaged found, String why) {
+    if (whyKept == null) {
+      whyKept = found.getMessage() + ". " + why;
+      LOG.error("The shards' database is damaged: {}", whyKept);
+    }
+  }
+
+  private void report(JournalException.Damaged found) {
+    LOG.error(
+        "The shards' database is damaged: {}. The replicas on this node stop serving, and are"
+            + " filled again from the others. Check the disk and the memory of this machine",
+        found.getMessage());
+  }
+
+  /** Returns whether damage was found, and not all replicas have a state again. */
+  boolean isRefilled() {
+    Opening now = opening;
+    return !copies.isEmpty() || now == null || now.isDamaged();
+  }
+
+  /** Returns what is wrong with the database, for the operator. Does not block. */
   List<String> problems() {
-    return opening
-        .failure()
-        .map(
+    List<String> problems = new ArrayList<>();
+    if (whyKept != null) {
+      problems.add("the state on this node is damaged: " + whyKept);
+    }
+    Optional.ofNullable(opening)
+        .flatMap(Opening::failure)
+        .filter(cause -> !(cause instanceof JournalException.Damaged))
+        .ifPresent(
             cause ->
-                "the disk of this node fails or is full, and its replicas wait for it: "
-                    + cause.getMessage())
-        .stream()
-        .toList();
+                problems.add(
+                    "the disk of this node fails or is full, and its replicas wait for it: "
+                        + cause.getMessage()));
+    List<Path> kept = copies;
+    if (!kept.isEmpty()) {
+      problems.add(
+          "the damaged state of this node is kept in "
+              + kept
+              + " until the other replicas have filled this one; they must run for that");
+    }
+    return problems;
+  }
+
+  /** All replicas of this node have a state in this opening: deletes the damaged copies. */
+  void deleteCopies(Opening checked) throws IOException {
+    if (copies.isEmpty()) {
+      return;
+    }
+    synchronized (this) {
+      if (inUse().equals(Optional.of(checked))) {
+        for (Path copy : copies) {
+          Directories.deleteAll(copy);
+        }
+        copies = List.of();
+      }
+    }
   }
 
   private synchronized Opening usable() {
+    Optional<Opening> now = inUse();
     if (isClosed) {
       throw new JournalException.Unavailable("the node has ended");
-    } else if (opening.failure().isEmpty()) {
-      return opening;
+    } else if (now.isPresent()) {
+      return now.get();
     } else if (notOpened != null && surroundings.nanoTime() - attemptNanos < RETRY_NANOS) {
       throw Opening.unavailable(notOpened);
     }
     try {
-      close(opening);
-      opening = open(surroundings, directory, settings);
+      Opening next = reopen();
+      opening = next;
       notOpened = null;
       LOG.info("The shards' database in {} is open again", directory);
-      return opening;
+      return next;
     } catch (IOException | UncheckedIOException | JournalException.Unavailable failed) {
       notOpened = failed;
       attemptNanos = surroundings.nanoTime();
@@ -143,10 +284,42 @@ final class ShardDatabase implements AutoCloseable {
     }
   }
 
+  private Opening reopen() throws IOException {
+    Opening last = opening;
+    if (last != null) {
+      close(last);
+      if (last.isDamaged() && !last.equals(setAside)) {
+        setAside();
+        setAside = last;
+      }
+    }
+    try {
+      return open();
+    } catch (JournalException.Damaged found) {
+      Optional<String> objection = whyNotRefilled();
+      if (objection.isPresent()) {
+        keep(found, objection.get());
+        throw found;
+      } else if (last != null) {
+        report(found);
+      }
+      setAside();
+      return open();
+    }
+  }
+
+  private void setAside() throws IOException {
+    try {
+      surroundings.setStatesAside(directory, DamagedCopies.nextName(directory));
+    } finally {
+      copies = DamagedCopies.in(directory);
+    }
+  }
+
   /** Waits for those who still use the opening; their later calls fail. */
   private void close(Opening used) {
     try {
-      used.database().close();
+      used.close();
     } catch (RuntimeException failed) {
       LOG.warn("The shards' database in {} was not closed in good order", directory, failed);
     }
@@ -155,6 +328,6 @@ final class ShardDatabase implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    close(opening);
+    Optional.ofNullable(opening).ifPresent(this::close);
   }
 }

@@ -32,6 +32,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -67,6 +68,9 @@ public final class ShardedStore implements Extension {
   private final CompletableFuture<RingNode> ringNode = new CompletableFuture<>();
   private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
 
+  /** Whether a replica here lacks its state, as last seen. */
+  private volatile boolean isRefilled;
+
   /** Is there once it is known which node has which shard. */
   private @Nullable ActorRef<PlacementActor.Event> placement;
 
@@ -93,7 +97,11 @@ public final class ShardedStore implements Extension {
             executor);
     this.largeItems = new LargeItems(settings.mostUploadBytes());
     this.database =
-        new ShardDatabase(surroundings, Troupe.get(system).directory("shards"), settings);
+        new ShardDatabase(
+            surroundings,
+            Troupe.get(system).directory("shards"),
+            settings,
+            RingNode.knowsOtherReplicas(Troupe.get(system)));
     Adapter.toClassic(system).registerOnTermination(database::close);
     RingNode.start(system, self, this::onPlacement);
   }
@@ -163,11 +171,13 @@ public final class ShardedStore implements Extension {
   }
 
   private Health healthOf(Placement now) {
-    return Health.of(now, Troupe.get(system)::isReachable).with(database.problems());
+    return Health.of(now, Troupe.get(system)::isReachable)
+        .with(self.node(), isRefilled || database.isRefilled(), database.problems());
   }
 
   private void onPlacement(RingNode ring, Placement now) {
     newest.set(now);
+    database.setReplicated(now.isReplicated());
     ringNode.complete(ring);
     if (placement == null) {
       placement = begin(ring, now);
@@ -208,6 +218,7 @@ public final class ShardedStore implements Extension {
             new MaintenanceActor.Setup(shared, all, links, largeItems, this::raiseLevel)),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
+    watchDatabase(ring, all);
     shards.complete(known);
     return system.systemActorOf(
         PlacementActor.create(
@@ -222,6 +233,25 @@ public final class ShardedStore implements Extension {
                 this::healthOf)),
         "troupe-placement",
         ShardingDispatcher.SELECTOR);
+  }
+
+  private void watchDatabase(RingNode ring, List<Shard> all) {
+    Consumer<Boolean> onLook =
+        isRefilledNow -> {
+          isRefilled = isRefilledNow;
+          boolean isKnown = placement().orElseThrow().refilled().contains(self.node());
+          if (isRefilledNow != isKnown && Troupe.get(system).compatibility().level() >= 2) {
+            ring.sayRefilled(self.node(), isRefilledNow);
+          }
+        };
+    system.systemActorOf(
+        RefillActor.create(new RefillActor.Setup(database, Troupe.get(system), all, onLook)),
+        "troupe-refill",
+        ShardingDispatcher.IO);
+    if (settings.scanBytesPerSecond() > 0) {
+      system.systemActorOf(
+          ScanActor.create(database, settings), "troupe-scan", ShardingDispatcher.IO);
+    }
   }
 
   private void raiseLevel() {

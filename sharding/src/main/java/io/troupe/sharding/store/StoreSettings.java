@@ -11,6 +11,8 @@ import java.time.Duration;
  * @param holdTimeout how long a request is tried again before it fails
  * @param compareInterval how often the replicas of a busy shard compare their digests
  * @param maxObjectBytes the largest command
+ * @param refills whether a damaged database is replaced, and filled from other replicas
+ * @param scanBytesPerSecond 0 if the database is not verified in the background
  * @param raft what differs in the groups of shards from other groups
  */
 record StoreSettings(
@@ -19,6 +21,9 @@ record StoreSettings(
     int maxObjectBytes,
     boolean useNative,
     int writeBufferBytes,
+    boolean refills,
+    long scanBytesPerSecond,
+    Duration scanInterval,
     Config raft) {
   private static final long MOST_BYTES = 1 << 30;
 
@@ -42,6 +47,9 @@ record StoreSettings(
         bytes(sharding, "max-object-bytes"),
         sharding.getBoolean("state.native"),
         bytes(sharding, "state.write-buffer-size"),
+        sharding.getBoolean("state.refill"),
+        scanRate(sharding),
+        scanInterval(sharding),
         sharding.getConfig("raft"));
   }
 
@@ -69,6 +77,21 @@ record StoreSettings(
           "troupe.sharding.state.compare-interval = "
               + interval.toMillis()
               + " ms: use 3s or more, so that all replicas have time to answer");
+    }
+    return interval;
+  }
+
+  private static long scanRate(Config sharding) {
+    return sharding.getBytes("state.scan-rate") == 0 ? 0 : bytes(sharding, "state.scan-rate");
+  }
+
+  private static Duration scanInterval(Config sharding) {
+    Duration interval = sharding.getDuration("state.scan-interval");
+    if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.toDays() > 100) {
+      throw new TroupeConfigurationException(
+          "troupe.sharding.state.scan-interval = "
+              + sharding.getValue("state.scan-interval").unwrapped()
+              + ": use a duration from 1 second to 100 days");
     }
     return interval;
   }

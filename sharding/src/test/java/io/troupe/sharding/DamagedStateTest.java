@@ -1,0 +1,163 @@
+package io.troupe.sharding;
+
+import static io.troupe.sharding.StoredAccounts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.Troupe;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.store.Shard;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Bits are flipped in the tables of the shards' database. */
+class DamagedStateTest {
+  private static final String NO_SCAN = "troupe.sharding.state.scan-rate = 0";
+  private static final String SCAN = "troupe.sharding.state.scan-interval = 1s";
+
+  @TempDir Path directory;
+
+  @Test
+  void a_leader_that_reads_damage_gives_way_is_named_on_all_nodes_and_is_filled_again()
+      throws IOException {
+    damageLeader(true);
+  }
+
+  @Test
+  @Tag("soak")
+  void it_does_so_on_the_java_engine() throws IOException {
+    damageLeader(false);
+  }
+
+  private void damageLeader(boolean useNative) throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, NO_SCAN)) {
+      accounts.depositUntilCompacted();
+      int leader = leaderOfFirstShard(accounts);
+      NodeId name = accounts.store(leader).self();
+      int other = (leader + 1) % StoredAccounts.NODES;
+      Troupe.get(accounts.nodes.system(leader)).compatibility().require(2);
+
+      flipBits(accounts.stateOf(leader));
+
+      CompletableFuture<Void> named =
+          CompletableFuture.runAsync(
+              () -> await("another node names it", () -> refilled(accounts, other).contains(name)),
+              task -> new Thread(task).start());
+      accounts.assertWhole(leader); // reads the damage, and is answered by the others
+      Nodes.get(named);
+      accounts.assertServed(other);
+      assertHealed(accounts);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("soak")
+  void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled(boolean useNative)
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+      accounts.depositUntilCompacted();
+
+      flipBits(accounts.stateOf(0));
+      flipBits(accounts.stateOf(1));
+
+      await("both are damaged", () -> isRefilled(accounts, 0) && isRefilled(accounts, 1));
+      assertHealed(accounts);
+      accounts.nodes.stop(2);
+      accounts.assertWhole(0);
+      accounts.assertWhole(1);
+      accounts.assertServed(0);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("soak")
+  void a_damaged_copy_is_kept_over_restarts_while_the_others_are_away(boolean useNative)
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+      accounts.depositUntilCompacted();
+      Path state = accounts.stateOf(0);
+      IntStream.range(0, StoredAccounts.NODES).forEach(accounts.nodes::stop);
+      Files.writeString(state.resolve("db/CURRENT"), "damaged");
+
+      for (int start = 0; start < 2; start++) {
+        accounts.restart(0, "");
+        await(
+            "its replicas wait",
+            () -> accounts.shards(0).stream().allMatch(DamagedStateTest::lacksState));
+        assertThat(state.resolve("damaged-1/CURRENT")).hasContent("damaged");
+        assertThat(accounts.problems(0).toString()).contains("is kept in", "damaged-1");
+        accounts.nodes.stop(0);
+      }
+      IntStream.range(0, StoredAccounts.NODES).forEach(node -> accounts.restart(node, ""));
+
+      accounts.assertServed(1);
+      assertHealed(accounts);
+    }
+  }
+
+  private static boolean lacksState(Shard shard) {
+    return Nodes.get(
+        shard.group().status().handle((now, stopped) -> now != null && now.lacksState()));
+  }
+
+  private static int leaderOfFirstShard(StoredAccounts accounts) {
+    Shard first = accounts.shards(0).get(0);
+    await(
+        "the preferred leader leads",
+        () -> first.leader().equals(Optional.of(first.preferredLeader())));
+    return IntStream.range(0, StoredAccounts.NODES)
+        .filter(node -> accounts.store(node).self().equals(first.preferredLeader()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<NodeId> refilled(StoredAccounts accounts, int node) {
+    return accounts.store(node).health().orElseThrow().refilled();
+  }
+
+  private static boolean isRefilled(StoredAccounts accounts, int node) {
+    return refilled(accounts, node).contains(accounts.store(node).self());
+  }
+
+  private static void assertHealed(StoredAccounts accounts) {
+    for (int each = 0; each < StoredAccounts.NODES; each++) {
+      int node = each;
+      await("node " + node + " sees no problem", () -> accounts.problems(node).isEmpty());
+      assertThat(accounts.stateOf(node).resolve("damaged-1")).doesNotExist();
+      assertThat(accounts.shards(node)).noneMatch(DamagedStateTest::lacksState);
+      accounts.assertWhole(node);
+    }
+  }
+
+  /** Flips a bit in each kilobyte of the first half of each table, where its entries are. */
+  static void flipBits(Path state) throws IOException {
+    List<Path> tables;
+    try (Stream<Path> files = Files.list(state.resolve("db"))) {
+      tables = files.filter(file -> file.toString().matches(".*\\.(sst|ldb)")).toList();
+    }
+    assertThat(tables).isNotEmpty();
+    for (Path table : tables) {
+      try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+        for (long at = 100; at < file.length() / 2; at += 1024) {
+          file.seek(at);
+          int old = file.read();
+          file.seek(at);
+          file.write(old ^ 1);
+        }
+      }
+    }
+  }
+}
