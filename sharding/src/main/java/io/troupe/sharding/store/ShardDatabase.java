@@ -60,12 +60,12 @@ final class ShardDatabase implements AutoCloseable {
   /** The last opening whose files were set aside. */
   private @Nullable Opening setAside;
 
-  /** Why the damaged database stays in its place; null if there is none that does. */
+  /** The reason why the damaged database stays in its place; null if there is none that does. */
   private volatile @Nullable String whyKept;
 
   private volatile List<Path> copies;
 
-  /** Why the last attempt to open failed, until one succeeds. */
+  /** The failure of the last attempt to open, until one succeeds. */
   private @Nullable Exception notOpened;
 
   private long attemptNanos;

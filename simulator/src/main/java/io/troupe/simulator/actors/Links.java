@@ -99,6 +99,11 @@ final class Links implements Surroundings {
   }
 
   @Override
+  public void setStatesAside(Path directory, String name) {
+    disk.emptyStates();
+  }
+
+  @Override
   public void stepped(GroupId group, NodeId self, RaftInput input, List<Output> outputs) {
     world.stepped(group, self, life, input, outputs);
   }

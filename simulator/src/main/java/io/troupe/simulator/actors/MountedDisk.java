@@ -14,7 +14,7 @@ import org.apache.pekko.persistence.PersistentRepr;
  */
 final class MountedDisk extends Setup {
   private final NodeDisk disk;
-  private final StateDatabase states;
+  private StateDatabase states;
   private boolean isOver;
 
   MountedDisk(NodeDisk disk) {
@@ -41,6 +41,14 @@ final class MountedDisk extends Setup {
   /** Returns the states of the node's groups. */
   StateDatabase states() {
     return states;
+  }
+
+  /** Gives the node an empty database for its states. No copy of the last one is kept. */
+  void emptyStates() {
+    if (!isOver) {
+      disk.states().wipe();
+      states = disk.states().open();
+    }
   }
 
   /** The process has ended. */
