@@ -3,13 +3,14 @@ package io.troupe.sharding;
 import static io.troupe.sharding.StoredAccounts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.Troupe;
+import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.store.Shard;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,6 @@ class DamagedStateTest {
       int leader = leaderOfFirstShard(accounts);
       NodeId name = accounts.store(leader).self();
       int other = (leader + 1) % StoredAccounts.NODES;
-      Troupe.get(accounts.nodes.system(leader)).compatibility().require(2);
 
       flipBits(accounts.stateOf(leader));
 
@@ -84,7 +84,7 @@ class DamagedStateTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("soak")
-  void a_damaged_copy_is_kept_over_restarts_while_the_others_are_away(boolean useNative)
+  void a_damaged_state_stays_in_place_until_the_others_are_back(boolean useNative)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
       accounts.depositUntilCompacted();
@@ -92,18 +92,71 @@ class DamagedStateTest {
       IntStream.range(0, StoredAccounts.NODES).forEach(accounts.nodes::stop);
       Files.writeString(state.resolve("db/CURRENT"), "damaged");
 
-      for (int start = 0; start < 2; start++) {
-        accounts.restart(0, "");
-        await(
-            "its replicas wait",
-            () -> accounts.shards(0).stream().allMatch(DamagedStateTest::lacksState));
-        assertThat(state.resolve("damaged-1/CURRENT")).hasContent("damaged");
-        assertThat(accounts.problems(0).toString()).contains("is kept in", "damaged-1");
-        accounts.nodes.stop(0);
-      }
-      IntStream.range(0, StoredAccounts.NODES).forEach(node -> accounts.restart(node, ""));
+      accounts.restart(0, "");
+      accounts
+          .shards(0)
+          .forEach(shard -> assertThat(shard.group().status()).failsWithin(Nodes.PATIENCE));
+      assertThat(accounts.problems(0).toString()).contains("CURRENT is damaged", "stays in place");
+      assertThat(state.resolve("db/CURRENT")).hasContent("damaged");
+      accounts.restart(1, "");
+      accounts.restart(2, "");
 
       accounts.assertServed(1);
+      assertHealed(accounts);
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void a_node_that_ends_while_its_state_is_set_aside_goes_on_with_that() throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
+      accounts.depositUntilCompacted();
+      Path first = accounts.stateOf(0);
+      Path second = accounts.stateOf(1);
+      accounts.nodes.stop(0);
+      accounts.nodes.stop(1);
+      Files.move(first.resolve("db"), first.resolve("damaged-1"));
+      StateDatabase.setAside(second, "damaged-1");
+
+      accounts.restart(0, "");
+      accounts.restart(1, "");
+
+      accounts.assertServed(2);
+      assertHealed(accounts);
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void when_all_nodes_are_damaged_the_last_keeps_its_state_and_fills_the_others_once_it_can()
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, true, NO_SCAN)) {
+      accounts.depositUntilCompacted();
+      List<Integer> all = List.of(0, 1, 2);
+      List<Path> states = all.stream().map(accounts::stateOf).toList();
+      all.forEach(accounts.nodes::stop);
+      List<byte[]> good = new ArrayList<>();
+      for (Path state : states) {
+        good.add(Files.readAllBytes(state.resolve("db/CURRENT")));
+        Files.writeString(state.resolve("db/CURRENT"), "damaged");
+      }
+
+      all.forEach(node -> accounts.restart(node, ""));
+      all.forEach(accounts::shards);
+      await(
+          "two nodes wait for the third",
+          () ->
+              refilled(accounts, 0).size() == 3
+                  && all.stream().filter(node -> lacksState(accounts.shards(node).get(0))).count()
+                      == 2);
+
+      List<Integer> last =
+          all.stream()
+              .filter(node -> !Files.exists(states.get(node).resolve("damaged-1")))
+              .toList();
+      assertThat(last).hasSize(1);
+      Files.write(states.get(last.get(0)).resolve("db/CURRENT"), good.get(last.get(0)));
+      accounts.assertServed(0);
       assertHealed(accounts);
     }
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param drained nodes that take no shards
  * @param moved the shards that had other nodes before
  * @param isCurrent whether the ring group has said so since this node started; else it may be old
- * @param refilled the nodes that have said that they lack the state of a shard
+ * @param refilled the nodes whose state is damaged or lost, in the order in which they said so
  */
 public record Placement(
     ShardTable table,

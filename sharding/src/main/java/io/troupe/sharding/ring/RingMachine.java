@@ -17,10 +17,11 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -124,7 +125,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
   }
 
   private RingState refill(Refill refill) {
-    TreeSet<String> nodes = new TreeSet<>(state.getRefilledList());
+    Set<String> nodes = new LinkedHashSet<>(state.getRefilledList());
     if (refill.getIsUnderWay()) {
       nodes.add(refill.getNode());
     } else {

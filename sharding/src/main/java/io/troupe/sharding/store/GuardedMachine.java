@@ -20,6 +20,7 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   private final Opening opening;
   private final int shard;
   private final ShardMachine machine;
+  private volatile Consumer<RuntimeException> onFailure = failed -> {};
 
   GuardedMachine(ShardDatabase database, Opening opening, int shard, ShardMachine machine) {
     this.database = database;
@@ -30,6 +31,7 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
 
   @Override
   public void watch(Consumer<RuntimeException> onFailure) {
+    this.onFailure = onFailure;
     opening.watch(shard, onFailure);
   }
 
@@ -43,8 +45,9 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   public Reply query(Query query) {
     try {
       return database.guarded(opening, () -> machine.query(query));
-    } catch (JournalException.Damaged damage) {
-      throw database.isOnlyCopy() ? new IllegalStateException(damage.getMessage(), damage) : damage;
+    } catch (JournalException failed) {
+      boolean goesOn = database.isOnlyCopy() && opening.failure().isEmpty();
+      throw goesOn ? new IllegalStateException(failed.getMessage(), failed) : failed;
     }
   }
 
@@ -109,19 +112,29 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
       super(state);
     }
 
+    /** A leader that cannot send its state stops, so that another one can. */
+    private <T> T guarded(ShardDatabase.Use<T, IOException> read) throws IOException {
+      try {
+        return database.guarded(opening, read);
+      } catch (JournalException.Unavailable failed) {
+        onFailure.accept(failed);
+        throw failed;
+      }
+    }
+
     @Override
     public int read() throws IOException {
-      return database.guarded(opening, () -> in.read());
+      return guarded(() -> in.read());
     }
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      return database.guarded(opening, () -> in.read(into, offset, length));
+      return guarded(() -> in.read(into, offset, length));
     }
 
     @Override
     public long skip(long bytes) throws IOException {
-      return database.guarded(opening, () -> in.skip(bytes));
+      return guarded(() -> in.skip(bytes));
     }
   }
 }

@@ -76,11 +76,6 @@ final class Opening {
     return Optional.ofNullable(failure);
   }
 
-  /** Returns whether damage has ended this opening. */
-  boolean isDamaged() {
-    return failure instanceof JournalException.Damaged;
-  }
-
   /** Closes the database, once. */
   void close() {
     if (!isClosed.getAndSet(true)) {

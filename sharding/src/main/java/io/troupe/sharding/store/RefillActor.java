@@ -76,6 +76,7 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   }
 
   private Behavior<Event> onLook() {
+    setup.database().endIfItsTurn();
     boolean isRefilled = lacking > 0 || setup.database().isRefilled();
     if (isRefilled || whole != null) {
       setup.onLook().accept(isRefilled);

@@ -6,6 +6,7 @@ import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.ring.RefillTurn;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.Reply;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,9 @@ import org.slf4j.LoggerFactory;
  *       it lacks its state, and gets its leader's. No step of that needs to be remembered: after a
  *       crash the replicas find the same again.
  * </ul>
+ *
+ * <p>It is set aside only when it is this node's {@link RefillTurn}. The last node of a shard that
+ * still has its database goes on with what it can read, and fills the others.
  *
  * <p>Thread-safe. It has no thread of its own: it blocks those who start a machine.
  */
@@ -50,6 +55,7 @@ final class ShardDatabase implements AutoCloseable {
   private final Surroundings surroundings;
   private final Path directory;
   private final StoreSettings settings;
+  private final Supplier<RefillTurn> turn;
 
   /** The newest opening, which may have failed; none if the database was damaged at the start. */
   private volatile @Nullable Opening opening;
@@ -57,8 +63,8 @@ final class ShardDatabase implements AutoCloseable {
   /** Whether other nodes have the shards, too. */
   private volatile boolean hasOtherReplicas;
 
-  /** The last opening whose files were set aside. */
-  private @Nullable Opening setAside;
+  /** The damage that was found in the database, until it is set aside. */
+  private volatile JournalException.@Nullable Damaged damage;
 
   /** The reason why the damaged database stays in its place; null if there is none that does. */
   private volatile @Nullable String whyKept;
@@ -75,14 +81,20 @@ final class ShardDatabase implements AutoCloseable {
    * Opens the database.
    *
    * @param hasOtherReplicas as far as is known yet
+   * @param turn says whether a damaged database may be set aside now; must not block
    * @throws UncheckedIOException if the directory cannot be used
    * @throws JournalException.Damaged if it is damaged, and will not be filled again
    */
   ShardDatabase(
-      Surroundings surroundings, Path directory, StoreSettings settings, boolean hasOtherReplicas) {
+      Surroundings surroundings,
+      Path directory,
+      StoreSettings settings,
+      boolean hasOtherReplicas,
+      Supplier<RefillTurn> turn) {
     this.surroundings = surroundings;
     this.directory = directory;
     this.settings = settings;
+    this.turn = turn;
     this.hasOtherReplicas = hasOtherReplicas;
     try {
       this.copies = DamagedCopies.in(directory);
@@ -93,7 +105,7 @@ final class ShardDatabase implements AutoCloseable {
         if (objection.isPresent()) {
           throw new JournalException.Damaged(found.getMessage() + ". " + objection.get(), found);
         }
-        report(found);
+        note(found);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -114,9 +126,9 @@ final class ShardDatabase implements AutoCloseable {
     hasOtherReplicas = isReplicated;
   }
 
-  /** Returns whether no other node can answer in the place of this one. */
+  /** Returns whether there may be no other node that can answer in the place of this one. */
   boolean isOnlyCopy() {
-    return !hasOtherReplicas;
+    return !hasOtherReplicas || turn.get() == RefillTurn.AFTER_OTHERS;
   }
 
   /**
@@ -153,8 +165,8 @@ final class ShardDatabase implements AutoCloseable {
   /**
    * Runs code that uses an opening, and ends that opening if the disk fails or there is damage.
    *
-   * @throws JournalException.Unavailable if the opening has ended
-   * @throws JournalException.Damaged if the code meets damage, and the database stays in use
+   * @throws JournalException.Unavailable if the machine must start again
+   * @throws JournalException.Damaged if the code meets damage that will not be mended
    */
   <T, E extends Exception> T guarded(Opening used, Use<T, E> code) throws E {
     used.requireUsable();
@@ -180,10 +192,25 @@ final class ShardDatabase implements AutoCloseable {
     if (objection.isPresent()) {
       keep(found, objection.get());
       return found;
-    } else if (used.fail(found)) {
-      report(found);
+    }
+    synchronized (used) {
+      if (used.failure().isEmpty()) {
+        note(found);
+        if (turn.get() != RefillTurn.AFTER_OTHERS) {
+          used.fail(found);
+        }
+      }
     }
     return Opening.unavailable(found);
+  }
+
+  /** Ends the use of a damaged database that was kept for other nodes, if they are filled. */
+  void endIfItsTurn() {
+    Optional<Opening> now = inUse(); // first: an opening after this one has no damage
+    JournalException.Damaged found = damage;
+    if (found != null && turn.get() == RefillTurn.NOW) {
+      now.ifPresent(used -> used.fail(found));
+    }
   }
 
   /** Returns why a damaged database must stay in its place, and the fix; empty if it need not. */
@@ -210,17 +237,19 @@ final class ShardDatabase implements AutoCloseable {
     }
   }
 
-  private void report(JournalException.Damaged found) {
-    LOG.error(
-        "The shards' database is damaged: {}. The replicas on this node stop serving, and are"
-            + " filled again from the others. Check the disk and the memory of this machine",
-        found.getMessage());
+  private void note(JournalException.Damaged found) {
+    if (damage == null) {
+      damage = found;
+      LOG.error(
+          "The shards' database is damaged: {}. This node is filled again from the others. Check"
+              + " the disk and the memory of this machine",
+          found.getMessage());
+    }
   }
 
   /** Returns whether damage was found, and not all replicas have a state again. */
   boolean isRefilled() {
-    Opening now = opening;
-    return !copies.isEmpty() || now == null || now.isDamaged();
+    return damage != null || !copies.isEmpty();
   }
 
   /** Returns what is wrong with the database, for the operator. Does not block. */
@@ -228,6 +257,13 @@ final class ShardDatabase implements AutoCloseable {
     List<String> problems = new ArrayList<>();
     if (whyKept != null) {
       problems.add("the state on this node is damaged: " + whyKept);
+    }
+    JournalException.Damaged found = damage;
+    if (found != null) {
+      problems.add(
+          "the state on this node is damaged: "
+              + found.getMessage()
+              + ". It stays in place while the others are away, or are being filled themselves");
     }
     Optional.ofNullable(opening)
         .flatMap(Opening::failure)
@@ -285,35 +321,29 @@ final class ShardDatabase implements AutoCloseable {
   }
 
   private Opening reopen() throws IOException {
-    Opening last = opening;
-    if (last != null) {
-      close(last);
-      if (last.isDamaged() && !last.equals(setAside)) {
-        setAside();
-        setAside = last;
+    Optional.ofNullable(opening).ifPresent(this::close);
+    if (damage == null || turn.get() == RefillTurn.AFTER_OTHERS) {
+      try {
+        return open();
+      } catch (JournalException.Damaged found) {
+        Optional<String> objection = whyNotRefilled();
+        if (objection.isPresent()) {
+          keep(found, objection.get());
+          throw found;
+        }
+        note(found);
       }
     }
-    try {
-      return open();
-    } catch (JournalException.Damaged found) {
-      Optional<String> objection = whyNotRefilled();
-      if (objection.isPresent()) {
-        keep(found, objection.get());
-        throw found;
-      } else if (last != null) {
-        report(found);
-      }
-      setAside();
-      return open();
+    if (turn.get() != RefillTurn.NOW) {
+      throw new JournalException.Unavailable("it is damaged, and waits for the other nodes");
     }
-  }
-
-  private void setAside() throws IOException {
     try {
       surroundings.setStatesAside(directory, DamagedCopies.nextName(directory));
     } finally {
       copies = DamagedCopies.in(directory);
     }
+    damage = null;
+    return open();
   }
 
   /** Waits for those who still use the opening; their later calls fail. */

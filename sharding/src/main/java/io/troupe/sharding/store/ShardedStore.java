@@ -15,6 +15,7 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.LocalNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.ring.ProtobufCodec;
+import io.troupe.sharding.ring.RefillTurn;
 import io.troupe.sharding.ring.RingNode;
 import io.troupe.sharding.ring.ShardingDispatcher;
 import io.troupe.sharding.store.proto.Command;
@@ -101,7 +102,8 @@ public final class ShardedStore implements Extension {
             surroundings,
             Troupe.get(system).directory("shards"),
             settings,
-            RingNode.knowsOtherReplicas(Troupe.get(system)));
+            RingNode.knowsOtherReplicas(Troupe.get(system)),
+            this::refillTurn);
     Adapter.toClassic(system).registerOnTermination(database::close);
     RingNode.start(system, self, this::onPlacement);
   }
@@ -235,12 +237,19 @@ public final class ShardedStore implements Extension {
         ShardingDispatcher.SELECTOR);
   }
 
+  /** While nodes of an older release take part, the ring group keeps no order. */
+  private RefillTurn refillTurn() {
+    return shared.compatibility().level() < 2
+        ? RefillTurn.NOW
+        : placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
+  }
+
   private void watchDatabase(RingNode ring, List<Shard> all) {
     Consumer<Boolean> onLook =
         isRefilledNow -> {
           isRefilled = isRefilledNow;
           boolean isKnown = placement().orElseThrow().refilled().contains(self.node());
-          if (isRefilledNow != isKnown && Troupe.get(system).compatibility().level() >= 2) {
+          if (isRefilledNow != isKnown && shared.compatibility().level() >= 2) {
             ring.sayRefilled(self.node(), isRefilledNow);
           }
         };
