@@ -74,4 +74,28 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Builds the releases from the git history, and runs them beside this build. Takes minutes. -->
+    <profile>
+      <id>releases</id>
+      <properties>
+        <tests.concurrent>false</tests.concurrent>
+        <releases.directory>${project.build.directory}/releases</releases.directory>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <releases.directory>${releases.directory}</releases.directory>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -102,6 +102,8 @@ class ArchitectureTest {
           Set.of("JournalFiles"),
           "migration",
           Set.of("Migration"),
+          "upgrade",
+          Set.of("JournalFromFormat3"),
           "snapshot",
           Set.of("DurableSnapshotStore"));
 

@@ -3,6 +3,7 @@ package io.troupe.actors.replica;
 import io.troupe.actors.common.JournalPlugin;
 import io.troupe.actors.common.JournallingActor;
 import io.troupe.actors.common.TroupeDispatcher;
+import io.troupe.actors.upgrade.LogWithoutMembers;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
@@ -26,6 +27,7 @@ public final class LogActor {
   private final JournalPlugin plugin;
   private final JournalQueue queue;
   private final LogOverflow overflow;
+  private final LogWithoutMembers upgrade;
   private final ActorRef<ReplicaCommand> replica;
 
   private LogActor(
@@ -33,11 +35,13 @@ public final class LogActor {
       JournalPlugin plugin,
       JournalQueue queue,
       LogOverflow overflow,
+      LogWithoutMembers upgrade,
       ActorRef<ReplicaCommand> replica) {
     this.persistenceId = persistenceId;
     this.plugin = plugin;
     this.queue = queue;
     this.overflow = overflow;
+    this.upgrade = upgrade;
     this.replica = replica;
   }
 
@@ -45,14 +49,16 @@ public final class LogActor {
    * Returns what makes the log.
    *
    * @param overflow takes what the memory has no room for while the log is read
+   * @param upgrade reads the events, of whichever release they are
    */
   static Props props(
       String persistenceId,
       JournalPlugin plugin,
       JournalQueue queue,
       LogOverflow overflow,
+      LogWithoutMembers upgrade,
       ActorRef<ReplicaCommand> replica) {
-    LogActor log = new LogActor(persistenceId, plugin, queue, overflow, replica);
+    LogActor log = new LogActor(persistenceId, plugin, queue, overflow, upgrade, replica);
     return Props.create(Persistent.class, () -> log.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
@@ -84,7 +90,7 @@ public final class LogActor {
           .match(
               LogEvent.class,
               event -> {
-                recovering.apply(event);
+                upgrade.apply(event, recovering);
                 place(event, lastSequenceNr());
                 if (event instanceof FrameAppended appended) {
                   overflow.grown(recovering.log(), appended.frame().sizeBytes(), Runnable::run);

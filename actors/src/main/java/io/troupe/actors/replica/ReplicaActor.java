@@ -9,6 +9,7 @@ import io.troupe.actors.common.KeeperCommand;
 import io.troupe.actors.common.TroupeDispatcher;
 import io.troupe.actors.gateway.GatewayCommand;
 import io.troupe.actors.spi.Surroundings;
+import io.troupe.actors.upgrade.LogWithoutMembers;
 import io.troupe.actors.wire.Addressee;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -246,12 +247,18 @@ public final class ReplicaActor {
             setup.snapshotDirectory(),
             setup.logMemory(),
             setup.settings().raft().usualLogBytes());
+    LogWithoutMembers upgrade =
+        new LogWithoutMembers(
+            setup.group().id(),
+            setup.self(),
+            setup.configured().voters(),
+            setup.snapshotDirectory());
     ActorRef<LogCommand> log =
         Adapter.toTyped(
             Adapter.actorOf(
                 context,
                 LogActor.props(
-                    persistenceId, setup.journal(), setup.journalQueue(), overflow, self),
+                    persistenceId, setup.journal(), setup.journalQueue(), overflow, upgrade, self),
                 "log"));
     LazySnapshotActor snapshots = prepareSnapshots(context, setup, overflow);
     MachineBacklog backlog = new MachineBacklog();

@@ -2,6 +2,7 @@ package io.troupe.actors.wire;
 
 import static io.troupe.actors.wire.Fields.natural;
 
+import com.google.protobuf.ByteString;
 import io.troupe.actors.wire.proto.LogProto;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
@@ -11,6 +12,7 @@ import io.troupe.protocols.raft.LogEvent.Started;
 import io.troupe.protocols.raft.LogEvent.SuffixTruncated;
 import io.troupe.protocols.raft.LogEvent.TermStarted;
 import io.troupe.protocols.raft.LogEvent.VoteCast;
+import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Vote;
 import io.troupe.protocols.raft.Vote.VotedFor;
 import java.util.List;
@@ -145,7 +147,7 @@ final class LogEventCodec {
     return new LogCompacted(
         Fields.decode(event.getSnapshot()),
         Fields.decode(event.getStart()),
-        Fields.members(event.getMembers()),
+        members(event.getMembers(), event.getLog()),
         natural("term", event.getTerm()),
         vote(event.hasVotedFor(), event.getVotedFor()),
         natural("incarnation", event.getIncarnation()),
@@ -168,11 +170,17 @@ final class LogEventCodec {
   private static SnapshotInstalled decode(LogProto.SnapshotInstalled event) {
     return new SnapshotInstalled(
         Fields.decode(event.getSnapshot()),
-        Fields.members(event.getMembers()),
+        members(event.getMembers(), event.getLog()),
         natural("term", event.getTerm()),
         vote(event.hasVotedFor(), event.getVotedFor()),
         natural("incarnation", event.getIncarnation()),
         natural("log", event.getLog()));
+  }
+
+  private static Members members(ByteString encoded, long log) {
+    return encoded.isEmpty() && log == 0
+        ? LogEventSerializer.ABSENT_MEMBERS
+        : Fields.members(encoded);
   }
 
   private static Optional<String> votedFor(Vote vote) {

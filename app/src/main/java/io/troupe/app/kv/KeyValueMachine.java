@@ -84,7 +84,7 @@ public final class KeyValueMachine implements StateMachine<KvCommand, KvQuery, K
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    KvSnapshot read = KvCodec.CBOR.readValue(snapshot, KvSnapshot.class);
+    KvSnapshot read = KvSnapshot.read(snapshot);
     entries = new HashMap<>();
     hash = 0;
     for (KvSnapshot.Item item : read.entries()) {

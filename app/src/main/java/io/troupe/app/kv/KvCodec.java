@@ -39,11 +39,13 @@ public final class KvCodec<T> implements Codec<T> {
                   .toArray(Class<?>[]::new))
           .build();
 
+  private final Class<T> type;
   private final String name;
   private final ObjectWriter writer;
   private final ObjectReader reader;
 
   private KvCodec(Class<T> type) {
+    this.type = type;
     this.name = type.getSimpleName();
     this.writer = CBOR.writerFor(type);
     this.reader = CBOR.readerFor(type);
@@ -74,6 +76,9 @@ public final class KvCodec<T> implements Codec<T> {
   public T decode(ByteBuffer bytes) {
     byte[] copy = new byte[bytes.remaining()];
     bytes.get(copy);
+    if (type == KvCommand.class && copy.length > 0 && copy[0] == KvFormat1.COMMAND) {
+      return type.cast(KvFormat1.command(copy));
+    }
     try {
       @Nullable T value = reader.readValue(copy);
       if (value != null) {

@@ -2,6 +2,9 @@ package io.troupe.app.kv;
 
 import io.troupe.app.kv.KvReply.Digest;
 import io.troupe.protocols.Bytes;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +17,17 @@ import java.util.Map;
 record KvSnapshot(Digest digest, List<Item> entries) {
   /** A key with its value. */
   record Item(Key key, Bytes value, long version) {}
+
+  /** Reads a snapshot of any release. */
+  static KvSnapshot read(InputStream snapshot) throws IOException {
+    InputStream in = new BufferedInputStream(snapshot);
+    in.mark(1);
+    int first = in.read();
+    in.reset();
+    return first == KvFormat1.SNAPSHOT
+        ? KvFormat1.snapshot(in)
+        : KvCodec.CBOR.readValue(in, KvSnapshot.class);
+  }
 
   static KvSnapshot of(Digest digest, Map<Key, Entry> entries) {
     return new KvSnapshot(

@@ -56,6 +56,7 @@ public final class Backup {
 
   /** Makes the copy, and returns how many bytes its files have. */
   public static long run(Path source, Path target, ProgressListener progress) throws IOException {
+    StoreDirectory.checkFormat(source.resolve(StoreDirectory.MARKER));
     long acknowledged = HighWater.read(source.resolve(HighWater.FILE)).last();
     byte[] marker = DurableFile.readAll(source.resolve(StoreDirectory.MARKER));
     NewDirectory directory = NewDirectory.at(target, ".backing-up");

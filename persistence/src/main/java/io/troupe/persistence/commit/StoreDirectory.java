@@ -121,7 +121,7 @@ public final class StoreDirectory implements AutoCloseable {
     directory.filled();
   }
 
-  private static void checkFormat(Path marker) throws IOException {
+  static void checkFormat(Path marker) throws IOException {
     if (!Files.exists(marker)) {
       throw JournalDamage.of(marker, "is missing");
     }
@@ -129,8 +129,7 @@ public final class StoreDirectory implements AutoCloseable {
     if (!format.equals(FORMAT)) {
       throw new IOException(
           String.format(
-              "%s: expected %s, found %s; export the journal with the release of Troupe "
-                  + "that wrote it, and import it here",
+              "%s: expected %s, found %s; use the release of Troupe that wrote this journal",
               marker, FORMAT.strip(), format.strip()));
     }
   }

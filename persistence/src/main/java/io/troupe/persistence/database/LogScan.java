@@ -51,6 +51,11 @@ public final class LogScan {
     return of(byAge, Manifest::numberOf, before);
   }
 
+  /** Does the same for logs whose checksums do not cover their numbers. */
+  public static LogScan ofUnnumbered(Collection<Path> byAge, long before) throws IOException {
+    return of(byAge, log -> LogFile.UNNUMBERED, before);
+  }
+
   private static LogScan of(Collection<Path> byAge, ToLongFunction<Path> number, long before)
       throws IOException {
     List<Scanned> logs = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.Puts;
 import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.upgrade.JournalFromFormat3;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class EventStore implements Leases.Shared {
    * @throws JournalException.Damaged if something is missing or altered
    */
   public static EventStore open(JournalSettings settings) throws IOException {
+    JournalFromFormat3.run(settings);
     StoreDirectory directory = StoreDirectory.open(settings);
     try {
       EventStore store = new EventStore(directory);

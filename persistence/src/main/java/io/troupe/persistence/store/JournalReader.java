@@ -5,6 +5,7 @@ import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Database;
+import io.troupe.persistence.upgrade.JournalFromFormat3;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ public final class JournalReader implements AutoCloseable {
    * @throws io.troupe.persistence.JournalException.Damaged if a file is missing or altered
    */
   public static JournalReader open(JournalSettings settings) throws IOException {
+    JournalFromFormat3.run(settings);
     return new JournalReader(StoreDirectory.open(settings));
   }
 

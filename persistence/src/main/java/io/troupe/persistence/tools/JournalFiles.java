@@ -21,7 +21,8 @@ import java.util.function.Consumer;
  * used.
  *
  * <p>Opening a journal does what a node does at its start. Damage is refused before anything is
- * changed, and the unfinished end of a log is cut off and kept in {@code cut/}.
+ * changed, and the unfinished end of a log is cut off and kept in {@code cut/}. A journal of an
+ * earlier release is upgraded.
  *
  * <p>Threads: one.
  */

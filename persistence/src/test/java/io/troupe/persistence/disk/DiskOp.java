@@ -26,7 +26,7 @@ public sealed interface DiskOp {
   /** All writes to a file, so far, are on the disk. */
   record Sync(int file) implements DiskOp {}
 
-  /** A name was replaced by another, in one directory. */
+  /** A file got another name. This is durable with the directory of the new name. */
   record Rename(Path from, Path to) implements DiskOp {}
 
   /** A name vanished. */

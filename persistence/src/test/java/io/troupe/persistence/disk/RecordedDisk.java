@@ -191,7 +191,7 @@ public final class RecordedDisk implements AutoCloseable {
 
   synchronized void renamed(Path from, Path to) {
     Integer file = names.remove(from);
-    if (file == null || !parentOf(from).equals(parentOf(to))) {
+    if (file == null) {
       throw new IllegalStateException("cannot record that " + from + " became " + to);
     }
     names.put(to, file);

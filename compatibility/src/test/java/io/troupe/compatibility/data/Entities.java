@@ -1,0 +1,87 @@
+package io.troupe.compatibility.data;
+
+import io.troupe.compatibility.data.Scenario.Engine;
+import io.troupe.sharding.ReplicatedSharding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/** Three nodes with remembered entities in the sharded store. */
+final class Entities {
+  private static final EntityTypeKey<Notebook.Command> TYPE =
+      EntityTypeKey.create(Notebook.Command.class, Notebook.TYPE);
+
+  private Entities() {}
+
+  /** Returns settings with which the shards soon compact their logs. */
+  static String settings(Engine engine) {
+    return """
+    pekko.actor.provider = cluster
+    pekko.cluster {
+      jmx.multi-mbeans-in-same-jvm = on
+      seed-node-timeout = 1s
+      periodic-tasks-initial-delay = 100ms
+      gossip-interval = 100ms
+      leader-actions-interval = 100ms
+      sharding.remember-entities = on
+    }
+    pekko.persistence.journal.plugin = troupe.sharding.journal
+    pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
+    troupe.sharding {
+      founding-nodes = [node-1, node-2, node-3]
+      shards = 3
+      state.native = %s
+      raft { snapshot-after-bytes = 64 KiB, retained-bytes = 16 KiB }
+    }
+    """
+        .formatted(engine == Engine.NATIVE);
+  }
+
+  static void write(Path directory, Engine engine) throws IOException {
+    Systems nodes = new Systems(directory, engine, settings(engine));
+    Notebooks notebooks = start(nodes, directory, name -> {});
+    notebooks.writeLines(1, Notebooks.LINES);
+    notebooks.finish();
+  }
+
+  static void check(Path directory, Engine engine) throws IOException {
+    try (Systems nodes = new Systems(directory, engine, settings(engine))) {
+      Set<String> started = ConcurrentHashMap.newKeySet();
+      Notebooks notebooks = start(nodes, directory, started::add);
+      Systems.await("remembered entities start", () -> started.containsAll(Notebooks.NAMES));
+      notebooks.check();
+    }
+  }
+
+  private static Notebooks start(Systems nodes, Path directory, Consumer<String> onStart) {
+    for (int node = 1; node <= 3; node++) {
+      init(nodes.start(node), onStart);
+    }
+    ActorSystem<?> system = nodes.system(1);
+    return new Notebooks(
+        system, "troupe.sharding", directory, (name, line) -> Systems.get(ask(system, name, line)));
+  }
+
+  static void init(ActorSystem<?> system, Consumer<String> onStart) {
+    ReplicatedSharding.get(system)
+        .init(
+            Entity.of(
+                TYPE,
+                context -> {
+                  onStart.accept(context.getEntityId());
+                  return new Notebook(context.getEntityId());
+                }));
+  }
+
+  static CompletionStage<String> ask(ActorSystem<?> system, String name, String line) {
+    return ReplicatedSharding.get(system)
+        .entityRefFor(TYPE, name)
+        .ask(replyTo -> new Notebook.Command(line, replyTo), Systems.TIMEOUT);
+  }
+}

@@ -1,0 +1,107 @@
+package io.troupe.compatibility.data;
+
+import com.typesafe.config.Config;
+import io.troupe.compatibility.data.Scenario.Engine;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * A node with entities, and with a client for each notebook that writes to it through this node. At
+ * SIGTERM the clients wait for their last answers, as behind a load balancer, and the node leaves.
+ */
+final class LoadedNode {
+  /** Each outcome is a line of the node's file: this word or the next, the notebook, the line. */
+  static final String ACKNOWLEDGED = "acknowledged";
+
+  static final String FAILED = "failed";
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final String SETTINGS =
+      """
+      pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
+      # A first seed node that hears no other in this time forms a cluster of its own.
+      pekko.cluster.seed-node-timeout = 30s
+      pekko.cluster.failure-detector.acceptable-heartbeat-pause = 20s
+      troupe.sharding.raft { snapshot-after-bytes = 8 KiB, retained-bytes = 4 KiB }
+      """;
+
+  private final ActorSystem<?> system;
+  private final Path outcomes;
+  private volatile boolean isStopping;
+
+  private LoadedNode(ActorSystem<?> system, Path outcomes) {
+    this.system = system;
+    this.outcomes = outcomes;
+  }
+
+  static Path outcomesOf(Path directory, int node) {
+    return directory.resolve("node-" + node + ".outcomes");
+  }
+
+  /** Takes the directory, the node's number, its engine, and the ports of all nodes. */
+  public static void main(String[] arguments) {
+    Path directory = Path.of(arguments[0]);
+    int number = Integer.parseInt(arguments[1]);
+    Engine engine = Engine.valueOf(arguments[2]);
+    List<Integer> ports = Stream.of(arguments).skip(3).map(Integer::valueOf).toList();
+    Config config =
+        Systems.place(directory, ports, number)
+            .withFallback(Systems.config(engine, Entities.settings(engine) + SETTINGS));
+    try {
+      ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "stored", config);
+      Entities.init(system, name -> {});
+      new LoadedNode(system, outcomesOf(directory, number)).startClients();
+    } catch (RuntimeException refused) {
+      refused.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private void startClients() {
+    List<CompletableFuture<Void>> clients =
+        Notebooks.NAMES.stream()
+            .map(
+                name ->
+                    CompletableFuture.runAsync(() -> write(name), run -> new Thread(run).start()))
+            .toList();
+    Runnable stop =
+        () -> {
+          isStopping = true;
+          clients.forEach(CompletableFuture::join);
+          Systems.stop(system);
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(stop));
+  }
+
+  private void write(String notebook) {
+    for (int number = 1; !isStopping; number++) {
+      String line = ProcessHandle.current().pid() + "-" + number;
+      try {
+        Entities.ask(system, notebook, line).toCompletableFuture().join();
+        note(ACKNOWLEDGED + " " + notebook + " " + line);
+      } catch (CompletionException failed) {
+        note(FAILED + " " + notebook + " " + line + " " + failed.getCause());
+      }
+      Waiting.pause(PAUSE.toNanos());
+    }
+  }
+
+  private synchronized void note(String outcome) {
+    try {
+      Files.write(outcomes, List.of(outcome), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

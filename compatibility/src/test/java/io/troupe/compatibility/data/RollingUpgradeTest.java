@@ -1,0 +1,176 @@
+package io.troupe.compatibility.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.compatibility.data.Scenario.Engine;
+import io.troupe.persistence.DurableFile;
+import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.multijvm.JvmGroup;
+import io.troupe.testkit.multijvm.JvmProcess;
+import io.troupe.testkit.multijvm.JvmSpec;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Three JVMs go from the latest release to this build under load. In the profile {@code releases}.
+ */
+@EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
+class RollingUpgradeTest {
+  private static final List<Integer> NODES = List.of(1, 2, 3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /** The requests that each node must answer between two steps. */
+  private static final int REQUESTS = 200;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
+
+  private final List<Integer> ports = FreePorts.take(3);
+  private final Map<Integer, JvmProcess> running = new HashMap<>();
+  private final List<JvmGroup> started = new ArrayList<>();
+  private Engine engine;
+
+  @AfterEach
+  void end_the_processes() {
+    started.forEach(JvmGroup::close);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void no_request_fails_and_the_way_back_is_open_until_the_last_node_is_upgraded(Engine used)
+      throws Exception {
+    engine = used;
+    List<Path> released = Release.LATEST.classPath();
+    List<Path> today = Release.todaysClassPath();
+    NODES.forEach(node -> start(node, released));
+    awaitRequests("all nodes run the release");
+
+    restart(1, today, "node 1 is upgraded");
+    restart(1, released, "node 1 is rolled back");
+    restart(1, today, "node 1 is upgraded again");
+    restart(2, today, "node 2 is upgraded");
+    assertThat(NODES).allSatisfy(node -> assertThat(identityOf(node)).startsWith("format=1\n"));
+
+    restart(3, today, "node 3 is upgraded");
+    Systems.await(
+        "all nodes are at level 2",
+        () -> NODES.stream().allMatch(node -> identityOf(node).startsWith("format=2\n")));
+    awaitRequests("the level is raised");
+
+    stop(1);
+    JvmProcess tooLate = start(1, released);
+    Systems.await("the release refuses to start", () -> !tooLate.isAlive());
+    assertThat(tooLate.logTail()).contains("field format: expected 1, found 2");
+    start(1, today);
+    awaitRequests("a late rollback is refused");
+
+    started.forEach(JvmGroup::killAll);
+    assertThat(outcomes()).allMatch(outcome -> outcome.startsWith(LoadedNode.ACKNOWLEDGED));
+    assertAllIsStored();
+  }
+
+  private void restart(int node, List<Path> classPath, String step) {
+    stop(node);
+    start(node, classPath);
+    awaitRequests(step);
+  }
+
+  private void stop(int node) {
+    Optional.ofNullable(running.remove(node)).orElseThrow().stop(TIMEOUT);
+  }
+
+  private JvmProcess start(int node, List<Path> classPath) {
+    List<String> arguments = new ArrayList<>(List.of("" + directory, "" + node, engine.name()));
+    ports.forEach(port -> arguments.add(port.toString()));
+    List<String> options = new ArrayList<>(Release.JVM_OPTIONS);
+    options.add("-Dtests.log=INFO");
+    String name = "node-" + node;
+    JvmSpec spec =
+        JvmSpec.of(name, LoadedNode.class, directory.resolve(name + ".log"))
+            .withArguments(arguments.toArray(String[]::new))
+            .withOptions(options.toArray(String[]::new))
+            .withClassPath(classPath);
+    JvmGroup jvm = JvmGroup.of(List.of(spec));
+    started.add(jvm);
+    jvm.startAll();
+    running.put(node, jvm.member(name));
+    return jvm.member(name);
+  }
+
+  private void awaitRequests(String step) {
+    Map<Integer, Integer> before =
+        NODES.stream().collect(Collectors.toMap(node -> node, node -> outcomesOf(node).size()));
+    before.forEach(
+        (node, count) ->
+            Waiting.until(
+                step + ": requests through node " + node + ", see " + directory,
+                TIMEOUT,
+                () -> {
+                  running.values().forEach(JvmProcess::requireAlive);
+                  Waiting.pause(Duration.ofMillis(200).toNanos());
+                  return Optional.of(outcomesOf(node).size())
+                      .filter(now -> now >= count + REQUESTS);
+                }));
+    assertThat(outcomes()).as(step).noneMatch(outcome -> outcome.startsWith(LoadedNode.FAILED));
+    System.out.println(engine + ": " + step + "; " + outcomes().size() + " requests answered");
+  }
+
+  /** Starts the killed nodes in this JVM, so that what they answer comes from their disks. */
+  private void assertAllIsStored() {
+    try (Systems nodes = new Systems(directory, engine, Entities.settings(engine))) {
+      NODES.forEach(node -> Entities.init(nodes.start(node), name -> {}));
+      for (String notebook : Notebooks.NAMES) {
+        String prefix = LoadedNode.ACKNOWLEDGED + " " + notebook + " ";
+        List<String> acknowledged =
+            outcomes().stream()
+                .filter(outcome -> outcome.startsWith(prefix))
+                .map(outcome -> outcome.substring(prefix.length()))
+                .toList();
+
+        assertThat(Systems.get(Entities.ask(nodes.system(1), notebook, "")).lines())
+            .as("the lines of %s", notebook)
+            .doesNotHaveDuplicates()
+            .containsAll(acknowledged);
+      }
+    }
+  }
+
+  private List<String> outcomes() {
+    return NODES.stream().flatMap(node -> outcomesOf(node).stream()).toList();
+  }
+
+  private List<String> outcomesOf(int node) {
+    Path file = LoadedNode.outcomesOf(directory, node);
+    try {
+      return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String identityOf(int node) {
+    try {
+      return new String(
+          DurableFile.readAll(directory.resolve("node-" + node + "/identity")), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Brings journals of earlier releases to today's format when they are opened. No other package
+ * knows an earlier format. Start with {@link io.troupe.persistence.upgrade.JournalFromFormat3}.
+ */
+@NullMarked
+package io.troupe.persistence.upgrade;
+
+import org.jspecify.annotations.NullMarked;
