@@ -18,6 +18,7 @@ import java.util.stream.LongStream;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.JournalProtocol.RecoverySuccess;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
+import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,16 @@ class StateTablesTest {
     assertThat(journal.write(writes).of(WriteMessageSuccess.class)).hasSize(events);
   }
 
+  /** Asks by a query, since a recovery would write to the shard. */
+  private static long lastEvent(JournalDriver journal, String id, long from) {
+    return PersistenceQuery.get(journal.system())
+        .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+        .currentEventsByPersistenceId(id, from, Long.MAX_VALUE)
+        .runFold(0L, (last, event) -> event.sequenceNr(), journal.system())
+        .toCompletableFuture()
+        .join();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("soak")
@@ -59,15 +70,14 @@ class StateTablesTest {
     Random random = new Random(seed);
     long[] acknowledged = new long[ENTITIES];
     try (JournalDriver journal = start(useNative, 31, "")) {
-      for (int burst = 0; burst < 600; burst++) {
+      for (int burst = 0; burst < 1_000; burst++) {
         int writer = random.nextInt(ENTITIES);
         int events = random.nextInt(20, 81);
         write(journal, "entity-" + writer, acknowledged[writer] + 1, events);
         acknowledged[writer] += events;
 
         for (int entity = 0; entity < ENTITIES; entity++) {
-          long last = Math.max(1, acknowledged[entity]);
-          assertThat(journal.replay("entity-" + entity, last, Long.MAX_VALUE, 1).highest())
+          assertThat(lastEvent(journal, "entity-" + entity, acknowledged[entity]))
               .as("events of entity %d after burst %d, seed %d", entity, burst, seed)
               .isEqualTo(acknowledged[entity]);
         }
