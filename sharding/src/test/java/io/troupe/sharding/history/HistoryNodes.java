@@ -76,7 +76,7 @@ final class HistoryNodes implements AutoCloseable {
             .map(each -> address(each.publishedPort()))
             .collect(Collectors.joining(", "));
     return """
-    history { clients = 8, bursts = on, probes-on = nobody }
+    history { clients = 8, bursts = on, probes-on = nobody, projection = off }
     troupe.node-id = %s
     troupe.data-dir = "%s"
     troupe.gateway.contact-points = [%s]
@@ -184,6 +184,35 @@ final class HistoryNodes implements AutoCloseable {
             jvm.requireAlive();
             return Optional.of(holdersAt(jvm.name())).filter(expected.toString()::equals);
           });
+    }
+  }
+
+  /** Waits until the health of no node that runs names a problem. */
+  void awaitHealthy() {
+    long began = System.nanoTime();
+    for (JvmProcess jvm : jvms()) {
+      for (String problems = problemsOf(jvm); !problems.isEmpty(); problems = problemsOf(jvm)) {
+        if (System.nanoTime() - began > PATIENCE.toNanos()) {
+          throw new AssertionError(jvm.name() + " still says: " + problems);
+        }
+      }
+    }
+  }
+
+  private String problemsOf(JvmProcess jvm) {
+    Path file = directory.resolve(jvm.name() + NodeMain.PROBLEMS);
+    try {
+      Files.deleteIfExists(file);
+      return Files.readString(
+          Waiting.until(
+              jvm.name() + " tells its health",
+              PATIENCE,
+              () -> {
+                jvm.requireAlive();
+                return Optional.of(file).filter(Files::exists);
+              }));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -39,6 +39,11 @@ final class NodeMain {
   /** A file that names the nodes which hold shards, or shall, as this node knows it. */
   static final String HOLDERS = ".holders";
 
+  /**
+   * A file with the problems that a node's health names, one a line; written when it is missing.
+   */
+  static final String PROBLEMS = ".problems";
+
   /** Before a node's name: that node is to be drained. */
   static final String DRAIN = "drain-";
 
@@ -77,6 +82,9 @@ final class NodeMain {
       threads.add(
           new Thread(() -> new Probes().work(sharding, shards, directory, isOver), "probes"));
     }
+    if (config.getBoolean("history.projection")) {
+      Projector.start(system, directory, node);
+    }
     int clients = config.getInt("history.clients");
     for (int i = 0; i < clients; i++) {
       int first = i;
@@ -104,7 +112,13 @@ final class NodeMain {
     ShardedStore store = ShardedStore.get(system);
     boolean isDraining = false;
     while (!isOver.getAsBoolean()) {
-      store.placement().ifPresent(now -> write(directory.resolve(node + HOLDERS), holders(now)));
+      store
+          .placement()
+          .ifPresent(now -> write(directory.resolve(node + HOLDERS), "" + holders(now)));
+      Path problems = directory.resolve(node + PROBLEMS);
+      if (!Files.exists(problems)) {
+        store.health().ifPresent(health -> write(problems, String.join("\n", health.problems())));
+      }
       if (!isDraining && Files.exists(directory.resolve(DRAIN + node))) {
         store.ring().thenCompose(ring -> ring.drain(new NodeId(node))).toCompletableFuture().join();
         isDraining = true;
@@ -121,10 +135,9 @@ final class NodeMain {
         .toList();
   }
 
-  private static void write(Path file, List<NodeId> nodes) {
+  private static void write(Path file, String text) {
     try {
-      Path written =
-          Files.writeString(file.resolveSibling(file.getFileName() + ".part"), "" + nodes);
+      Path written = Files.writeString(file.resolveSibling(file.getFileName() + ".part"), text);
       Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

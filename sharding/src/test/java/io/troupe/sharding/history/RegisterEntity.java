@@ -23,6 +23,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SnapshotCountRetentionCriteria;
 
 /**
  * One value: a plain event-sourced entity, which answers from memory what changes nothing. Before
@@ -57,6 +58,11 @@ final class RegisterEntity extends EventSourcedBehavior<Command, Changed, Held> 
           PersistenceId id = PersistenceId.of(TYPE.name(), entity);
           return new RegisterEntity(id, node, () -> turns.begins(entity, actor));
         });
+  }
+
+  /** One entity in five deletes no events, so that a projection must see them all. */
+  static boolean keepsEvents(String entity) {
+    return entity.endsWith("0") || entity.endsWith("5");
   }
 
   @Override
@@ -103,6 +109,10 @@ final class RegisterEntity extends EventSourcedBehavior<Command, Changed, Held> 
 
   @Override
   public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(EVENTS_PER_SNAPSHOT, 2).withDeleteEventsOnSnapshot();
+    SnapshotCountRetentionCriteria snapshots =
+        RetentionCriteria.snapshotEvery(EVENTS_PER_SNAPSHOT, 2);
+    return keepsEvents(persistenceId().entityId())
+        ? snapshots
+        : snapshots.withDeleteEventsOnSnapshot();
   }
 }

@@ -1,0 +1,114 @@
+package io.troupe.sharding.history;
+
+import io.troupe.testkit.multijvm.Disruption;
+import io.troupe.testkit.multijvm.Disruption.Kind;
+import io.troupe.testkit.multijvm.JvmProcess;
+import io.troupe.testkit.multijvm.RandomDisruptions;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Many short faults, damaged tables among them. The next comes as soon as clients on every node
+ * have written again, so it often meets nodes that are still recovering.
+ */
+final class ShortFaults {
+  private static final int MIN_MILLIS = 300;
+  private static final int MAX_MILLIS = 2_500;
+  private static final Duration MEND_TIMEOUT = Duration.ofMinutes(3);
+
+  private final HistoryNodes nodes;
+  private final Notebooks notebooks;
+  private final Path directory;
+  private final Random random;
+  private final RandomDisruptions disruptions;
+  private final Map<String, Integer> counts = new TreeMap<>();
+  private @Nullable FlippedBit lastFlip;
+
+  ShortFaults(HistoryNodes nodes, Notebooks notebooks, Path directory, long seed) {
+    this.nodes = nodes;
+    this.notebooks = notebooks;
+    this.directory = directory;
+    this.random = new Random(seed);
+    this.disruptions = nodes.randomFaults(random);
+  }
+
+  /** Does one fault, and waits until clients write again. */
+  void next() {
+    int choice = random.nextInt(100);
+    if (choice < 12) {
+      flipBit();
+    } else if (choice < 18) {
+      suffer(nodes.jvms().stream().map(jvm -> Disruption.disk(Kind.FULL_DISK, jvm)).toList());
+    } else if (choice < 24) {
+      suffer(List.of(Disruption.disk(Kind.FULL_DISK, anyNode())));
+    } else {
+      Disruption drawn = disruptions.next();
+      // Starting a JVM takes as long as several other faults, so every other kill is drawn again.
+      boolean isDrawnAgain = drawn.kind() == Kind.KILL && random.nextBoolean();
+      suffer(List.of(isDrawnAgain ? disruptions.next() : drawn));
+    }
+  }
+
+  /** Has every entity forget what it has in memory, as the last fault. */
+  void killAll() {
+    awaitMended();
+    suffer(List.of(Disruption.kill(nodes.jvms())));
+  }
+
+  /** Waits until the last damaged table is gone, and no node's health names a problem. */
+  void awaitMended() {
+    FlippedBit flip = lastFlip;
+    if (flip != null) {
+      Waiting.until(
+          "the node has noticed " + flip,
+          MEND_TIMEOUT,
+          () -> {
+            nodes.jvms().forEach(JvmProcess::requireAlive);
+            return Optional.of(flip).filter(FlippedBit::isGone);
+          });
+    }
+    nodes.awaitHealthy();
+  }
+
+  /** Damage on several nodes at once may lose data, so the one before must be mended. */
+  private void flipBit() {
+    awaitMended();
+    Path victim = directory.resolve(anyNode().name());
+    lastFlip =
+        Waiting.until("a table in " + victim, MEND_TIMEOUT, () -> FlippedBit.in(victim, random));
+    nodes.remember("flipped " + lastFlip);
+    counts.merge("FLIPPED_BIT", 1, Integer::sum);
+    pause();
+    notebooks.awaitWrites(nodes.jvms());
+  }
+
+  private void suffer(List<Disruption> together) {
+    together.forEach(Disruption::begin);
+    nodes.remember(together.toString());
+    counts.merge(together.get(0).kind().name(), 1, Integer::sum);
+    pause();
+    together.forEach(Disruption::end);
+    nodes.remember("mended");
+    notebooks.awaitWrites(nodes.jvms());
+  }
+
+  private JvmProcess anyNode() {
+    return nodes.jvms().get(random.nextInt(nodes.jvms().size()));
+  }
+
+  private void pause() {
+    Waiting.pause(Duration.ofMillis(random.nextInt(MIN_MILLIS, MAX_MILLIS)).toNanos());
+  }
+
+  @Override
+  public String toString() {
+    return counts.toString();
+  }
+}

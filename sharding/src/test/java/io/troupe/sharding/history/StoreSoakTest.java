@@ -1,0 +1,120 @@
+package io.troupe.sharding.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.history.Projector.Projected;
+import io.troupe.testkit.linearizability.Bounds;
+import io.troupe.testkit.linearizability.HistoryFormat;
+import io.troupe.testkit.linearizability.LinearizabilityChecker;
+import io.troupe.testkit.linearizability.Verdict.Linearizable;
+import io.troupe.testkit.linearizability.models.KeyValueMap;
+import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
+import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
+import io.troupe.testkit.multijvm.JvmProcess;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Entities in three JVMs write, snapshot, delete and are projected, under kills, pauses, cuts, disk
+ * errors and flipped bits. Only killed processes are started again; one that ends by itself fails
+ * the test.
+ */
+@Tag("soak")
+class StoreSoakTest {
+  /** Buffers and logs are so small that the state is in tables, and the logs cannot replace it. */
+  private static final String SETTINGS =
+      """
+      history { clients = 4, bursts = off, projection = on }
+      troupe.persistence.leveldb.journal.native = %1$s
+      troupe.sharding.state { native = %1$s, write-buffer-size = 128 KiB }
+      troupe.sharding.raft { snapshot-after-bytes = 16 KiB, retained-bytes = 16 KiB }
+      """;
+
+  private static final HistoryFormat<Input<String, String>, Output<String>> FORMAT =
+      new HistoryFormat<>(Input.class, Output.class);
+  private static final Bounds BOUNDS = new Bounds(Duration.ofMinutes(10), 2_000_000);
+  private static final Duration PROJECTION_TIMEOUT = Duration.ofMinutes(3);
+
+  private final long seed =
+      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final int faults = Integer.getInteger("troupe.faults", 200);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory = Path.of("");
+
+  @Test
+  void nothing_is_lost_or_wrong_on_the_native_engine() {
+    soak(true);
+  }
+
+  @Test
+  void nothing_is_lost_or_wrong_on_the_java_engine() {
+    soak(false);
+  }
+
+  private void soak(boolean useNative) {
+    String run = "-Dtroupe.seed=%d -Dtroupe.faults=%d".formatted(seed, faults);
+    System.out.println(run + "; logs and faults.txt are in " + directory);
+    try (HistoryNodes nodes =
+        new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, SETTINGS.formatted(useNative))) {
+      Notebooks notebooks = new Notebooks(directory);
+      nodes.start(HistoryNodes.FOUNDERS);
+      notebooks.awaitWrites(nodes.jvms());
+      suffer(new ShortFaults(nodes, notebooks, directory, seed));
+      nodes.end();
+
+      List<Note> notes = notebooks.all();
+      assertLinearizable(notes);
+      assertProjected(notes, nodes);
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError(run + "; logs and faults.txt are kept in " + directory, e);
+    }
+  }
+
+  private void suffer(ShortFaults adversary) {
+    for (int fault = 1; fault <= faults; fault++) {
+      adversary.next();
+      if (fault % 10 == 0) {
+        System.out.println(fault + " of " + faults + " faults: " + adversary);
+      }
+    }
+    adversary.killAll();
+    adversary.awaitMended();
+  }
+
+  private void assertLinearizable(List<Note> notes) {
+    assertThat(new Findings(notes, List.of()).valuesWithTwoVersions()).isEmpty();
+    assertThat(
+            LinearizabilityChecker.check(
+                new KeyValueMap<>(), FORMAT.read(notes.stream().map(Note::line).toList()), BOUNDS))
+        .isInstanceOf(Linearizable.class);
+    System.out.printf(
+        "%,d answers are linearizable, %,d of them of writes%n",
+        notes.stream().filter(note -> !note.isInvocation()).count(),
+        notes.stream().filter(Note::isWrite).count());
+  }
+
+  private void assertProjected(List<Note> notes, HistoryNodes nodes) {
+    ProjectionCheck check = new ProjectionCheck(notes);
+    for (JvmProcess jvm : nodes.jvms()) {
+      assertThat(check.errorsIn(Projector.read(directory, jvm.name()))).as(jvm.name()).isEmpty();
+      List<Projected> all =
+          Waiting.until(
+              jvm.name() + " has projected every event that is not deleted",
+              PROJECTION_TIMEOUT,
+              () ->
+                  Optional.of(Projector.read(directory, jvm.name()))
+                      .filter(projection -> check.missingIn(projection).isEmpty()));
+      assertThat(check.errorsIn(all)).as(jvm.name()).isEmpty();
+      System.out.printf("%s has projected %,d events%n", jvm.name(), all.size());
+    }
+  }
+}
