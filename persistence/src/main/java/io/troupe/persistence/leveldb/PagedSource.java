@@ -102,7 +102,7 @@ final class PagedSource<E> {
     return FutureConverters.asJava(read)
         .thenCompose(
             page ->
-                page.isEnd() && page.items().isEmpty()
+                page.isEnd() && page.items().isEmpty() && page.last() < to
                     ? isMore.thenCompose(
                         goesOn -> next(goesOn ? page.last() : Long.MAX_VALUE, to, more))
                     : CompletableFuture.completedFuture(

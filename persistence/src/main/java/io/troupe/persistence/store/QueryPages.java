@@ -27,7 +27,7 @@ public final class QueryPages {
   public Supplier<QueryPage<StoredEvent>> events(String persistenceId, long after, long to) {
     Replay replay = new Replay(path, streams.apply(persistenceId), after + 1, to);
     return () -> {
-      QueryPage.Builder<StoredEvent> page = new QueryPage.Builder<>(after);
+      QueryPage.Builder<StoredEvent> page = new QueryPage.Builder<>(replay.beginsAfter());
       replay.run(
           database,
           QueryPage.MAX_ITEMS,

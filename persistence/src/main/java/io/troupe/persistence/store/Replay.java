@@ -31,6 +31,11 @@ final class Replay {
     }
   }
 
+  /** Returns the sequence number before the first that is asked for and not deleted. */
+  long beginsAfter() {
+    return first - 1;
+  }
+
   /** Passes up to {@code max} events to the consumer, until that returns false. */
   void run(Database database, long max, Predicate<EventRecord> consumer) {
     if (first > last || max <= 0) {
