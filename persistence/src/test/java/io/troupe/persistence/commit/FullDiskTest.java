@@ -50,7 +50,8 @@ class FullDiskTest {
     assertThat(ledger.events()).isPositive();
     assertThat(directory.resolve(engine).resolve("db/LOG").toFile().exists())
         .as("whether it was native LevelDB, which keeps a log of what it does")
-        .isEqualTo(engine.equals(KilledWriter.NATIVE));
+        .isEqualTo(
+            engine.equals(KilledWriter.NATIVE) && !"java".equals(System.getenv("TROUPE_LEVELDB")));
     EventStore store = EventStore.open(settings(engine));
     try {
       ledger.assertKept(store, directory.toString());

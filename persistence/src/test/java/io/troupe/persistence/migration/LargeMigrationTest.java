@@ -3,6 +3,7 @@ package io.troupe.persistence.migration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.migration.Migration.Migrated;
@@ -56,6 +57,8 @@ class LargeMigrationTest {
   @ValueSource(booleans = {true, false})
   void a_large_journal_is_migrated_though_attempts_before_were_killed(boolean useNative)
       throws Exception {
+    assumeFalse(
+        useNative && "java".equals(System.getenv("TROUPE_LEVELDB")), "its tables are compressed");
     LargeStockJournal stock =
         LargeStockJournal.of(directory.resolve("old"), MEBIBYTES << (useNative ? 20 : 18));
     Path journal = directory.resolve("journal");

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.fusesource.leveldbjni.JniDBFactory;
+import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 
@@ -77,7 +78,9 @@ public record StockJournal(Path directory) {
   }
 
   void alter(Change change) throws IOException {
-    try (DB db = JniDBFactory.factory.open(old().toFile(), new Options())) {
+    // The Java engine could not migrate a compressed table.
+    Options options = new Options().compressionType(CompressionType.NONE);
+    try (DB db = JniDBFactory.factory.open(old().toFile(), options)) {
       change.to(db);
     }
   }
