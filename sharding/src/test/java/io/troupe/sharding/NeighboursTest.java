@@ -4,13 +4,25 @@ import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.store.ShardedStore;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.HashCodeNoEnvelopeMessageExtractor;
@@ -19,6 +31,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The application may use up what Pekko shares within an ActorSystem; the store goes on. */
 class NeighboursTest {
@@ -56,6 +69,48 @@ class NeighboursTest {
     }
   }
 
+  /** Covers founding, recoveries, messages between nodes, a hand-over and the move of shards. */
+  @Test
+  void entities_answer_while_the_default_and_the_blocking_dispatcher_are_blocked(
+      @TempDir Path directory) throws InterruptedException {
+    String config =
+        """
+        pekko.actor.default-dispatcher.fork-join-executor { parallelism-min = 2, parallelism-max = 2 }
+        own-dispatcher { type = Dispatcher, executor = fork-join-executor }
+        troupe.sharding { shards = 3, replicas = 2 }
+        """;
+    Semaphore end = new Semaphore(0);
+    try (Nodes nodes = new Nodes(directory, 3, config)) {
+      try {
+        connectAll(nodes);
+        for (int node = 0; node < 3; node++) {
+          block(nodes.system(node), DispatcherSelector.defaultDispatcher(), 2, end);
+          block(nodes.system(node), DispatcherSelector.blocking(), 16, end);
+          ReplicatedSharding.get(nodes.system(node))
+              .init(
+                  Account.entity()
+                      .withEntityProps(DispatcherSelector.fromConfig("own-dispatcher")));
+        }
+        assertDeposits(nodes, 1);
+
+        ShardedStore store = ShardedStore.get(nodes.system(0));
+        NodeId leaving = ShardedStore.get(nodes.system(2)).self();
+        get(store.ring().thenCompose(ring -> ring.drain(leaving)));
+        Waiting.until(
+            "no shard on the drained node",
+            Nodes.PATIENCE,
+            () ->
+                store.shardsNow().orElseThrow().all().stream()
+                        .noneMatch(shard -> shard.nodes().contains(leaving))
+                    ? Optional.of(leaving)
+                    : Optional.empty());
+        assertDeposits(nodes, 2);
+      } finally {
+        end.release(1_000);
+      }
+    }
+  }
+
   @Test
   void entities_run_on_the_default_dispatcher_and_extractors_not_on_that_of_consensus() {
     ActorTestKit kit =
@@ -90,5 +145,45 @@ class NeighboursTest {
     } finally {
       kit.shutdownTestKit();
     }
+  }
+
+  /** Artery itself needs the default dispatcher to accept a connection. */
+  private static void connectAll(Nodes nodes) {
+    for (int from = 0; from < 3; from++) {
+      for (int to = 0; to < 3; to++) {
+        ActorSelection there =
+            Adapter.toClassic(nodes.system(from))
+                .actorSelection(nodes.system(to).address() + "/system/cluster");
+        get(there.resolveOne(Nodes.PATIENCE));
+      }
+    }
+  }
+
+  private static void assertDeposits(Nodes nodes, long balance) {
+    for (int account = 0; account < 9; account++) {
+      assertThat(
+              Nodes.ask(
+                  nodes.account(account % 3, "a" + account),
+                  replyTo -> new Account.Deposit(1, replyTo)))
+          .isEqualTo(balance);
+    }
+  }
+
+  /** Takes all threads of a dispatcher until {@code end} has permits. */
+  private static void block(
+      ActorSystem<?> system, DispatcherSelector dispatcher, int threads, Semaphore end)
+      throws InterruptedException {
+    CountDownLatch taken = new CountDownLatch(threads);
+    for (int i = 0; i < threads; i++) {
+      system
+          .dispatchers()
+          .lookup(dispatcher)
+          .execute(
+              () -> {
+                taken.countDown();
+                end.acquireUninterruptibly();
+              });
+    }
+    assertThat(taken.await(30, TimeUnit.SECONDS)).isTrue();
   }
 }
