@@ -37,6 +37,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An actor gives a recovery up and is restarted, and then the answer to that recovery comes. */
 class AbandonedRecoveryTest extends OnJournal {
   private static final int EVENTS = 600;
+
+  /** So a replay takes several pages, and two replays would mix. */
+  private static final int EVENT_BYTES = 2_000;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String NO_SNAPSHOTS = "pekko.persistence.no-snapshot-store";
 
@@ -72,7 +76,7 @@ class AbandonedRecoveryTest extends OnJournal {
 
     @Override
     public byte[] toBinary(Object step) {
-      return ByteBuffer.allocate(Integer.BYTES).putInt(((Step) step).number()).array();
+      return ByteBuffer.allocate(EVENT_BYTES).putInt(((Step) step).number()).array();
     }
 
     @Override
