@@ -96,7 +96,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void publishStatus() {
     link.publish(
         new ReplicaLink.Status(
-            purge.hasWork(),
+            applied > 0 && purge.hasWork(), // without a state, its leader would be asked
             digest.hasChanged(),
             digest.checkpointIndex(),
             digest.checkpointDigest()));
