@@ -62,7 +62,8 @@ public interface Group<C, Q, R> {
 
   /**
    * Reads from this node's replica as it is: possibly old, without asking anyone, even when there
-   * is no leader. The outcome's index says how far the replica had applied.
+   * is no leader. The outcome's index says how far the replica had applied. A replica that
+   * {@linkplain GroupStatus#lacksState lacks its state} asks the leader instead.
    */
   CompletionStage<Outcome<R>> readLocal(Q query);
 

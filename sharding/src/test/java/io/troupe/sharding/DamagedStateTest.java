@@ -8,6 +8,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.store.Shard;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class DamagedStateTest {
   private void damageLeader(boolean useNative) throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, NO_SCAN)) {
       accounts.depositUntilCompacted();
-      int leader = leaderOfFirstShard(accounts);
+      int leader = leaderOf(accounts, accounts.shards(0).get(0));
       NodeId name = accounts.store(leader).self();
       int other = (leader + 1) % StoredAccounts.NODES;
 
@@ -161,18 +162,86 @@ class DamagedStateTest {
     }
   }
 
+  @Test
+  @Tag("soak")
+  void the_only_copy_stays_in_place_and_is_named() throws IOException {
+    try (StoredAccounts accounts =
+        new StoredAccounts(directory, true, SCAN + ", troupe.sharding.replicas = 1")) {
+      accounts.depositUntilCompacted();
+
+      flipBits(accounts.stateOf(0));
+
+      await(
+          "the node names the damage",
+          () -> accounts.problems(0).toString().contains("No other node has these shards"));
+      assertThat(accounts.stateOf(0).resolve("damaged-1")).doesNotExist();
+      assertThat(accounts.shards(0))
+          .filteredOn(Shard::isHere)
+          .isNotEmpty()
+          .allSatisfy(
+              shard -> assertThat(Nodes.get(shard.group().status()).lacksState()).isFalse());
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void a_replica_that_differs_from_the_others_with_sound_files_is_filled_again()
+      throws IOException {
+    try (StoredAccounts accounts =
+        new StoredAccounts(directory, true, "troupe.sharding.state.compare-interval = 3s")) {
+      accounts.depositUntilCompacted();
+      String id = "Account|a7";
+      int leader = leaderOf(accounts, Nodes.get(accounts.store(0).shards()).of(id));
+      int follower = (leader + 1) % StoredAccounts.NODES;
+      Path state = accounts.stateOf(follower);
+      accounts.nodes.stop(follower);
+      deleteKeysWith(id, state);
+
+      accounts.restart(follower, "");
+      accounts.shards(follower);
+      await(
+          "it is outvoted",
+          () -> {
+            Nodes.get(accounts.deposit(leader));
+            return isRefilled(accounts, follower);
+          });
+
+      accounts.assertServed(leader);
+      assertHealed(accounts);
+    }
+  }
+
+  private static void deleteKeysWith(String id, Path state) throws IOException {
+    try (StateDatabase database = StateDatabase.open(state, true, 64 << 10)) {
+      StateDatabase.Changes changes = new StateDatabase.Changes();
+      database.scan(
+          new byte[0],
+          (key, value) -> {
+            if (new String(key, StandardCharsets.ISO_8859_1).contains(id)) {
+              changes.delete(key);
+            }
+            return true;
+          });
+      assertThat(changes.size()).isPositive();
+      database.write(changes);
+      long mark = database.mark();
+      while (!database.isDurable(mark)) {
+        database.write(changes); // until the write buffer is full
+      }
+    }
+  }
+
   private static boolean lacksState(Shard shard) {
     return Nodes.get(
         shard.group().status().handle((now, stopped) -> now != null && now.lacksState()));
   }
 
-  private static int leaderOfFirstShard(StoredAccounts accounts) {
-    Shard first = accounts.shards(0).get(0);
+  private static int leaderOf(StoredAccounts accounts, Shard shard) {
     await(
         "the preferred leader leads",
-        () -> first.leader().equals(Optional.of(first.preferredLeader())));
+        () -> shard.leader().equals(Optional.of(shard.preferredLeader())));
     return IntStream.range(0, StoredAccounts.NODES)
-        .filter(node -> accounts.store(node).self().equals(first.preferredLeader()))
+        .filter(node -> accounts.store(node).self().equals(shard.preferredLeader()))
         .findFirst()
         .orElseThrow();
   }

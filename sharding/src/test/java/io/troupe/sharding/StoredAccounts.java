@@ -115,6 +115,7 @@ final class StoredAccounts implements AutoCloseable {
           return IntStream.range(0, NODES)
               .boxed()
               .flatMap(node -> shards(node).stream())
+              .filter(Shard::isHere)
               .map(shard -> Nodes.get(shard.group().status()))
               .map(GroupStatus::snapshotIndex)
               .allMatch(index -> index > 2 * ACCOUNTS);

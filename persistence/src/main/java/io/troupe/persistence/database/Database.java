@@ -31,6 +31,7 @@ public final class Database implements AutoCloseable {
   private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
   private final RecentEntries recent = new RecentEntries();
   private volatile boolean closed;
+  private volatile long maxSearchedBytes = Long.MAX_VALUE;
 
   /** Writers share it. Guards {@link #compactions}. */
   private final ReentrantReadWriteLock writing = new ReentrantReadWriteLock();
@@ -316,9 +317,16 @@ public final class Database implements AutoCloseable {
     }
   }
 
+  /** Has errors come soon: to name the damaged table in them, only about so many bytes are read. */
+  void searchAtMost(long bytes) {
+    maxSearchedBytes = bytes;
+  }
+
   private String culprit() {
     try {
-      return TableFile.firstDamaged(path).map(table -> ": " + table + " is damaged").orElse("");
+      return TableFile.firstDamaged(path, maxSearchedBytes)
+          .map(table -> ": " + table + " is damaged")
+          .orElse("");
     } catch (IOException | JournalException e) {
       return "";
     }

@@ -18,7 +18,7 @@ final class EngineErrors {
 
   /** Returns whether the engine says that it has read bytes which it did not write. */
   static boolean isCorruption(Throwable error) {
-    return causes(error).anyMatch(cause -> says(cause, "corruption") || says(cause, "checksum"));
+    return causes(error).anyMatch(cause -> says(cause, "corrupt") || says(cause, "checksum"));
   }
 
   /** Returns whether the operating system refused a call, which may succeed later. */

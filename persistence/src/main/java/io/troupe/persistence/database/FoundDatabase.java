@@ -138,8 +138,8 @@ public final class FoundDatabase {
     try {
       db = engine.open(path, options);
     } catch (IOException | RuntimeException e) {
-      throw new IOException(
-          "LevelDB does not open " + path + " (" + e + "); " + JournalDamage.FIX, e);
+      String fix = EngineErrors.isOfDisk(e) ? "check the disk" : JournalDamage.FIX;
+      throw new IOException("LevelDB does not open " + path + " (" + e + "); " + fix, e);
     }
     Database database = new Database(path, db);
     try {

@@ -36,6 +36,9 @@ final class LeveldbStateDatabase implements StateDatabase {
   private static final int MOST_PAUSES = 1_000;
   private static final long WAIT_FOR_TABLE_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** A replica that meets damage still leads while the file is looked for. */
+  private static final long MAX_SEARCHED_BYTES = 32 << 20;
+
   private static final String MARKER = "store";
   private static final String FILES = "db";
   private static final String CUT = "cut";
@@ -56,6 +59,7 @@ final class LeveldbStateDatabase implements StateDatabase {
     this.directory = directory;
     this.database = database;
     this.compactor = new Compactor(database);
+    database.searchAtMost(MAX_SEARCHED_BYTES);
     this.tableScan = new TableScan(database);
   }
 

@@ -48,11 +48,18 @@ final class TableFile {
   /**
    * Returns the first damaged table of a database. Tables that are not in use do not count, since a
    * stop in the middle of a compaction leaves unfinished ones.
+   *
+   * @param maxBytes the search ends after so many
    */
-  static Optional<Path> firstDamaged(Path database) throws IOException {
+  static Optional<Path> firstDamaged(Path database, long maxBytes) throws IOException {
     Map<Long, Path> tables = Manifest.tablesIn(database);
     tables.keySet().retainAll(Manifest.read(Manifest.fileOf(database)).tables().keySet());
+    long bytes = 0;
     for (Path table : tables.values()) {
+      bytes += table.toFile().length();
+      if (bytes > maxBytes) {
+        break;
+      }
       // One that vanishes meanwhile was not damaged.
       if (Files.exists(table) && !isIntact(table)) {
         return Optional.of(table);

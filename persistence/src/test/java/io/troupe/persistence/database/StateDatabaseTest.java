@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.persistence.DataDirectoryException;
+import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Frozen;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -197,6 +199,93 @@ class StateDatabaseTest {
     assertThatExceptionOfType(IllegalArgumentException.class)
         .isThrownBy(() -> Engine.isJavaDemanded("jaba"))
         .withMessageContaining("TROUPE_LEVELDB is \"jaba\": set it to java or native");
+  }
+
+  /** Leaves a closed database whose first entries are in a table. Too few for a compaction. */
+  private void writeTable(boolean useNative) throws IOException {
+    try (StateDatabase database = open(useNative)) {
+      writeUpTo(database, 1, 2);
+      long mark = database.mark();
+      writeUpTo(database, 3, 150);
+      while (!database.isDurable(mark)) {
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+  }
+
+  private static void flipBit(Path table) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+      file.seek(300);
+      int old = file.read();
+      file.seek(300);
+      file.write(old ^ 1);
+    }
+  }
+
+  private static long verifyAll(StateDatabase database) throws IOException {
+    long bytes = 0;
+    for (long next = database.verifyNext(); next > 0; next = database.verifyNext()) {
+      bytes += next;
+    }
+    return bytes;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_bit_that_flips_where_nobody_reads_is_found_by_the_next_scan(boolean useNative)
+      throws IOException {
+    writeTable(useNative);
+    try (StateDatabase database = open(useNative)) {
+      assertThat(verifyAll(database)).isGreaterThanOrEqualTo(Files.size(liveTable()));
+
+      flipBit(liveTable());
+
+      assertThatExceptionOfType(JournalException.Damaged.class)
+          .isThrownBy(() -> verifyAll(database))
+          .withMessageContaining(liveTable().getFileName() + " is damaged");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void damage_that_a_compaction_meets_is_not_taken_for_a_failing_disk(boolean useNative)
+      throws IOException {
+    writeTable(useNative);
+    flipBit(liveTable());
+
+    try (StateDatabase database = open(useNative)) {
+      assertThatExceptionOfType(JournalException.Damaged.class)
+          .isThrownBy(
+              () -> {
+                for (int round = 0; round < 10_000; round++) {
+                  writeUpTo(database, 1, 1);
+                  database.compact(APPLIED, key(Long.MAX_VALUE));
+                  LockSupport.parkNanos(1_000_000);
+                }
+              })
+          .satisfies(
+              damage ->
+                  assertThat(damage.getMessage().toLowerCase(Locale.ROOT)).contains("checksum"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void what_is_set_aside_leaves_an_empty_database_and_can_be_put_back(boolean useNative)
+      throws IOException {
+    Path state = directory.resolve("state");
+    writeTable(useNative);
+
+    StateDatabase.setAside(state, "old");
+    try (StateDatabase database = open(useNative)) {
+      assertThat(numbers(database)).isEmpty();
+    }
+
+    Directories.deleteAll(state.resolve("db"));
+    Files.move(state.resolve("old"), state.resolve("db"));
+    try (StateDatabase database = open(useNative)) {
+      assertThat(numbers(database)).startsWith(1L, 2L);
+    }
   }
 
   @ParameterizedTest
