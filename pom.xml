@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.troupe</groupId>
@@ -12,6 +13,19 @@
   <name>Troupe</name>
   <description>Strongly consistent, replicated actors for Apache Pekko</description>
 
+  <!-- Whoever releases sets the properties release.*; CONTRIBUTING.md says how. -->
+  <url>${release.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${release.scm.url}</url>
+    <connection>${release.scm.connection}</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>${release.developer.name}</name>
+      <email>${release.developer.email}</email>
+    </developer>
+  </developers>
+
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -20,6 +34,7 @@
   </licenses>
 
   <modules>
+    <module>bom</module>
     <module>protocols</module>
     <module>leveldb</module>
     <module>persistence</module>
@@ -67,6 +82,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
+    <!-- The packages of one module that its Javadoc leaves out. -->
+    <javadoc.internalPackages></javadoc.internalPackages>
     <!-- Extra Error Prone flags of one module, e.g. to exclude generated sources. -->
     <errorprone.extra></errorprone.extra>
     <!--
@@ -310,6 +327,30 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <!-- Writes a POM that needs no parent, and has values where this one has properties. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.0</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+          </configuration>
+          <executions>
+            <execution>
+              <id>published-pom</id>
+              <phase>process-resources</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
         </plugin>
@@ -400,7 +441,7 @@
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions>
-                  <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin,org.apache.maven.plugins:maven-deploy-plugin</unCheckedPluginList>
+                  <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
                 </requirePluginVersions>
               </rules>
             </configuration>
@@ -517,6 +558,98 @@
               <environmentVariables>
                 <TROUPE_LEVELDB>java</TROUPE_LEVELDB>
               </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- What is published: with sources, Javadoc and complete POMs; see CONTRIBUTING.md. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>metadata</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>release.url</property>
+                      <message>Set -Drelease.url to the project's home page.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.scm.url</property>
+                      <message>Set -Drelease.scm.url to the page that shows its source.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.scm.connection</property>
+                      <message>Set -Drelease.scm.connection to scm:git: and the URL to clone.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.name</property>
+                      <message>Set -Drelease.developer.name to who answers for the release.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.email</property>
+                      <message>Set -Drelease.developer.email to their address.</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.11.2</version>
+            <configuration>
+              <doclint>all,-missing</doclint>
+              <notimestamp>true</notimestamp>
+              <quiet>true</quiet>
+              <!-- Links to other modules would be made of the home page, which need not have them. -->
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <excludePackageNames>${javadoc.internalPackages}</excludePackageNames>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- No published POM names this one as its parent. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <skip>true</skip>
             </configuration>
           </plugin>
         </plugins>

@@ -15,6 +15,7 @@
   <description>One actor per role: thin shells around the protocols, the gateway, the wire format and the group API.</description>
 
   <properties>
+    <javadoc.internalPackages>io.troupe.actors.common:io.troupe.actors.direct:io.troupe.actors.gateway:io.troupe.actors.node:io.troupe.actors.paxos:io.troupe.actors.replica:io.troupe.actors.wire:io.troupe.actors.wire.proto</javadoc.internalPackages>
     <tests.parallelism>4</tests.parallelism>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>

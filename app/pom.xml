@@ -15,6 +15,9 @@
   <description>A runnable node: replicated accounts and a key-value store, HTTP API, command line, demo.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
     <tests.parallelism>3</tests.parallelism>
     <!-- RealNodesTest, by far the longest, first: the others run beside it. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>

@@ -15,6 +15,9 @@
   <description>Troupe beside its rivals in the same run: one replicated group under load, the journal, the hash ring. Built with -Pbench only.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
     <sofajraft.version>1.4.1</sofajraft.version>
     <jgroups.raft.version>1.1.4.Final</jgroups.raft.version>
     <sofajraft.protobuf.version>3.25.5</sofajraft.protobuf.version>

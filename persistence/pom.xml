@@ -15,6 +15,7 @@
   <description>A LevelDB journal with group commit and a crash-durable snapshot store for Pekko Persistence.</description>
 
   <properties>
+    <javadoc.internalPackages>io.troupe.persistence.commit:io.troupe.persistence.database:io.troupe.persistence.store</javadoc.internalPackages>
     <!-- Tests of what a disk forgets watch all files that their JVM changes. -->
     <tests.concurrent>false</tests.concurrent>
     <surefire.forks>2</surefire.forks>

@@ -15,6 +15,8 @@
   <description>Whole groups under one seed, in one thread and on virtual time. For Troupe's own tests; not published.</description>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
