@@ -132,6 +132,16 @@ public sealed interface Output {
    * complete when its length and checksum are those of the file.
    */
   record StoreSnapshotChunk(SnapshotFile file, long offset, Bytes chunk) implements Output {
+    /** Returns the last entry that the snapshot covers. */
+    public LogPosition position() {
+      return file.position();
+    }
+
+    /** Returns whether this chunk ends the file. */
+    public boolean last() {
+      return offset + chunk.size() == file.lengthBytes();
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.onStoreSnapshotChunk(this);

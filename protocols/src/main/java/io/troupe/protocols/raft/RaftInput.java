@@ -60,6 +60,11 @@ public sealed interface RaftInput {
 
   /** A message of another replica arrived. */
   record Received(NodeId from, RaftHeader header, RaftMessage message) implements RaftInput {
+    /** Returns the sender's incarnation. */
+    public long incarnation() {
+      return header.incarnation();
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.onReceived(this);
@@ -152,6 +157,11 @@ public sealed interface RaftInput {
    */
   record SnapshotChunkStored(SnapshotFile file, long nextOffset, boolean complete)
       implements RaftInput {
+    /** Returns the last entry that the snapshot covers. */
+    public LogPosition position() {
+      return file.position();
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.onSnapshotChunkStored(this);

@@ -229,6 +229,16 @@ public sealed interface RaftMessage {
       }
     }
 
+    /** Returns the last entry that the snapshot covers. */
+    public LogPosition position() {
+      return file.position();
+    }
+
+    /** Returns whether this chunk ends the file. */
+    public boolean last() {
+      return offset + chunk.size() == file.lengthBytes();
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.onInstallSnapshot(this);
