@@ -75,6 +75,12 @@
       <artifactId>guava</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- For programs that move from Pekko's own LevelDB plugin. -->
+      <groupId>org.iq80.leveldb</groupId>
+      <artifactId>leveldb</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

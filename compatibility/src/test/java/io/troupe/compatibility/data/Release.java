@@ -23,13 +23,13 @@ import org.assertj.core.api.Assertions;
  * A released commit: the data that it stored, which is kept in the repository, and its jars, which
  * are built from the git history.
  */
-record Release(String commit, List<Scenario> scenarios) {
+public record Release(String commit, List<Scenario> scenarios) {
   /** The system property that names the directory in which releases are built. */
-  static final String BUILDS = "releases.directory";
+  public static final String BUILDS = "releases.directory";
 
   static final Release FIRST = new Release("468f6c9", List.of(Scenario.JOURNAL, Scenario.GROUPS));
   static final Release LATEST = new Release("58752d80", List.of(Scenario.values()));
-  static final List<Release> ALL = List.of(FIRST, LATEST);
+  public static final List<Release> ALL = List.of(FIRST, LATEST);
 
   private static final Path STORED = Path.of("src/test/resources/stored");
 
@@ -84,7 +84,7 @@ record Release(String commit, List<Scenario> scenarios) {
   }
 
   /** Returns the release's jars and these tests' classes. Builds the release if it is not built. */
-  List<Path> classPath() throws Exception {
+  public List<Path> classPath() throws Exception {
     Path app = build().resolve("app/target");
     List<Path> entries = new ArrayList<>();
     entries.add(placeOf(Release.class));
@@ -101,7 +101,7 @@ record Release(String commit, List<Scenario> scenarios) {
     return entries;
   }
 
-  static List<Path> todaysClassPath() {
+  public static List<Path> todaysClassPath() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .map(Path::of)
         .toList();
@@ -129,12 +129,18 @@ record Release(String commit, List<Scenario> scenarios) {
   /** Runs a program in a JVM of its own. */
   static void runJava(List<Path> classPath, Path log, Class<?> main, Object... arguments)
       throws Exception {
+    runJava(classPath, log, main.getName(), arguments);
+  }
+
+  /** Runs a program whose class is not on the class path of the tests. */
+  public static void runJava(List<Path> classPath, Path log, String main, Object... arguments)
+      throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
     command.add("-cp");
     command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
-    command.add(main.getName());
+    command.add(main);
     Stream.of(arguments).map(Object::toString).forEach(command::add);
     run(Path.of("."), log, command);
   }
