@@ -16,11 +16,14 @@ import java.util.function.LongSupplier;
  * <ul>
  *   <li>the store was never idle;
  *   <li>asks were answered, but none quickly;
+ *   <li>even the quickest answer took longer than in the window before, as in a growing queue;
  *   <li>more than twice as many came as ended;
  *   <li>at the rate of answers, a new ask would wait for longer than its timeout.
  * </ul>
  *
- * <p>Then as many asks are let in as are answered in a quarter of the timeout. Thread-safe.
+ * <p>Then as many asks are let in as are answered in a quarter of the timeout. Entities that were
+ * slower than that before get more: else each window would let in fewer than the one before, and
+ * the bound would never end. Thread-safe.
  */
 final class AskLimit {
   private static final long WINDOW_NANOS = Duration.ofMillis(100).toNanos();
@@ -40,6 +43,7 @@ final class AskLimit {
     private final long startNanos;
     private final long busyPeriod;
     private long fastestNanos = Long.MAX_VALUE;
+    private double tookNanos;
     private int asked;
     private int answered;
     private int timedOut;
@@ -55,6 +59,11 @@ final class AskLimit {
   private final Consumer<Boolean> onOverload;
   private Window window;
   private double answersPerNano;
+  private long fastestBeforeNanos = Long.MAX_VALUE;
+
+  /** The mean time of an answer while about as many asks are answered as come. */
+  private double usualNanos;
+
   private int unanswered;
   private int limit = UNLIMITED;
 
@@ -88,6 +97,7 @@ final class AskLimit {
   synchronized void answered(long tookNanos) {
     unanswered--;
     window.answered++;
+    window.tookNanos += tookNanos;
     window.fastestNanos = Math.min(window.fastestNanos, tookNanos);
   }
 
@@ -114,14 +124,21 @@ final class AskLimit {
           wasBusy
               && ended.answered > 0
               && ended.fastestNanos > Math.min(WINDOW_NANOS, timeoutNanos / 10)
+              && ended.fastestNanos - fastestBeforeNanos > WINDOW_NANOS / 4
               && ended.asked > 2 * (ended.answered + ended.timedOut)
               && unanswered > Math.max(MIN_TO_BEGIN, Math.max(rate, answersPerNano) * timeoutNanos);
       windows = isOverloaded ? windows + 1 : 0;
       isLimited = windows >= WINDOWS_TO_BEGIN;
+      if (ended.answered > 0 && ended.asked <= 1.25 * ended.answered) {
+        usualNanos += (ended.tookNanos / ended.answered - usualNanos) / 8;
+      }
     }
+    fastestBeforeNanos = ended.fastestNanos;
+    double wantedNanos =
+        Math.max(timeoutNanos / 4.0, Math.min(0.75 * timeoutNanos, 1.5 * usualNanos));
     limit =
         isLimited
-            ? (int) Math.min(UNLIMITED - 1, Math.max(MIN_LIMIT, answersPerNano * timeoutNanos / 4))
+            ? (int) Math.min(UNLIMITED - 1, Math.max(MIN_LIMIT, answersPerNano * wantedNanos))
             : UNLIMITED;
     if (isLimited != wasLimited) {
       windows = 0;

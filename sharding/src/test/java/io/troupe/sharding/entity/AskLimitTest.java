@@ -35,6 +35,7 @@ class AskLimitTest {
   private final AskLimit limit = new AskLimit(0, () -> idleMoments, isOverloaded -> {});
   private IntUnaryOperator entityDelay = now -> 0;
   private IntPredicate isDown = now -> false;
+  private boolean isBusyWithOthers;
   private int now;
   private int mostInStore;
 
@@ -64,7 +65,7 @@ class AskLimitTest {
             .computeIfAbsent(now + 1 + entityDelay.applyAsInt(now), at -> new ArrayList<>())
             .add(inStore.remove());
       }
-      idleMoments += inStore.isEmpty() ? 1 : 0;
+      idleMoments += inStore.isEmpty() && !isBusyWithOthers ? 1 : 0;
       for (Ask ask : inEntities.getOrDefault(now, List.of())) {
         if (!ask.hasEnded) {
           ask.hasEnded = true;
@@ -120,6 +121,27 @@ class AskLimitTest {
     entityDelay = now -> 1_000 + now * 7_919 % 3_000;
 
     assertThat(run(20_000, 3, 5_000).refused()).isZero();
+  }
+
+  @Test
+  void nor_are_they_while_other_entities_keep_the_store_busy() {
+    isBusyWithOthers = true;
+    entityDelay = now -> 1_000 + now * 7_919 % 3_000;
+
+    assertThat(run(20_000, 3, 5_000)).extracting(Tally::refused, Tally::timedOut).containsOnly(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1_000, 2_000})
+  void refusals_end_with_the_overload_also_if_entities_are_slow_and_the_store_is_busy(int spread) {
+    isBusyWithOthers = true;
+    entityDelay = now -> 1_500 + now * 7_919 % spread;
+    run(5_000, 2, 5_000);
+    assertThat(run(3_000, 10 * CAPACITY, 5_000).refused()).isPositive();
+
+    run(40_000, 2, 5_000);
+
+    assertThat(run(5_000, 2, 5_000).refused()).isZero();
   }
 
   @Test
