@@ -34,15 +34,22 @@ class GuestQueriesTest {
       Nodes.get(shards.of(cart).write(append(cart, 2_000, 1)));
       Nodes.get(shards.of(longest).write(append(longest, 2, 150_000)));
 
+      ReplicatedReadJournal queries =
+          PersistenceQuery.get(guest)
+              .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
+
       List<Long> numbers =
           Nodes.get(
-              PersistenceQuery.get(guest)
-                  .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+              queries
                   .currentEventsByTag("red", Offset.noOffset())
                   .map(event -> event.sequenceNr())
                   .runWith(Sink.seq(), guest));
 
       assertThat(numbers).hasSize(2_002);
+      assertThat(
+              Nodes.get(
+                  queries.currentEventsByPersistenceId(longest, 1, 2).runWith(Sink.seq(), guest)))
+          .hasSize(2);
     }
   }
 

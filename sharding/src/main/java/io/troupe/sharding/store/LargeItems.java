@@ -1,6 +1,6 @@
 package io.troupe.sharding.store;
 
-import io.troupe.sharding.store.proto.Item;
+import io.troupe.sharding.store.proto.Query;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ final class LargeItems {
   /** The time between two calls of {@link #dropUnused}. */
   static final Duration MAX_IDLE = Duration.ofSeconds(10);
 
-  private record Key(int shard, Item withoutBytes) {}
+  private record Key(int shard, Query ofItem) {}
 
   private final Map<Key, ByteBuffer> values = new HashMap<>();
   private final Set<Key> used = new HashSet<>();
@@ -31,23 +31,23 @@ final class LargeItems {
     this.freeBytes = maxBytes;
   }
 
-  synchronized Optional<ByteBuffer> get(int shard, Item withoutBytes) {
-    Key key = new Key(shard, withoutBytes);
+  synchronized Optional<ByteBuffer> get(int shard, Query ofItem) {
+    Key key = new Key(shard, ofItem);
     Optional<ByteBuffer> value = Optional.ofNullable(values.get(key));
     value.ifPresent(found -> used.add(key));
     return value.map(ByteBuffer::duplicate);
   }
 
-  synchronized void keep(int shard, Item withoutBytes, ByteBuffer value) {
-    Key key = new Key(shard, withoutBytes);
+  synchronized void keep(int shard, Query ofItem, ByteBuffer value) {
+    Key key = new Key(shard, ofItem);
     if (value.remaining() <= freeBytes && values.putIfAbsent(key, value.duplicate()) == null) {
       freeBytes -= value.remaining();
       used.add(key);
     }
   }
 
-  synchronized void drop(int shard, Item withoutBytes) {
-    drop(new Key(shard, withoutBytes));
+  synchronized void drop(int shard, Query ofItem) {
+    drop(new Key(shard, ofItem));
   }
 
   private void drop(Key key) {

@@ -38,10 +38,17 @@ final class PageBuilder {
     this.largeItems = largeItems;
   }
 
+  /** Returns how a query names an item. The query may have the id already, and no room for two. */
+  static Item asContinued(Item item) {
+    return item.toBuilder().clearBytes().clearPersistenceId().build();
+  }
+
   /** Adds the piece that the query asks for, if its item is in memory; returns whether it is. */
   boolean addContinued() {
     Optional<ByteBuffer> value =
-        query.hasContinued() ? largeItems.get(shard, query.getContinued()) : Optional.empty();
+        query.hasContinued()
+            ? largeItems.get(shard, keyOf(query.getContinued()))
+            : Optional.empty();
     value.ifPresent(whole -> addPiece(query.getContinued(), whole));
     return value.isPresent();
   }
@@ -75,14 +82,18 @@ final class PageBuilder {
     int room = Math.max(MIN_PIECE_BYTES, MAX_BYTES - overheadOf(item));
     int length = Math.min(value.remaining() - from, room);
     if (from + length == value.remaining()) {
-      largeItems.drop(shard, item);
-    } else if (query.getContinued().equals(item)) {
-      largeItems.keep(shard, item, value);
+      largeItems.drop(shard, keyOf(item));
+    } else if (query.getContinued().equals(asContinued(item))) {
+      largeItems.keep(shard, keyOf(item), value);
     }
     page.addItems(
         item.toBuilder()
             .setBytes(ByteString.copyFrom(value.slice(value.position() + from, length))));
     bytes = MAX_BYTES;
+  }
+
+  private Query keyOf(Item item) {
+    return query.toBuilder().clearSkip().setContinued(asContinued(item)).build();
   }
 
   private static int overheadOf(ItemOrBuilder item) {

@@ -61,7 +61,7 @@ final class PageRead {
       return CompletableFuture.completedStage(begun);
     }
     Item item = begun.getItems(0);
-    Item continued = item.toBuilder().clearBytes().build();
+    Item continued = PageBuilder.asContinued(item);
     return read(query.toBuilder().setSkip(item.getBytes().size()).setContinued(continued).build())
         .thenCompose(
             next -> {
