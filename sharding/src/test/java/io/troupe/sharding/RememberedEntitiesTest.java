@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.ShardedStore.Shards;
+import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Item;
 import io.troupe.sharding.store.proto.Query;
 import io.troupe.sharding.store.proto.ReadRemembered;
+import io.troupe.sharding.store.proto.Remember;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +38,11 @@ class RememberedEntitiesTest {
   private final List<Start> starts = new CopyOnWriteArrayList<>();
 
   private void init(Nodes nodes) {
-    for (int i = 0; i < 3; i++) {
+    init(nodes, 3);
+  }
+
+  private void init(Nodes nodes, int count) {
+    for (int i = 0; i < count; i++) {
       int node = i;
       ReplicatedSharding.get(nodes.system(node))
           .init(
@@ -108,6 +114,26 @@ class RememberedEntitiesTest {
           "a is forgotten",
           PATIENCE,
           () -> Optional.of(remembered(shard)).filter(List<String>::isEmpty));
+    }
+  }
+
+  @Test
+  void one_that_runs_under_a_new_leader_is_not_forgotten_by_the_old_one() {
+    try (Nodes nodes = new Nodes(directory, 1, REMEMBER)) {
+      init(nodes, 1);
+      ReplicatedSharding.get(nodes.system(0)).entityRefFor(TYPE, "a").tell("begin");
+      awaitStart("a", 0);
+      nodes.stop(0);
+      nodes.restart(0); // term 1 is over
+      init(nodes, 1);
+      awaitStart("a", 1);
+      Shard shard = get(ShardedStore.get(nodes.system(0)).shards()).of(TYPE.name() + "|a");
+      Remember.Builder late =
+          Remember.newBuilder().setType(TYPE.name()).addEntityIds("a").setForget(true).setTerm(1);
+
+      get(shard.write(Command.newBuilder().setRemember(late).build()));
+
+      assertThat(remembered(shard)).containsExactly("a");
     }
   }
 

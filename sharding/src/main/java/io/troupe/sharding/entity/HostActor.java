@@ -151,7 +151,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
     }
     if (setup.lifetimes().areRemembered()) {
       setup.memory().beginRecall();
-      onRecall(new Recall(() -> setup.memory().read("")));
+      onRecall(new Recall(setup.memory()::readFirst));
     }
   }
 

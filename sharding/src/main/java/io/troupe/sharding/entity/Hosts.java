@@ -156,7 +156,7 @@ final class Hosts {
                       place.leadership.term(),
                       tenure,
                       group.group(),
-                      new Memory(group, setup.type()),
+                      new Memory(group, setup.type(), place.leadership.term()),
                       setup.store().hosted(),
                       setup.store().activity(),
                       setup.lifetimes(),

@@ -29,6 +29,7 @@ final class Memory {
 
   private final Shard shard;
   private final String type;
+  private final long term;
   private CompletionStage<Done> last = CompletableFuture.completedStage(Done.getInstance());
 
   /** The entities that were forgotten during a recall, which may still name them. */
@@ -36,7 +37,11 @@ final class Memory {
 
   private int recalls;
 
-  Memory(Shard shard, String type) {
+  /**
+   * @param term in which this node leads the shard
+   */
+  Memory(Shard shard, String type, long term) {
+    this.term = term;
     this.shard = shard;
     this.type = type;
   }
@@ -44,7 +49,9 @@ final class Memory {
   /** Remembers entities; completes when the shard has stored that. */
   CompletionStage<Done> add(Collection<String> entityIds) {
     entityIds.forEach(forgotten::remove);
-    return change(entityIds, false);
+    return entityIds.isEmpty()
+        ? CompletableFuture.completedStage(Done.getInstance())
+        : change(entityIds, false);
   }
 
   CompletionStage<Done> forget(String entityId) {
@@ -70,14 +77,12 @@ final class Memory {
   }
 
   private CompletionStage<Done> change(Collection<String> entityIds, boolean isForgotten) {
-    if (entityIds.isEmpty()) {
-      return CompletableFuture.completedStage(Done.getInstance());
-    }
     Command change =
         Command.newBuilder()
             .setRemember(
                 Remember.newBuilder()
                     .setType(type)
+                    .setTerm(shard.isAtLevel2() ? term : 0)
                     .addAllEntityIds(entityIds)
                     .setForget(isForgotten))
             .build();
@@ -86,6 +91,11 @@ final class Memory {
             .thenCompose(done -> shard.write(change))
             .thenApply(reply -> Done.getInstance());
     return last;
+  }
+
+  /** Returns the first entities, once the shard lets no earlier leader forget any. */
+  CompletionStage<Entities> readFirst() {
+    return shard.isAtLevel2() ? change(List.of(), false).thenCompose(done -> read("")) : read("");
   }
 
   /** Returns the entities behind {@code after}, as many as fit into a message. */

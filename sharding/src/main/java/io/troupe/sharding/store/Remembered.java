@@ -1,5 +1,6 @@
 package io.troupe.sharding.store;
 
+import io.troupe.sharding.store.proto.Refused;
 import io.troupe.sharding.store.proto.Remember;
 import io.troupe.sharding.store.proto.Reply;
 
@@ -13,7 +14,16 @@ final class Remembered {
     this.overlay = overlay;
   }
 
+  /** An earlier leader must not forget an entity that its successor runs. */
   Reply change(Remember change) {
+    if (change.getTerm() > 0) {
+      byte[] key = keys.rememberedInTerm(change.getType());
+      long latest = overlay.get(key).map(value -> value.getLong(0)).orElse(0L);
+      if (change.getTerm() < latest) {
+        return Replies.refused(Refused.Reason.NOT_NEXT, "another node leads the shard by now");
+      }
+      overlay.putLongs(key, change.getTerm());
+    }
     for (String entityId : change.getEntityIdsList()) {
       byte[] key = keys.remembered(change.getType(), entityId);
       if (change.getForget()) {

@@ -120,6 +120,11 @@ record ShardKeys(int shard) {
     return sized('r', type, id.length).put(id).array();
   }
 
+  /** The latest term whose leader has changed or recalled the remembered entities of a type. */
+  byte[] rememberedInTerm(String type) {
+    return ofText('m', type);
+  }
+
   /** Returns the id of the entity that a {@link #remembered} key of {@code type} stands for. */
   String entityIn(byte[] key, String type) {
     int from = remembered(type, "").length;

@@ -92,6 +92,18 @@ class ShardFormatTest {
     requireGolden("shard-level-2.txt", commands);
   }
 
+  @Test
+  void so_does_it_with_the_terms_of_remembered_entities() throws IOException {
+    Command.Builder ofLeader = remember("a", false, "1").toBuilder();
+    ofLeader.getRememberBuilder().setTerm(3);
+    Command.Builder outdated = remember("a", true, "1").toBuilder();
+    outdated.getRememberBuilder().setTerm(2);
+
+    requireGolden(
+        "shard-level-2-remembered.txt",
+        List.of(request(1, 1, 1, ofLeader.build()), request(2, 1, 1, outdated.build())));
+  }
+
   private void requireGolden(String name, List<Command> commands) throws IOException {
     StringBuilder text = new StringBuilder();
     try (OneShard shard = new OneShard(directory, 7)) {
