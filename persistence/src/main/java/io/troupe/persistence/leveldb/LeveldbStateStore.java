@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.ObjectCodec;
+import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Serialized;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.persistence.store.EventStore;
@@ -12,6 +13,8 @@ import io.troupe.persistence.store.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -46,6 +49,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   private final Leases.Lease<?, EventStore> lease;
   private final ObjectCodec codec;
   private final ExecutionContext reads;
+  private final Pending pending;
 
   LeveldbStateStore(ExtendedActorSystem system, Config config, String path) {
     Settings.rejectUnknownKeys(config, path, IDENTIFIER);
@@ -58,6 +62,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
     }
     this.codec = new ObjectCodec(system);
     this.reads = system.dispatchers().lookup(config.getString("read-dispatcher"));
+    this.pending = new Pending(reads::execute);
   }
 
   /**
@@ -67,7 +72,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   @Override
   public CompletionStage<GetObjectResult<Object>> getObject(String persistenceId) {
     return FutureConverters.asJava(
-        Futures.future(this::store, reads)
+        inTurn(persistenceId, this::store)
             .flatMap(
                 store -> store.pending().map(durable -> result(store.read(persistenceId)), reads),
                 reads));
@@ -93,6 +98,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   public CompletionStage<Done> upsertObject(
       String persistenceId, long revision, Object value, String tag) {
     return done(
+        persistenceId,
         () ->
             store()
                 .write(
@@ -108,12 +114,13 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   @Override
   @Deprecated
   public CompletionStage<Done> deleteObject(String persistenceId) {
-    return done(() -> store().delete(persistenceId, System.currentTimeMillis()));
+    return done(persistenceId, () -> store().delete(persistenceId, System.currentTimeMillis()));
   }
 
   @Override
   public CompletionStage<Done> deleteObject(String persistenceId, long revision) {
     return done(
+        persistenceId,
         () ->
             store()
                 .write(
@@ -136,10 +143,22 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
    * Starts a change on the dispatcher for reads, since it may read the stored revision from the
    * disk.
    */
-  private CompletionStage<Done> done(Change change) {
+  private CompletionStage<Done> done(String persistenceId, Change change) {
     return FutureConverters.asJava(
-        Futures.future(change::start, reads)
+        inTurn(persistenceId, change::start)
             .flatMap(durable -> durable, reads)
             .map(durable -> Done.getInstance(), ExecutionContext.parasitic$.MODULE$));
+  }
+
+  /**
+   * Runs a step on the dispatcher for reads, after the earlier ones of its persistence id. A {@code
+   * DurableStateBehavior} does not wait for its deletion, which nothing may overtake.
+   */
+  private <T> Future<T> inTurn(String persistenceId, Callable<T> step) {
+    ExecutionContext here = ExecutionContext.parasitic$.MODULE$;
+    return FutureConverters.asScala(
+            pending.after(
+                persistenceId, () -> CompletableFuture.completedStage(Futures.future(step, here))))
+        .flatMap(result -> result, here);
   }
 }

@@ -214,4 +214,19 @@ public abstract class DurableStateContract {
 
     assertThat(get(store.getObject(id)).value()).isEmpty();
   }
+
+  /** A {@code DurableStateBehavior} does not wait for its deletion, and may start again at once. */
+  @Test
+  void a_state_that_is_still_being_deleted_does_not_come_back() throws Exception {
+    for (int round = 0; round < 3; round++) {
+      get(store.upsertObject(id, 3 * round + 1, "old", ""));
+      store.upsertObject(id, 3 * round + 2, "large".repeat(40_000), "");
+      store.deleteObject(id, 3 * round + 3);
+
+      GetObjectResult<Object> recovered = get(store.getObject(id));
+
+      assertThat(recovered.revision()).isEqualTo(3 * round + 3);
+      assertThat(recovered.value()).isEmpty();
+    }
+  }
 }

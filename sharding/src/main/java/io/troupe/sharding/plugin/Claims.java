@@ -1,5 +1,6 @@
 package io.troupe.sharding.plugin;
 
+import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.Shard;
 import io.troupe.sharding.store.proto.Claim;

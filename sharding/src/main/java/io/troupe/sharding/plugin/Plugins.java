@@ -8,18 +8,25 @@ import io.troupe.sharding.store.proto.Query;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import scala.concurrent.AwaitPermission$;
+import scala.concurrent.BlockContext$;
 
 /** The Pekko extension with what the plugins of one ActorSystem share. Thread-safe. */
 final class Plugins implements Extension {
   /** Runs the plugins, and users' serializers and event adapters. */
   private static final String DISPATCHER = "troupe.sharding.plugin-dispatcher";
+
+  /** Serializers of snapshots and states that may have a thread of their own at a time. */
+  private static final int MAX_EXTRA_THREADS = 32;
 
   private static final ExtensionId<Plugins> ID =
       new ExtensionId<>() {
@@ -32,6 +39,7 @@ final class Plugins implements Extension {
   private final ShardedStore store;
   private final Executor executor;
   private final Recoveries recoveries = new Recoveries();
+  private final Semaphore extraThreads = new Semaphore(MAX_EXTRA_THREADS);
   private final Claims claims;
 
   private Plugins(ActorSystem<?> system) {
@@ -51,6 +59,18 @@ final class Plugins implements Extension {
   /** Returns where users' code runs. No thread that consensus needs may run it. */
   Executor executor() {
     return executor;
+  }
+
+  /** Runs a serializer, and lets the dispatcher start another thread for the other actors. */
+  <T> T mayTakeLong(Supplier<T> serializer) {
+    if (!extraThreads.tryAcquire()) {
+      return serializer.get();
+    }
+    try {
+      return BlockContext$.MODULE$.current().blockOn(serializer::get, AwaitPermission$.MODULE$);
+    } finally {
+      extraThreads.release();
+    }
   }
 
   Recoveries recoveries() {

@@ -2,6 +2,7 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.proto.Append;

@@ -3,6 +3,7 @@ package io.troupe.sharding.plugin;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.proto.Command;
@@ -22,8 +23,6 @@ import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.PartialFunction;
-import scala.concurrent.AwaitPermission$;
-import scala.concurrent.BlockContext$;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
@@ -100,12 +99,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
         page ->
             page.getItemsList().stream()
                 .findFirst()
-                .map(item -> mayTakeLong(() -> decode(persistenceId, item))));
-  }
-
-  /** Lets the dispatcher start another thread meanwhile, for the other actors. */
-  private static <T> T mayTakeLong(Supplier<T> serializer) {
-    return BlockContext$.MODULE$.current().blockOn(serializer::get, AwaitPermission$.MODULE$);
+                .map(item -> plugins.mayTakeLong(() -> decode(persistenceId, item))));
   }
 
   private SelectedSnapshot decode(String persistenceId, Item item) {
@@ -126,7 +120,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
-    return write(metadata.persistenceId(), () -> mayTakeLong(() -> save(metadata, state)));
+    return write(metadata.persistenceId(), () -> plugins.mayTakeLong(() -> save(metadata, state)));
   }
 
   private Command.Builder save(SnapshotMetadata metadata, Object state) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.plugin;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.store.HostTerm;
 import io.troupe.sharding.store.proto.ChangeState;
@@ -39,30 +40,45 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
 
   private final Plugins plugins;
   private final Pending pending;
+
+  /** Only the changes among what is pending: reads wait for them, and not for each other. */
+  private final Pending changes;
+
   private final Objects objects;
 
   ReplicatedStateStore(ExtendedActorSystem system, Config config, String path) {
     Settings.rejectUnknownKeys(config, path, IDENTIFIER);
     this.plugins = Plugins.get(system);
     this.pending = new Pending(plugins.executor());
+    this.changes = new Pending(plugins.executor());
     this.objects = new Objects(system);
   }
 
-  /** The newest state, after all changes that were confirmed; revision 0 if there never was one. */
+  /**
+   * Returns the newest state, after all changes that were confirmed or that this ActorSystem has
+   * under way; revision 0 if there never was one.
+   */
   @Override
   public CompletionStage<GetObjectResult<Object>> getObject(String persistenceId) {
     plugins.store().hosted().reads(persistenceId);
     Optional<HostTerm> entity = plugins.store().hosted().termOf(persistenceId);
+    // An actor does not wait for its deletion, and its next incarnation must see it.
+    CompletionStage<Done> changed =
+        changes.after(persistenceId, () -> CompletableFuture.completedStage(Done.getInstance()));
+    CompletionStage<?> claimed =
+        entity.isEmpty()
+            ? changed
+            : changed.thenCompose(
+                done -> plugins.claims().take(persistenceId, entity, () -> false));
     // Changes wait for this read. Else its result could reach a later incarnation of the actor,
     // after that one has changed the state.
     return pending.beside(
-        persistenceId,
-        entity.isEmpty()
-            ? read(persistenceId)
-            : plugins
-                .claims()
-                .take(persistenceId, entity, () -> false)
-                .thenCompose(taken -> read(persistenceId)));
+        persistenceId, forCaller(claimed.thenCompose(done -> read(persistenceId))));
+  }
+
+  /** Callers attach their code, which must not run on a thread of consensus. */
+  private <T> CompletionStage<T> forCaller(CompletionStage<T> result) {
+    return result.whenCompleteAsync((value, failure) -> {}, plugins.executor());
   }
 
   private CompletionStage<GetObjectResult<Object>> read(String persistenceId) {
@@ -72,7 +88,7 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
         page ->
             page.getItemsList().stream()
                 .findFirst()
-                .map(this::decode)
+                .map(item -> plugins.mayTakeLong(() -> decode(item)))
                 .orElseGet(() -> new GetObjectResult<>(Optional.empty(), 0)));
   }
 
@@ -149,8 +165,8 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
   private CompletionStage<Done> write(ChangeState.Builder change) {
     String id = change.getPersistenceId();
     Optional<HostTerm> entity = plugins.store().hosted().termOf(id);
-    return pending
-        .after(
+    CompletionStage<Done> written =
+        pending.after(
             id,
             () ->
                 plugins
@@ -159,7 +175,7 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
                     .thenApply(
                         fence -> change.setTerm(fence.term()).setTermShard(fence.termShard()))
                     .thenCompose(
-                        fenced -> plugins.write(id, Command.newBuilder().setChangeState(fenced))))
-        .whenCompleteAsync((done, failure) -> {}, plugins.executor()); // callers attach their code
+                        fenced -> plugins.write(id, Command.newBuilder().setChangeState(fenced))));
+    return changes.beside(id, forCaller(written));
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.plugin;
 
+import static io.troupe.persistence.contract.Streams.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -20,6 +21,8 @@ import org.apache.pekko.persistence.SaveSnapshotSuccess;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
+import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.serialization.JSerializer;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Test;
@@ -112,6 +115,41 @@ class SlowSerializerTest extends OnJournal {
             .toList();
     requireOthersGoOnBeside(ids.size());
     loading.forEach(it -> it.expectMsgClass(TIMEOUT, SnapshotProtocol.LoadSnapshotResult.class));
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // Pekko's registry knows no more
+  void others_go_on_while_more_states_than_there_are_threads_are_read()
+      throws InterruptedException {
+    DurableStateUpdateStore<Object> states =
+        DurableStateStoreRegistry.get(journal.system())
+            .getDurableStateStoreFor(DurableStateUpdateStore.class, "");
+    int count = 20;
+    MAY_END.release();
+    get(states.upsertObject(id, 1, new Slow(), ""));
+    BEGUN.acquire();
+
+    var reading = IntStream.range(0, count).mapToObj(reader -> states.getObject(id)).toList();
+    requireOthersGoOnBeside(count);
+
+    reading.forEach(state -> assertThat(get(state).value()).contains(new Slow()));
+  }
+
+  @Test
+  void many_slow_snapshots_do_not_get_a_thread_each() throws InterruptedException {
+    int count = 100;
+    List<TestKit> saving =
+        IntStream.range(0, count)
+            .mapToObj(number -> new SnapshotMetadata(id + number, 1, 0))
+            .map(it -> snapshotStore(new SnapshotProtocol.SaveSnapshot(it, new Slow())))
+            .toList();
+
+    boolean allRunAtOnce = BEGUN.tryAcquire(count, 1, TimeUnit.SECONDS);
+    MAY_END.release(count);
+    saving.forEach(probe -> probe.expectMsgClass(TIMEOUT, SaveSnapshotSuccess.class));
+    BEGUN.drainPermits();
+
+    assertThat(allRunAtOnce).isFalse();
   }
 
   @Test

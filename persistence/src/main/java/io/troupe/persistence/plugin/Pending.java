@@ -1,4 +1,4 @@
-package io.troupe.sharding.plugin;
+package io.troupe.persistence.plugin;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -9,22 +9,22 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
- * Has the requests of each persistence id follow one another, as those to a group that wait at the
- * same time may take effect in any order. Thread-safe.
+ * Has the requests of each persistence id follow one another, as those that wait at the same time
+ * may take effect in any order. Thread-safe.
  */
-final class Pending {
+public final class Pending {
   private final Map<String, CompletableFuture<Done>> last = new ConcurrentHashMap<>();
   private final Executor executor;
 
   /**
    * @param executor makes the requests, which may run users' serializers
    */
-  Pending(Executor executor) {
+  public Pending(Executor executor) {
     this.executor = executor;
   }
 
   /** Makes a request when all before it have ended, however they have. */
-  <T> CompletionStage<T> after(String persistenceId, Supplier<CompletionStage<T>> request) {
+  public <T> CompletionStage<T> after(String persistenceId, Supplier<CompletionStage<T>> request) {
     CompletableFuture<Done> ended = new CompletableFuture<>();
     CompletionStage<T> result =
         enqueue(persistenceId, ended).thenComposeAsync(done -> request.get(), executor);
@@ -33,7 +33,7 @@ final class Pending {
   }
 
   /** Has later requests wait for one that did not wait itself. */
-  <T> CompletionStage<T> beside(String persistenceId, CompletionStage<T> request) {
+  public <T> CompletionStage<T> beside(String persistenceId, CompletionStage<T> request) {
     after(persistenceId, () -> request);
     return request;
   }
