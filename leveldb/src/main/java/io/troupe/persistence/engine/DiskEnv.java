@@ -25,7 +25,7 @@ import org.iq80.leveldb.fileenv.JavaFile;
 import org.iq80.leveldb.util.Slice;
 
 /**
- * How the Java engine reads and writes files. The port's own ways do not fit: it maps files into
+ * Reads and writes the files of the Java engine. The port's own ways do not fit: it maps files into
  * memory, where a full disk is no {@link IOException}, or else does not notice a partial write, and
  * fails a read when the reader is interrupted.
  */

@@ -1,5 +1,5 @@
 /**
- * What Troupe needs of a LevelDB engine, and the engine in pure Java. Internal.
+ * The interface of a LevelDB engine, and the engine in pure Java. Internal.
  *
  * <p>The build moves the port's classes to other packages, so no public signature here names one.
  */

@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>the store was never idle;
- *   <li>asks were answered, but none quickly;
- *   <li>even the quickest answer took longer than in the window before, as in a growing queue;
- *   <li>more than twice as many came as ended;
- *   <li>at the rate of answers, a new ask would wait for longer than its timeout.
+ *   <li>at the rate of answers, a new ask would wait for longer than its timeout;
+ *   <li>either the queue grows fast: twice as many asks came as ended, and the quickest answer took
+ *       a tenth of the timeout, and longer than in the window before;
+ *   <li>or it has grown slowly: even the quickest answer took three quarters of the timeout.
  * </ul>
  *
  * <p>Then as many asks are let in as are answered in a quarter of the timeout. Entities that were
@@ -38,7 +38,7 @@ final class AskLimit {
 
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
-  /** What has happened since a moment. */
+  /** The counts of one window. */
   private static final class Window {
     private final long startNanos;
     private final long busyPeriod;
@@ -117,16 +117,21 @@ final class AskLimit {
     boolean isLimited;
     if (wasLimited) {
       int length = (int) Math.min(WINDOWS_TO_END, lengthNanos / WINDOW_NANOS);
-      windows = wasBusy && ended.refused > 0 ? 0 : windows + length;
+      boolean goesOn = ended.refused > 0 || ended.asked > 1.1 * ended.answered;
+      windows = wasBusy && goesOn ? 0 : windows + length;
       isLimited = windows < WINDOWS_TO_END;
     } else {
+      boolean growsFast =
+          ended.asked > 2 * (ended.answered + ended.timedOut)
+              && ended.fastestNanos > timeoutNanos / 10
+              && ended.fastestNanos - fastestBeforeNanos > WINDOW_NANOS / 4;
+      boolean hasGrown =
+          ended.asked > 1.1 * ended.answered && ended.fastestNanos > timeoutNanos / 4 * 3;
       boolean isOverloaded =
           wasBusy
               && ended.answered > 0
-              && ended.fastestNanos > Math.min(WINDOW_NANOS, timeoutNanos / 10)
-              && ended.fastestNanos - fastestBeforeNanos > WINDOW_NANOS / 4
-              && ended.asked > 2 * (ended.answered + ended.timedOut)
-              && unanswered > Math.max(MIN_TO_BEGIN, Math.max(rate, answersPerNano) * timeoutNanos);
+              && unanswered > Math.max(MIN_TO_BEGIN, Math.max(rate, answersPerNano) * timeoutNanos)
+              && (growsFast || hasGrown);
       windows = isOverloaded ? windows + 1 : 0;
       isLimited = windows >= WINDOWS_TO_BEGIN;
       if (ended.answered > 0 && ended.asked <= 1.25 * ended.answered) {

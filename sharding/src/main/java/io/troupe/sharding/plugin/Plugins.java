@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -105,10 +106,14 @@ final class Plugins implements Extension {
   }
 
   /** Reads a page, and decodes it where users' code runs. */
-  <T> CompletionStage<T> read(String persistenceId, Query.Builder query, Function<Page, T> decode) {
+  <T> CompletionStage<T> read(
+      String persistenceId,
+      Query.Builder query,
+      BooleanSupplier isAbandoned,
+      Function<Page, T> decode) {
     Query built = query.build();
     return shardOf(persistenceId)
-        .thenCompose(shard -> shard.read(built))
+        .thenCompose(shard -> shard.read(built, isAbandoned))
         .thenApplyAsync(decode, executor);
   }
 }

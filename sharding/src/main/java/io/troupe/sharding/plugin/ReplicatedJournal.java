@@ -141,12 +141,17 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   @Override
   public Future<Void> doAsyncReplayMessages(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
-    return Answers.nothing(replay(persistenceId, from, to, max, replay));
+    return Answers.nothing(replay(persistenceId, from, to, max, replay, () -> false));
   }
 
   /** Ends with a failure if the consumer throws. */
   private CompletionStage<Done> replay(
-      String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
+      String id,
+      long from,
+      long to,
+      long max,
+      Consumer<PersistentRepr> replay,
+      BooleanSupplier isAbandoned) {
     if (max <= 0 || from > to || to <= 0) {
       return CompletableFuture.completedStage(Done.getInstance());
     }
@@ -160,6 +165,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
         .read(
             id,
             Query.newBuilder().setEvents(which),
+            isAbandoned,
             page -> {
               page.getItemsList().stream()
                   .limit(max)
@@ -171,7 +177,13 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
               int count = page.getItemsCount();
               return page.getIsEnd()
                   ? CompletableFuture.completedStage(Done.getInstance())
-                  : replay(id, page.getItems(count - 1).getNumber() + 1, to, max - count, replay);
+                  : replay(
+                      id,
+                      page.getItems(count - 1).getNumber() + 1,
+                      to,
+                      max - count,
+                      replay,
+                      isAbandoned);
             });
   }
 
@@ -207,7 +219,8 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
                           request.from(),
                           Math.min(request.to(), highest),
                           request.max(),
-                          this::send)
+                          this::send,
+                          begun.recovery()::isAbandoned)
                       .thenApply(done -> highest))
           .thenApply(
               highest -> {

@@ -200,7 +200,8 @@ public final class ReplicatedReadJournal
         .shards()
         .thenCompose(
             shards -> shards.of(persistenceId).read(events(persistenceId, sequenceNr, sequenceNr)))
-        .thenApplyAsync(page -> page.getItemsList().stream().findFirst(), executor);
+        .thenApply(page -> page.getItemsList().stream().findFirst())
+        .whenCompleteAsync((found, failure) -> {}, executor); // callers attach their code
   }
 
   /**
@@ -310,8 +311,8 @@ public final class ReplicatedReadJournal
     return store
         .shards()
         .thenCompose(shards -> shards.of(persistenceId).newest(persistenceId, 0))
-        .thenApplyAsync(
-            reply -> Optional.of(Answers.newest(reply)).filter(number -> number > 0), executor);
+        .thenApply(reply -> Optional.of(Answers.newest(reply)).filter(number -> number > 0))
+        .whenCompleteAsync((found, failure) -> {}, executor); // callers attach their code
   }
 
   private <T> Source<T, NotUsed> withShards(Function<Shards, Source<T, NotUsed>> query) {

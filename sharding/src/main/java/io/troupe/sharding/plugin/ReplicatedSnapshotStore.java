@@ -16,6 +16,7 @@ import io.troupe.sharding.store.proto.SaveSnapshot;
 import io.troupe.sharding.store.proto.Snapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -68,7 +69,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
         .take(id, HostTerm.of(actor.path()), recovery::isAbandoned)
         .thenCompose(
             taken ->
-                read(id, load.limited())
+                read(id, load.limited(), recovery::isAbandoned)
                     .thenAccept(
                         found ->
                             recovery.tell(
@@ -86,16 +87,17 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
-    return FutureConverters.asScala(read(persistenceId, criteria));
+    return FutureConverters.asScala(read(persistenceId, criteria, () -> false));
   }
 
   private CompletionStage<Optional<SelectedSnapshot>> read(
-      String persistenceId, SnapshotSelectionCriteria criteria) {
+      String persistenceId, SnapshotSelectionCriteria criteria, BooleanSupplier isAbandoned) {
     ReadSnapshot.Builder which =
         ReadSnapshot.newBuilder().setPersistenceId(persistenceId).setCriteria(encoded(criteria));
     return plugins.read(
         persistenceId,
         Query.newBuilder().setSnapshot(which),
+        isAbandoned,
         page ->
             page.getItemsList().stream()
                 .findFirst()

@@ -85,6 +85,7 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
     return plugins.read(
         persistenceId,
         Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(persistenceId)),
+        () -> false,
         page ->
             page.getItemsList().stream()
                 .findFirst()

@@ -1,8 +1,8 @@
 package io.troupe.sharding.store;
 
 /**
- * What a shard's {@link ShardMachine} and the rest of its node tell each other. It lives as long as
- * the node. Thread-safe.
+ * Connects a shard's {@link ShardMachine} with the rest of its node. It lives as long as the node.
+ * Thread-safe.
  */
 final class ReplicaLink {
   /**

@@ -16,10 +16,12 @@ import io.troupe.sharding.store.proto.Reply;
 import io.troupe.sharding.store.proto.Request;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -39,7 +41,7 @@ public final class Shard {
   static final int LEVEL_OF_REQUESTS = 2;
 
   /**
-   * What all shards of a node share.
+   * The parts that all shards of a node share.
    *
    * @param host the random id of this run of the ActorSystem
    * @param uploadBytes bounds the writes that are larger than a message
@@ -176,6 +178,19 @@ public final class Shard {
    */
   public CompletionStage<Page> read(Query query) {
     return page(query, group::read);
+  }
+
+  /**
+   * Reads as {@link #read(Query)} does, but fails once nobody waits any more. So a large item that
+   * is not needed makes room for others.
+   */
+  public CompletionStage<Page> read(Query query, BooleanSupplier isAbandoned) {
+    return page(
+        query,
+        next ->
+            isAbandoned.getAsBoolean()
+                ? CompletableFuture.failedFuture(new CancellationException("nobody waits for it"))
+                : group.read(next));
   }
 
   /** Other nodes hold the shard from now on. */

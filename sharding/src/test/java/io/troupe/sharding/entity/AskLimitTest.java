@@ -101,6 +101,24 @@ class AskLimitTest {
     assertThat(run(1_000, 2, timeout)).isEqualTo(new Tally(2_000, 0, 0));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {6, 8, 10, 15})
+  void in_a_mild_overload_that_lasts_the_capacity_is_answered_in_time(int asksPerMilli) {
+    run(40_000, asksPerMilli, 3_000);
+
+    assertThat(run(10_000, asksPerMilli, 3_000).answered()).isGreaterThan(9_000 * CAPACITY);
+  }
+
+  @Test
+  void a_burst_with_a_long_timeout_is_not_refused_while_its_first_answers_are_slow() {
+    isDown = now -> now < 3_000 && now % 50 > 0;
+
+    Tally burst = run(2_000, 20, 30_000);
+    Tally rest = run(20_000, 0, 30_000);
+
+    assertThat(burst.answered() + rest.answered()).isEqualTo(40_000);
+  }
+
   @Test
   void a_burst_that_can_be_answered_within_its_timeout_is_not_refused() {
     assertThat(run(1_000, 100, 30_000).refused()).isZero();
