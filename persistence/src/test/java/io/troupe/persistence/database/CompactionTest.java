@@ -13,11 +13,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactionTest {
   private static final int VALUE_BYTES = 4000;
@@ -65,6 +68,38 @@ class CompactionTest {
       List<byte[]> left = new ArrayList<>();
       database.scan(new byte[0], (key, value) -> left.add(key));
       assertThat(left).containsExactly(key(0), key(entries - 1));
+    }
+  }
+
+  /** The tables of these writes fit between the two groups of tables that are being merged. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void writes_into_a_gap_of_a_range_that_is_being_compacted_are_all_kept(boolean useNative)
+      throws IOException {
+    int edge = 150;
+    int far = 1_000_000;
+    try (Database database =
+        FoundDatabase.create(directory.resolve("db"), DatabaseOptions.of(useNative, 64 << 10))) {
+      for (int first : new int[] {0, far, 0, far}) {
+        Puts puts = new Puts();
+        IntStream.range(first, first + edge).forEach(n -> puts.put(key(n), new byte[VALUE_BYTES]));
+        database.write(List.of(puts));
+        database.makeTable();
+      }
+
+      CompletableFuture<?> compaction =
+          CompletableFuture.runAsync(() -> database.compact(key(0), key(2 * far)));
+      int next = edge;
+      while (!compaction.isDone() && next < edge + 100) {
+        database.write(List.of(new Puts().put(key(next++), new byte[70_000])));
+      }
+      compaction.join();
+      database.write(List.of(new Puts().put(key(next++), new byte[1])));
+
+      for (int number = 0; number < next; number++) {
+        assertThat(database.get(key(number))).as("key %d", number).isNotNull();
+      }
+      assertThat(database.get(key(far))).isNotNull();
     }
   }
 
