@@ -139,15 +139,19 @@ final class AskLimit {
       }
     }
     fastestBeforeNanos = ended.fastestNanos;
-    double wantedNanos =
-        Math.max(timeoutNanos / 4.0, Math.min(0.75 * timeoutNanos, 1.5 * usualNanos));
-    limit =
-        isLimited
-            ? (int) Math.min(UNLIMITED - 1, Math.max(MIN_LIMIT, answersPerNano * wantedNanos))
-            : UNLIMITED;
+    limit = isLimited ? nextLimit(ended, timeoutNanos) : UNLIMITED;
     if (isLimited != wasLimited) {
       windows = 0;
       onOverload.accept(isLimited);
     }
+  }
+
+  /** The bound falls only while answers are too slow: else they are few because it is low. */
+  private int nextLimit(Window ended, long timeoutNanos) {
+    double wantedNanos =
+        Math.max(timeoutNanos / 4.0, Math.min(0.75 * timeoutNanos, 1.5 * usualNanos));
+    int wanted = (int) Math.min(UNLIMITED - 1, Math.max(MIN_LIMIT, answersPerNano * wantedNanos));
+    boolean isTooSlow = ended.timedOut > 0 || ended.tookNanos > wantedNanos * ended.answered;
+    return isTooSlow || limit == UNLIMITED ? wanted : Math.max(limit, wanted);
   }
 }
