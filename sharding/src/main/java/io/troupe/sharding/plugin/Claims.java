@@ -10,6 +10,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import org.apache.pekko.Done;
 
 /**
  * Takes over persistence ids for the actors of this ActorSystem that begin to recover. From then on
@@ -26,10 +27,28 @@ final class Claims {
 
   private final Plugins plugins;
   private final Pending pending;
+  private final Pending deletions;
 
   Claims(Plugins plugins) {
     this.plugins = plugins;
     this.pending = new Pending(plugins.executor());
+    this.deletions = new Pending(plugins.executor());
+  }
+
+  /** Takes note of a deletion of events or snapshots that was just asked for, and returns it. */
+  CompletionStage<Done> noteDeletion(String persistenceId, CompletionStage<Done> deletion) {
+    return deletions.beside(persistenceId, deletion);
+  }
+
+  /**
+   * Completes when the deletions that were asked for until now have ended. A claim must wait for
+   * that: while another ActorSystem has the id the shard refuses them, but after the claim they
+   * would delete what that one has written. Call this when the actor asks, not later, or the claim
+   * may wait for a deletion that waits for the claim.
+   */
+  CompletionStage<Done> afterDeletions(String persistenceId) {
+    return deletions.after(
+        persistenceId, () -> CompletableFuture.completedStage(Done.getInstance()));
   }
 
   /**

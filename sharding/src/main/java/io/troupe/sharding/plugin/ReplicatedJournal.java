@@ -109,10 +109,11 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
             .setPersistenceId(persistenceId)
             .setTo(toSequenceNr)
             .setHost(plugins.store().host());
-    return Answers.nothing(
+    CompletionStage<Done> deleted =
         pending.after(
             persistenceId,
-            () -> plugins.write(persistenceId, Command.newBuilder().setDeleteEvents(delete))));
+            () -> plugins.write(persistenceId, Command.newBuilder().setDeleteEvents(delete)));
+    return Answers.nothing(plugins.claims().noteDeletion(persistenceId, deleted));
   }
 
   /** Takes the persistence id over, as every recovery does. */
@@ -128,13 +129,17 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
    */
   private CompletionStage<Long> highest(
       String id, long snapshotClaim, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+    Claims claims = plugins.claims();
+    CompletionStage<Done> deleted = claims.afterDeletions(id);
     return pending.after(
         id,
         () -> {
           appends.forgetRejected(id);
           return snapshotClaim != 0
-              ? plugins.claims().confirm(id, snapshotClaim)
-              : plugins.claims().take(id, entity, isAbandoned).thenApply(Claims.Taken::newest);
+              ? claims.confirm(id, snapshotClaim)
+              : deleted
+                  .thenCompose(done -> claims.take(id, entity, isAbandoned))
+                  .thenApply(Claims.Taken::newest);
         });
   }
 

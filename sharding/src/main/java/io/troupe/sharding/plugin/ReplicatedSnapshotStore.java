@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
@@ -64,9 +65,10 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
       recovery.tell(RecoveryMessages.loaded(load, Optional.empty()));
       return;
     }
-    plugins
-        .claims()
-        .take(id, HostTerm.of(actor.path()), recovery::isAbandoned)
+    Claims claims = plugins.claims();
+    claims
+        .afterDeletions(id)
+        .thenCompose(done -> claims.take(id, HostTerm.of(actor.path()), recovery::isAbandoned))
         .thenCompose(
             taken ->
                 read(id, load.limited(), recovery::isAbandoned)
@@ -122,7 +124,8 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
-    return write(metadata.persistenceId(), () -> plugins.mayTakeLong(() -> save(metadata, state)));
+    return Answers.nothing(
+        write(metadata.persistenceId(), () -> plugins.mayTakeLong(() -> save(metadata, state))));
   }
 
   private Command.Builder save(SnapshotMetadata metadata, Object state) {
@@ -159,20 +162,21 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   }
 
   private Future<Void> delete(String persistenceId, Criteria.Builder criteria) {
-    return write(
-        persistenceId,
-        () ->
-            Command.newBuilder()
-                .setDeleteSnapshots(
-                    DeleteSnapshots.newBuilder()
-                        .setPersistenceId(persistenceId)
-                        .setCriteria(criteria)
-                        .setHost(plugins.store().host())));
+    CompletionStage<Done> deleted =
+        write(
+            persistenceId,
+            () ->
+                Command.newBuilder()
+                    .setDeleteSnapshots(
+                        DeleteSnapshots.newBuilder()
+                            .setPersistenceId(persistenceId)
+                            .setCriteria(criteria)
+                            .setHost(plugins.store().host())));
+    return Answers.nothing(plugins.claims().noteDeletion(persistenceId, deleted));
   }
 
-  private Future<Void> write(String persistenceId, Supplier<Command.Builder> command) {
-    return Answers.nothing(
-        pending.after(persistenceId, () -> plugins.write(persistenceId, command.get())));
+  private CompletionStage<Done> write(String persistenceId, Supplier<Command.Builder> command) {
+    return pending.after(persistenceId, () -> plugins.write(persistenceId, command.get()));
   }
 
   private static Criteria.Builder encoded(SnapshotSelectionCriteria criteria) {
