@@ -213,6 +213,11 @@ final class ActorNode<P> implements FaultyNode {
     return parts.disk().states().entries();
   }
 
+  /** Returns that database, for its faults. */
+  SimulatedStates stateDisk() {
+    return parts.disk().states();
+  }
+
   @Override
   public FaultyDisk disk() {
     return parts.disk();

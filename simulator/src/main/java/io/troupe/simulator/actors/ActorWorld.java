@@ -289,7 +289,17 @@ abstract class ActorWorld<P> implements FaultyWorld {
     if (message instanceof Hello hello) {
       incarnations.put(from, hello.incarnation());
     }
-    network.send(from, to, new Parcel(sender.system(), path, message, ++parcels));
+    post(from, to, new Parcel(sender.system(), path, message, ++parcels));
+  }
+
+  /** Gives a parcel to the network. */
+  void post(NodeId from, NodeId to, Parcel parcel) {
+    network.send(from, to, parcel);
+  }
+
+  /** Returns by how much the time of day on a node is ahead of the usual one. */
+  Duration timeOfDayAhead(NodeId node) {
+    return Duration.ZERO;
   }
 
   private final class Delivery implements SimulatedNetwork.Receiver<Parcel> {

@@ -6,6 +6,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -53,7 +54,8 @@ final class Links implements Surroundings {
 
   @Override
   public long currentTimeMillis() {
-    return TIME_OF_DAY_MILLIS + Duration.ofNanos(world.time().nowNanos()).toMillis();
+    Duration now = world.timeOfDayAhead(parts.id()).plusNanos(world.time().nowNanos());
+    return TIME_OF_DAY_MILLIS + now.toMillis();
   }
 
   @Override
@@ -94,8 +96,9 @@ final class Links implements Surroundings {
   }
 
   @Override
-  public StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes) {
-    return disk.states();
+  public StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes)
+      throws IOException {
+    return disk.openStates();
   }
 
   @Override

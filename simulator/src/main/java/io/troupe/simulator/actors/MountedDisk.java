@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.persistence.database.StateDatabase;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +16,7 @@ import org.apache.pekko.persistence.PersistentRepr;
 final class MountedDisk extends Setup {
   private final NodeDisk disk;
   private StateDatabase states;
+  private boolean wasOpened;
   private boolean isOver;
 
   MountedDisk(NodeDisk disk) {
@@ -38,16 +40,19 @@ final class MountedDisk extends Setup {
     return disk.of(persistenceId);
   }
 
-  /** Returns the states of the node's groups. */
-  StateDatabase states() {
+  /** Opens the states of the node's groups, for the first time or again. */
+  StateDatabase openStates() throws IOException {
+    if (wasOpened && !isOver) {
+      states = disk.states().openAgain();
+    }
+    wasOpened = true;
     return states;
   }
 
   /** Gives the node an empty database for its states. No copy of the last one is kept. */
   void emptyStates() {
     if (!isOver) {
-      disk.states().wipe();
-      states = disk.states().open();
+      disk.states().setAside();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.actors.wire.ClientRequest;
 import io.troupe.actors.wire.Envelope;
 import io.troupe.actors.wire.RaftItem;
 import io.troupe.protocols.Bytes;
@@ -69,6 +70,16 @@ final class Parcel {
   private boolean mayArriveAgain() {
     return message instanceof Envelope envelope
         && envelope.items().stream().allMatch(item -> item instanceof RaftItem);
+  }
+
+  /** Returns whether it carries a client's write to a leader. */
+  boolean hasWrite() {
+    return message instanceof Envelope envelope
+        && envelope.items().stream()
+            .anyMatch(
+                item ->
+                    item instanceof ClientRequest request
+                        && request.kind() == ClientRequest.Kind.WRITE);
   }
 
   /** Returns what sort of message it is. */

@@ -1,10 +1,12 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Visitor;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.VirtualTime;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -36,6 +39,13 @@ final class SimulatedStates {
   private long written;
   private boolean isFlushing;
   private int life;
+  private boolean failsWrites;
+  private boolean failsReads;
+
+  /** One in so many keys cannot be read; 0 if there is no damage. */
+  private int oneDamagedIn;
+
+  private Consumer<StoreCase> onCase = what -> {};
 
   SimulatedStates(VirtualTime time, RandomGenerator random) {
     this.time = time;
@@ -94,9 +104,13 @@ final class SimulatedStates {
   }
 
   /** The visitor may change entries that it has seen. */
-  private static void scan(NavigableMap<byte[], byte[]> entries, byte[] from, Visitor visitor) {
+  private void scan(NavigableMap<byte[], byte[]> entries, byte[] from, Visitor visitor) {
     Map.Entry<byte[], byte[]> next = entries.ceilingEntry(from);
-    while (next != null && visitor.visit(next.getKey(), readOnly(next.getValue()))) {
+    while (next != null) {
+      requireReadable(next.getKey());
+      if (!visitor.visit(next.getKey(), readOnly(next.getValue()))) {
+        return;
+      }
       next = entries.higherEntry(next.getKey());
     }
   }
@@ -106,12 +120,74 @@ final class SimulatedStates {
     return new Opened();
   }
 
+  /** Returns the database after its process has closed it. Some of the young changes are lost. */
+  StateDatabase openAgain() throws IOException {
+    if (failsWrites) {
+      throw new IOException("the simulated disk fails");
+    }
+    onCase.accept(StoreCase.STATE_DATABASE_OPENED_AGAIN);
+    crash(Loss.SUFFIX);
+    return new Opened();
+  }
+
+  /**
+   * The disk fails until it is mended.
+   *
+   * @param counter is told what comes of it
+   */
+  void fail(boolean alsoReads, Consumer<StoreCase> counter) {
+    failsWrites = true;
+    failsReads = alsoReads;
+    onCase = counter;
+  }
+
+  void mend() {
+    failsWrites = false;
+    failsReads = false;
+  }
+
+  private JournalException failure() {
+    onCase.accept(StoreCase.STATE_DATABASE_FAILED);
+    return new JournalException.Unavailable("the simulated disk fails");
+  }
+
+  /**
+   * One in {@code keys} entries cannot be read any more, until the database is replaced.
+   *
+   * @param counter is told what comes of it
+   */
+  void damage(int keys, Consumer<StoreCase> counter) {
+    oneDamagedIn = keys;
+    onCase = counter;
+  }
+
+  /** An empty database takes the place of this one. */
+  void setAside() {
+    onCase.accept(StoreCase.DAMAGED_DATABASE_REPLACED);
+    wipe();
+  }
+
+  private void requireReadable(byte[] key) {
+    if (failsReads) {
+      throw failure();
+    } else if (oneDamagedIn > 0 && Math.floorMod(Arrays.hashCode(key), oneDamagedIn) == 0) {
+      onCase.accept(StoreCase.DAMAGE_MET);
+      throw new JournalException.Damaged("a simulated table is damaged");
+    }
+  }
+
   private final class Opened implements StateDatabase {
     private final int openedIn = life;
 
+    /** After one failed write LevelDB takes no other, until it is opened again. */
+    private boolean hasFailed;
+
     @Override
     public void write(Changes changes) {
-      if (life == openedIn) {
+      hasFailed |= failsWrites;
+      if (hasFailed) {
+        throw failure();
+      } else if (life == openedIn) {
         SimulatedStates.this.write(changes);
       }
     }
@@ -123,12 +199,13 @@ final class SimulatedStates {
 
     @Override
     public Optional<ByteBuffer> get(byte[] key) {
+      requireReadable(key);
       return Optional.ofNullable(current.get(key)).map(SimulatedStates::readOnly);
     }
 
     @Override
     public void scan(byte[] from, Visitor visitor) {
-      SimulatedStates.scan(current, from, visitor);
+      SimulatedStates.this.scan(current, from, visitor);
     }
 
     @Override
@@ -138,7 +215,7 @@ final class SimulatedStates {
       return new Frozen() {
         @Override
         public void scan(byte[] from, Visitor visitor) {
-          SimulatedStates.scan(now, from, visitor);
+          SimulatedStates.this.scan(now, from, visitor);
         }
 
         @Override
@@ -182,6 +259,7 @@ final class SimulatedStates {
 
   /** Deletes everything. */
   void wipe() {
+    oneDamagedIn = 0;
     durable.clear();
     restart();
   }

@@ -2,15 +2,21 @@ package io.troupe.simulator.actors;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Loads Troupe once more, with a planted bug. */
 final class MutantLoader extends ClassLoader {
   private static final String OURS = "io.troupe.";
 
-  private final OmittedCall bug;
-  private boolean isPlanted;
+  private final List<OmittedCall> bug;
+  private final Set<OmittedCall> planted = new HashSet<>();
 
-  MutantLoader(OmittedCall bug) {
+  /**
+   * @param bug one call, or several if the code has more than one guard against it
+   */
+  MutantLoader(List<OmittedCall> bug) {
     super(MutantLoader.class.getClassLoader());
     this.bug = bug;
   }
@@ -22,7 +28,7 @@ final class MutantLoader extends ClassLoader {
             loadClass(MutantRun.class.getName())
                 .getDeclaredMethod(method, long.class)
                 .invoke(null, seed);
-    if (!found.isEmpty() && !isPlanted) {
+    if (!found.isEmpty() && !planted.containsAll(bug)) {
       throw new IllegalStateException("there is no such call: " + bug + "; yet " + found);
     }
     return found;
@@ -45,9 +51,11 @@ final class MutantLoader extends ClassLoader {
         throw new ClassNotFoundException(name);
       }
       byte[] code = in.readAllBytes();
-      if (name.endsWith("." + bug.inClass())) {
-        code = bug.plant(code);
-        isPlanted = true;
+      for (OmittedCall call : bug) {
+        if (name.endsWith("." + call.inClass())) {
+          code = call.plant(code);
+          planted.add(call);
+        }
       }
       return defineClass(name, code, 0, code.length);
     } catch (IOException e) {

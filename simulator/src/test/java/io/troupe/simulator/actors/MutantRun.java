@@ -20,6 +20,11 @@ public final class MutantRun {
     return violationOf(() -> EntitySimulation.run(EntityScenario.draw(recipe)));
   }
 
+  /** Returns what a run of the store's plugins through long outages finds, or an empty string. */
+  public static String violationOfPlugins(long seed) {
+    return violationOf(() -> StoreSimulation.run(StoreScenario.draw(Recipe.of(seed))));
+  }
+
   /** Returns what a run of a group that moves finds, of the protocol alone; or an empty string. */
   public static String violationOfMembers(long seed) {
     RaftScenario scenario = RaftScenario.draw(seed);

@@ -3,6 +3,7 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,35 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfEntities", 3, 60, "I29");
   }
 
+  @Test
+  void a_replay_that_reaches_the_next_incarnation_is_found() throws ReflectiveOperationException {
+    List<OmittedCall> bug =
+        List.of(
+            new OmittedCall("Recoveries", "abandon", "ifPresent"),
+            new OmittedCall("Recoveries", "beginReplay", "mayMislead"),
+            new OmittedCall("ReplicatedJournal$Replay", "send", "requireAwaited"),
+            new OmittedCall("ReplicatedJournal$Replay", "start", "requireAwaited"));
+    requireFound(bug, "violationOfPlugins", 1, 100, "I3[23]");
+  }
+
+  @Test
+  void a_late_deletion_that_deletes_newer_data_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Shard", "write", "isAtLevel2");
+    requireFound(bug, "violationOfPlugins", 8, 30, "I3[23]");
+  }
+
+  @Test
+  void a_state_database_that_is_never_opened_again_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("ShardDatabase", "guarded", "fail");
+    requireFound(bug, "violationOfPlugins", 11, 30, "L8");
+  }
+
+  @Test
+  void a_held_request_that_never_ends_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Retries$Held", "fail", "completeExceptionally");
+    requireFound(bug, "violationOfPlugins", 2, 30, "L2");
+  }
+
   static Stream<Arguments> inRoutes() {
     return Stream.of(
         arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 1),
@@ -141,13 +171,19 @@ class PlantedBugsTest {
     requireFound(bug, run, firstSeed, seeds, ".+");
   }
 
+  private static void requireFound(
+      OmittedCall bug, String run, int firstSeed, int seeds, String invariant)
+      throws ReflectiveOperationException {
+    requireFound(List.of(bug), run, firstSeed, seeds, invariant);
+  }
+
   /**
    * Tries {@code seeds} seeds from the first on, by a method of {@link MutantRun}.
    *
    * @param invariant a pattern for the name of the invariant that must be violated
    */
   private static void requireFound(
-      OmittedCall bug, String run, int firstSeed, int seeds, String invariant)
+      List<OmittedCall> bug, String run, int firstSeed, int seeds, String invariant)
       throws ReflectiveOperationException {
     MutantLoader mutant = new MutantLoader(bug);
     String wanted = "(?s)" + invariant + ": .*";

@@ -1,0 +1,102 @@
+package io.troupe.simulator.actors;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * The events of one persistence id as its writers know them. Checks that none that was acknowledged
+ * is lost (I32), and that what is read back is what was written (I33).
+ */
+final class EventHistory {
+  /** An event: its sequence number, and the number in its payload. */
+  record Event(long sequenceNr, long id) {}
+
+  private final String name;
+  private final BiConsumer<String, String> fail;
+  private final Set<Event> attempted = new HashSet<>();
+
+  /** The ids of the events that were acknowledged or read back, by sequence number. */
+  private final TreeMap<Long, Long> stored = new TreeMap<>();
+
+  private long highestAttempted;
+  private long mayBeDeletedTo;
+  private long deletedTo;
+
+  /**
+   * @param fail takes the invariant that is violated, and the finding
+   */
+  EventHistory(String name, BiConsumer<String, String> fail) {
+    this.name = name;
+    this.fail = fail;
+  }
+
+  /** Returns the highest sequence number that is known to be stored. */
+  long highest() {
+    return stored.isEmpty() ? 0 : stored.lastKey();
+  }
+
+  void attempted(Event event) {
+    attempted.add(event);
+    highestAttempted = Math.max(highestAttempted, event.sequenceNr());
+  }
+
+  /** An event was acknowledged, or read back. */
+  void stored(Event event) {
+    Long before = stored.putIfAbsent(event.sequenceNr(), event.id());
+    if (!attempted.contains(event)) {
+      fail.accept("I33", name + " has " + event + ", which nobody wrote with that number");
+    } else if (before != null && before != event.id()) {
+      fail.accept("I32", name + " has " + event + " in the place of event " + before);
+    }
+  }
+
+  /**
+   * A deletion is asked for. It cannot mean events that are written later.
+   *
+   * @return what to pass to {@link #deleted} when it is acknowledged
+   */
+  long deleting(long toSequenceNr) {
+    mayBeDeletedTo = Math.max(mayBeDeletedTo, Math.min(toSequenceNr, highestAttempted));
+    return Math.min(toSequenceNr, highest());
+  }
+
+  void deleted(long toSequenceNr) {
+    deletedTo = Math.max(deletedTo, toSequenceNr);
+  }
+
+  /**
+   * An actor has recovered.
+   *
+   * @param after the sequence number of its snapshot, or 0
+   * @param last the sequence number that it goes on from
+   * @param atLeast what {@link #highest} was when it began to recover
+   */
+  void recovered(long after, List<Event> events, long last, long atLeast) {
+    long first = last - events.size() + 1;
+    for (int i = 0; i < events.size(); i++) {
+      if (events.get(i).sequenceNr() != first + i || first <= after) {
+        fail.accept(
+            "I33", name + " recovers to number " + last + " with " + describe(after, events));
+        return;
+      }
+      stored(events.get(i));
+    }
+    if (last < atLeast) {
+      fail.accept("I32", name + " recovers to number " + last + ", but " + atLeast + " is stored");
+    } else if (first - 1 > Math.max(after, mayBeDeletedTo)) {
+      fail.accept(
+          "I32",
+          "%s recovers to number %d with %s, but only those up to %d were to be deleted"
+              .formatted(name, last, describe(after, events), mayBeDeletedTo));
+    } else if (!events.isEmpty() && first <= deletedTo) {
+      fail.accept("I33", name + " recovers event " + first + ", which was deleted");
+    }
+  }
+
+  private static String describe(long after, List<Event> events) {
+    return events.size() + " events after " + (after == 0 ? "no snapshot" : "snapshot " + after);
+  }
+}

@@ -1,0 +1,88 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.SimulatedNetwork;
+import java.time.Duration;
+import java.util.List;
+
+/** A fault of a {@link StoreSimulation}, as data. Nodes are named by their place, from 0. */
+sealed interface StoreFault {
+  /** Lets the fault begin, and returns what ends it. */
+  Runnable strike(StoreSimulation world);
+
+  /** Nodes stand still. */
+  record Paused(List<Integer> nodes) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      nodes.forEach(node -> world.all().get(node).pause());
+      return () -> nodes.forEach(node -> world.all().get(node).resume());
+    }
+  }
+
+  /** Nodes can reach nobody, not even each other. */
+  record Isolated(List<Integer> nodes) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      List<NodeId> ids = nodes.stream().map(world.nodes()::get).toList();
+      SimulatedNetwork.Block block =
+          new SimulatedNetwork.Block((from, to) -> ids.contains(from) || ids.contains(to));
+      world.network().cut(block);
+      return () -> world.network().mend(block);
+    }
+  }
+
+  /** Nodes die, and are started again at the end. One node at least is left. */
+  record Crashed(List<Integer> nodes, Loss loss) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      nodes.forEach(node -> world.all().get(node).crash(loss));
+      return () -> nodes.forEach(node -> world.all().get(node).restart());
+    }
+  }
+
+  /** The journals of nodes take no writes. */
+  record JournalsFail(List<Integer> nodes) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      nodes.forEach(node -> world.all().get(node).disk().fill());
+      return () -> nodes.forEach(node -> world.all().get(node).disk().free());
+    }
+  }
+
+  /** The state databases of nodes take no writes and cannot be opened; maybe reads fail, too. */
+  record StatesFail(List<Integer> nodes, boolean alsoReads) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      nodes.forEach(node -> world.all().get(node).stateDisk().fail(alsoReads, world::count));
+      return () -> nodes.forEach(node -> world.all().get(node).stateDisk().mend());
+    }
+  }
+
+  /** The state databases of nodes are damaged. That does not end by itself. */
+  record StatesDamaged(List<Integer> nodes, int oneKeyIn) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      nodes.forEach(node -> world.all().get(node).stateDisk().damage(oneKeyIn, world::count));
+      return () -> {};
+    }
+  }
+
+  /** Some requests to leaders wait in a buffer, also beyond the end of the fault. */
+  record LateRequests(int percent, Duration longest) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      world.delayRequests(percent, longest);
+      return () -> world.delayRequests(0, longest);
+    }
+  }
+
+  /** The time of day on a node leaps, and leaps back at the end. */
+  record WrongTimeOfDay(int node, Duration error) implements StoreFault {
+    @Override
+    public Runnable strike(StoreSimulation world) {
+      world.setTimeOfDayError(node, error);
+      return () -> world.setTimeOfDayError(node, Duration.ZERO);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.troupe.simulator.actors;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.Recipe;
+import io.troupe.simulator.Seed;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * All that determines a {@link StoreSimulation}: a few outages, one after the other. Many outlast
+ * Pekko's {@code recovery-event-timeout} or the store's {@code hold-timeout}, which keep their
+ * defaults.
+ */
+public final class StoreScenario {
+  private static final int OUTAGES = 3;
+
+  /**
+   * Faults that begin and end together.
+   *
+   * @param relocates whether all actors are started anew just before, so that it meets recoveries
+   * @param delay between that and the faults
+   * @param relocations how often they are started anew while it lasts
+   */
+  record Outage(
+      boolean relocates,
+      Duration delay,
+      Duration length,
+      int relocations,
+      List<StoreFault> faults) {}
+
+  private final Recipe recipe;
+  private final RandomGenerator random;
+  private final RandomGenerator damageRandom;
+  private final int nodes;
+
+  /** Each shard has a replica elsewhere. */
+  private final List<Integer> mayBeDamaged;
+
+  private final String settings;
+  private final List<Outage> outages;
+
+  private StoreScenario(Recipe recipe) {
+    this.recipe = recipe;
+    this.random = new Seed(recipe.seed()).stream("shape");
+    this.nodes = 3 + random.nextInt(2);
+    this.damageRandom = new Seed(recipe.seed()).stream("damage");
+    this.mayBeDamaged = damageRandom.ints(2, 0, nodes).distinct().sorted().boxed().toList();
+    this.settings = drawSettings();
+    List<Outage> all = IntStream.range(0, OUTAGES).mapToObj(number -> drawOutage()).toList();
+    this.outages = recipe.faults().map(kept -> kept.stream().map(all::get).toList()).orElse(all);
+  }
+
+  /** Returns the scenario of a recipe, of which the seed and the {@code faults} count. */
+  public static StoreScenario draw(Recipe recipe) {
+    return new StoreScenario(recipe);
+  }
+
+  Recipe recipe() {
+    return recipe;
+  }
+
+  int nodes() {
+    return nodes;
+  }
+
+  Config settings() {
+    return ConfigFactory.parseString(settings);
+  }
+
+  List<Outage> outages() {
+    return outages;
+  }
+
+  /** Of four nodes, one lacks each shard. */
+  private String drawSettings() {
+    return """
+    troupe.client.request-timeout = 2s
+    troupe.sharding { founding-nodes = [%s], shards = 2 }
+    troupe.sharding.raft { leases = %s, snapshot-after-bytes = %dKiB, retained-bytes = %dKiB }
+    """
+        .formatted(
+            nodes == 3 ? "n1, n2, n3" : "n1, n2, n3, n4",
+            random.nextInt(4) > 0,
+            16 << random.nextInt(6),
+            16 << random.nextInt(6));
+  }
+
+  private Outage drawOutage() {
+    List<StoreFault> faults = new ArrayList<>();
+    Duration length = drawLength();
+    switch (random.nextInt(10)) {
+      case 0, 1 -> faults.add(new StoreFault.Paused(someNodes(nodes - 1)));
+      case 2, 3 -> faults.add(new StoreFault.Isolated(someNodes(nodes)));
+      case 4 -> faults.add(new StoreFault.Crashed(someNodes(nodes - 1), drawLoss()));
+      case 5 -> faults.add(new StoreFault.StatesFail(someNodes(nodes), random.nextBoolean()));
+      case 6 -> {
+        List<Integer> some = someNodes(nodes);
+        faults.add(new StoreFault.JournalsFail(some));
+        if (random.nextBoolean()) {
+          faults.add(new StoreFault.StatesFail(some, false));
+        }
+      }
+      default -> length = seconds(5, 20);
+    }
+    if (faults.isEmpty() || random.nextInt(4) == 0) {
+      faults.add(new StoreFault.LateRequests(10 + random.nextInt(30), seconds(4, 40)));
+    }
+    if (damageRandom.nextInt(5) == 0) {
+      faults.add(new StoreFault.StatesDamaged(mayBeDamaged, 1 << damageRandom.nextInt(7)));
+    }
+    if (random.nextInt(4) == 0) {
+      Duration error = random.nextBoolean() ? seconds(-5, 5) : seconds(-86_400, 86_400);
+      faults.add(new StoreFault.WrongTimeOfDay(random.nextInt(nodes), error));
+    }
+    Duration delay = Duration.ofNanos(random.nextLong(1_000_000L << random.nextInt(2, 6)));
+    return new Outage(
+        random.nextInt(3) > 0,
+        delay,
+        length,
+        random.nextBoolean() ? 0 : 1 + random.nextInt(3),
+        faults);
+  }
+
+  private Duration drawLength() {
+    return switch (random.nextInt(3)) {
+      case 0 -> seconds(1, 8);
+      case 1 -> seconds(29, 40);
+      default -> seconds(58, 75);
+    };
+  }
+
+  private Duration seconds(int from, int to) {
+    return Duration.ofMillis(random.nextLong(from * 1_000L, to * 1_000L));
+  }
+
+  private Loss drawLoss() {
+    return List.of(Loss.values()).get(random.nextInt(Loss.values().length));
+  }
+
+  /** Mostly draws as many as are allowed, since the others would serve. */
+  private List<Integer> someNodes(int most) {
+    int count = random.nextInt(3) > 0 ? most : 1 + random.nextInt(most);
+    List<Integer> all = new ArrayList<>(IntStream.range(0, nodes).boxed().toList());
+    while (all.size() > count) {
+      all.remove(random.nextInt(all.size()));
+    }
+    return all;
+  }
+
+  @Override
+  public String toString() {
+    return "scenario %s\n%s%s"
+        .formatted(
+            recipe,
+            settings,
+            outages.stream().map(Outage::toString).collect(Collectors.joining("\n")));
+  }
+}

@@ -1,0 +1,278 @@
+package io.troupe.simulator.actors;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.protocols.Frame;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.store.ShardedStore;
+import io.troupe.simulator.FaultPlan;
+import io.troupe.simulator.InvariantViolation;
+import io.troupe.simulator.Seed;
+import io.troupe.simulator.actors.StoreScenario.Outage;
+import io.troupe.simulator.actors.TypedWriter.Kind;
+import io.troupe.simulator.group.SimulationResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+
+/**
+ * One run of the store's plugins for Pekko Persistence, through long outages. Persistent actors and
+ * a durable state are written, deleted and recovered on any node, and a projection reads along;
+ * each {@link StoreClient} checks what it gets (I32 to I34). Within ten seconds of the end of an
+ * outage every shard must take writes from every node (L8), and then all clients must go on (L2).
+ * No process is restarted for that.
+ *
+ * <p>{@link EntitySimulation} has the short faults in quick succession, and shards that move.
+ */
+public final class StoreSimulation extends ActorWorld<NodeId> {
+  private static final Duration FOUNDING = Duration.ofSeconds(4);
+  private static final Duration SERVES_AGAIN = Duration.ofSeconds(10);
+  private static final long BETWEEN_STEPS_NANOS = Duration.ofMillis(300).toNanos();
+
+  /** Keeps the time of day positive when it leaps back. */
+  private static final Duration AGE = Duration.ofDays(20_000);
+
+  private final StoreScenario scenario;
+  private final RandomGenerator random;
+  private final ShardChecks checks = new ShardChecks(this::fail);
+  private final List<StoreClient> clients = new ArrayList<>();
+  private final TypedWriter entity;
+  private final TagReader projection;
+  private final Map<NodeId, Duration> clockErrors = new HashMap<>();
+  private int latePercent;
+  private Duration longestDelay = Duration.ZERO;
+  private int lateRequests;
+  private boolean isWriting = true;
+  private long lastId;
+
+  private StoreSimulation(StoreScenario scenario, Optional<Appendable> traceSink) {
+    super(
+        new Setup(
+            "StoreSimulationTest",
+            scenario.recipe(),
+            scenario,
+            scenario.nodes(),
+            new GroupId("shard-0"),
+            FOUNDING.toNanos(),
+            FaultPlan.calm(),
+            scenario
+                .settings()
+                .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
+        traceSink);
+    this.scenario = scenario;
+    Seed seed = new Seed(scenario.recipe().seed());
+    this.random = seed.stream("store");
+    Map<String, EventHistory> tagged = new HashMap<>();
+    for (String id : List.of("a", "b", "c")) {
+      Kind kind = id.equals("c") ? Kind.WITHOUT_SNAPSHOT_STORE : Kind.PLAIN;
+      TypedWriter writer = new TypedWriter(this, id, kind, seed.stream("plain " + id));
+      tagged.put(writer.name(), writer.history());
+      clients.add(writer);
+      clients.add(new ClassicWriter(this, "classic-" + id, seed.stream("classic " + id)));
+    }
+    this.entity = new TypedWriter(this, "entity", Kind.ENTITY, seed.stream("entity"));
+    this.projection = new TagReader(this, tagged, seed.stream("projection"));
+    clients.add(new TypedWriter(this, "retaining", Kind.WITH_RETENTION, seed.stream("retaining")));
+    clients.add(new StateWriter(this, "state", seed.stream("state")));
+    clients.add(entity);
+    clients.add(projection);
+  }
+
+  /**
+   * Runs {@code scenario}. Its coverage counts each {@link StoreCase} under its name.
+   *
+   * @throws InvariantViolation with the run's report
+   */
+  public static SimulationResult run(StoreScenario scenario) {
+    return new StoreSimulation(scenario, Optional.empty()).run();
+  }
+
+  /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
+  public static SimulationResult run(StoreScenario scenario, Appendable sink) {
+    return new StoreSimulation(scenario, Optional.of(sink)).run();
+  }
+
+  @Override
+  NodeId start(NodeId node, ActorSystem<?> system) {
+    int life = node(node).lives();
+    ReplicatedSharding.get(system)
+        .init(
+            Entity.of(
+                TypedWriter.TYPE,
+                context ->
+                    isOver(node, life)
+                        ? Behaviors.stopped()
+                        : entity.create(NodeProcess.of(node(node)))));
+    return node;
+  }
+
+  @Override
+  void begin() {
+    clients.forEach(this::keepBusy);
+  }
+
+  private void keepBusy(StoreClient client) {
+    if (isWriting || client == projection) {
+      client.step();
+    }
+    time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), () -> keepBusy(client));
+  }
+
+  @Override
+  void renew(ActorNode<NodeId> node) {}
+
+  @Override
+  void committed(GroupId group, NodeId node, List<Frame> frames) {
+    frames.forEach(frame -> checks.committed(node, group, frame));
+  }
+
+  /** The store was founded without faults. Now the outages come. */
+  @Override
+  void recover() {
+    for (Outage outage : scenario.outages()) {
+      pass(Duration.ofMillis(1_000 + random.nextInt(3_000)));
+      if (outage.relocates()) {
+        clients.forEach(StoreClient::relocate);
+      }
+      pass(outage.delay());
+      trace().record("-", "fault", outage);
+      List<Runnable> ends = outage.faults().stream().map(fault -> fault.strike(this)).toList();
+      for (int i = 0; i < outage.relocations(); i++) {
+        time()
+            .after(
+                random.nextLong(outage.length().toNanos()),
+                () -> clients.forEach(StoreClient::relocate));
+      }
+      pass(outage.length());
+      trace().record("-", "heal", outage);
+      ends.forEach(Runnable::run);
+      requireAllShardsServe();
+      requireAllClientsGoOn();
+    }
+    await("requests are still on their way", () -> lateRequests == 0);
+    clients.forEach(StoreClient::relocate);
+    requireAllClientsGoOn();
+    isWriting = false;
+    await("the projection does not get all events", projection::hasAll);
+  }
+
+  /** L8. */
+  private void requireAllShardsServe() {
+    Set<String> waiting = new TreeSet<>();
+    long dueNanos = time().nowNanos() + SERVES_AGAIN.toNanos();
+    for (ActorNode<NodeId> node : all()) {
+      NodeProcess process = NodeProcess.of(node);
+      String unknown = "any shard at " + node.id();
+      waiting.add(unknown);
+      ShardedStore.get(process.system())
+          .shards()
+          .thenAccept(
+              shards -> {
+                shards.all().forEach(shard -> probe(process, shards, shard.number(), waiting));
+                waiting.remove(unknown);
+              });
+    }
+    await("time stands still", () -> waiting.isEmpty() || time().nowNanos() > dueNanos);
+    if (!waiting.isEmpty()) {
+      throw new InvariantViolation(
+          "L8", SERVES_AGAIN.toSeconds() + " s after an outage, no write is taken by " + waiting);
+    }
+  }
+
+  private void probe(
+      NodeProcess process, ShardedStore.Shards shards, int shard, Set<String> waiting) {
+    String id = "probe-" + nextId();
+    while (shards.numberOf(id) != shard) {
+      id = "probe-" + nextId();
+    }
+    String what = "shard " + shard + " at " + process.node();
+    waiting.add(what);
+    StateWriter.storeAt(process).upsertObject(id, 1, "", "").thenRun(() -> waiting.remove(what));
+  }
+
+  /** L2. The first success may be that of an operation from before. */
+  private void requireAllClientsGoOn() {
+    List<Long> before = clients.stream().map(StoreClient::successes).toList();
+    for (int i = 0; i < clients.size(); i++) {
+      StoreClient client = clients.get(i);
+      long enough = before.get(i) + 2;
+      await(client.name() + " does not go on", () -> client.successes() >= enough);
+    }
+    for (ActorNode<NodeId> node : all()) {
+      Optional<String> failure = NodeProcess.of(node).life().failure();
+      if (failure.isPresent()) {
+        throw new InvariantViolation("L6", node.id() + " has stopped for good: " + failure.get());
+      }
+    }
+  }
+
+  /** Holds back so many of the messages that carry a write to a leader. */
+  void delayRequests(int percent, Duration longest) {
+    latePercent = percent;
+    longestDelay = longest;
+  }
+
+  @Override
+  void post(NodeId from, NodeId to, Parcel parcel) {
+    if (latePercent == 0 || !parcel.hasWrite() || random.nextInt(100) >= latePercent) {
+      super.post(from, to, parcel);
+      return;
+    }
+    lateRequests++;
+    trace().record(from.value(), "held back", "a request to " + to);
+    time()
+        .after(
+            random.nextLong(longestDelay.toNanos()),
+            () -> {
+              lateRequests--;
+              count(StoreCase.REQUEST_ARRIVED_LATE);
+              trace().record(from.value(), "let go", "a request to " + to);
+              super.post(from, to, parcel);
+            });
+  }
+
+  void setTimeOfDayError(int node, Duration error) {
+    clockErrors.put(nodes().get(node), error);
+  }
+
+  @Override
+  Duration timeOfDayAhead(NodeId node) {
+    return AGE.plus(clockErrors.getOrDefault(node, Duration.ZERO));
+  }
+
+  /** Returns the process of a node that has not crashed. It may be paused. */
+  NodeProcess anyProcess(RandomGenerator choice) {
+    List<ActorNode<NodeId>> running = all().stream().filter(node -> node.life() != null).toList();
+    return NodeProcess.of(running.get(choice.nextInt(running.size())));
+  }
+
+  /** Returns a number that was not used before in this run. */
+  long nextId() {
+    return ++lastId;
+  }
+
+  /** A write of a client was acknowledged. */
+  void written(NodeProcess process, String persistenceId) {
+    successes().add();
+    if (process.lacksReplicaOf(persistenceId)) {
+      count(StoreCase.WRITTEN_WITHOUT_REPLICA);
+    }
+    if (!clockErrors.getOrDefault(process.node(), Duration.ZERO).isZero()) {
+      count(StoreCase.WRITTEN_WITH_WRONG_CLOCK);
+    }
+  }
+
+  void count(StoreCase what) {
+    coverage().count(what.name(), 1);
+  }
+}
