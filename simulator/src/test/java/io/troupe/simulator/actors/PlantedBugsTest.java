@@ -69,7 +69,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "changePart"), 3),
         arguments(new OmittedCall("RingCoordinatorActor", "onStatus", "changeMembers"), 3),
         arguments(new OmittedCall("RingMachine", "finish", "setEpoch"), 3),
-        arguments(new OmittedCall("Pending", "after", "thenCompose"), 6));
+        arguments(new OmittedCall("Pending", "after", "whenComplete"), 1));
   }
 
   @ParameterizedTest
@@ -99,13 +99,13 @@ class PlantedBugsTest {
             new OmittedCall("Recoveries", "beginReplay", "mayMislead"),
             new OmittedCall("ReplicatedJournal$Replay", "send", "requireAwaited"),
             new OmittedCall("ReplicatedJournal$Replay", "start", "requireAwaited"));
-    requireFound(bug, "violationOfPlugins", 1, 100, "I3[23]");
+    requireFound(bug, "violationOfPlugins", 9, 100, "I3[23]");
   }
 
   @Test
   void a_late_deletion_that_deletes_newer_data_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Shard", "write", "isAtLevel2");
-    requireFound(bug, "violationOfPlugins", 8, 30, "I3[23]");
+    requireFound(bug, "violationOfPlugins", 9, 30, "I3[23]");
   }
 
   @Test
