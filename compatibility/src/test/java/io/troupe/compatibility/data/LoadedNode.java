@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -29,6 +31,7 @@ final class LoadedNode {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final String SETTINGS =
       """
+      pekko.jvm-shutdown-hooks = off
       pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
       # A first seed node that hears no other in this time forms a cluster of its own.
       pekko.cluster.seed-node-timeout = 30s
@@ -91,7 +94,14 @@ final class LoadedNode {
         Entities.ask(system, notebook, line).toCompletableFuture().join();
         note(ACKNOWLEDGED + " " + notebook + " " + line);
       } catch (CompletionException failed) {
-        note(FAILED + " " + notebook + " " + line + " " + failed.getCause());
+        note(
+            String.join(
+                " ",
+                FAILED,
+                notebook,
+                line,
+                "at " + LocalTime.now(ZoneId.systemDefault()),
+                failed.getCause().getClass().getName()));
       }
       Waiting.pause(PAUSE.toNanos());
     }

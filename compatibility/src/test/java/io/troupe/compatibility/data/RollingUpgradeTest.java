@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Three JVMs go from the latest release to this build under load. In the profile {@code releases}.
+ * It needs a machine that is otherwise idle: a node that stands still for 0.6 s loses the messages
+ * that its entities have not answered.
  */
 @EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
 class RollingUpgradeTest {
@@ -82,8 +84,8 @@ class RollingUpgradeTest {
     awaitRequests("a late rollback is refused");
 
     started.forEach(JvmGroup::killAll);
-    assertThat(outcomes()).allMatch(outcome -> outcome.startsWith(LoadedNode.ACKNOWLEDGED));
     assertAllIsStored();
+    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
   }
 
   private void restart(int node, List<Path> classPath, String step) {
@@ -128,8 +130,12 @@ class RollingUpgradeTest {
                   return Optional.of(outcomesOf(node).size())
                       .filter(now -> now >= count + REQUESTS);
                 }));
-    assertThat(outcomes()).as(step).noneMatch(outcome -> outcome.startsWith(LoadedNode.FAILED));
-    System.out.println(engine + ": " + step + "; " + outcomes().size() + " requests answered");
+    System.out.printf(
+        "%s: %s; %d requests, %d failed%n", engine, step, outcomes().size(), failures().size());
+  }
+
+  private List<String> failures() {
+    return outcomes().stream().filter(outcome -> outcome.startsWith(LoadedNode.FAILED)).toList();
   }
 
   /** Starts the killed nodes in this JVM, so that what they answer comes from their disks. */
