@@ -78,7 +78,10 @@ class RollingUpgradeTest {
 
     stop(1);
     JvmProcess tooLate = start(1, released);
-    Systems.await("the release refuses to start", () -> !tooLate.isAlive());
+    Waiting.until(
+        "the release refuses to start",
+        TIMEOUT,
+        () -> Optional.of(tooLate).filter(jvm -> !jvm.isAlive()));
     assertThat(tooLate.logTail()).contains("field format: expected 1, found 2");
     start(1, today);
     awaitRequests("a late rollback is refused");
