@@ -33,8 +33,8 @@ import scala.runtime.BoxedUnit;
 /**
  * The plugin {@code troupe.sharding.journal}; Pekko creates it. An acknowledged event is on the
  * disks of a majority of its shard's replicas. Two persistent actors with one persistence id never
- * both write: the one that began to recover last may, the other's writes fail with {@link
- * io.troupe.persistence.JournalException.NotContiguous}.
+ * both write: the one that began to recover last may (within one ActorSystem, the first to write),
+ * the other's writes fail with {@link io.troupe.persistence.JournalException.NotContiguous}.
  *
  * <p>Only events that cannot be serialized are rejected.
  */
