@@ -41,6 +41,9 @@ public final class StoreDirectory implements AutoCloseable {
   /** The name of a file that marks a journal as unfinished: it is still being filled. */
   public static final String UNFINISHED = "unfinished";
 
+  /** The name of the directory that holds the new files while a journal is being upgraded. */
+  public static final String UPGRADING = "upgrade-from-3";
+
   private static final String FORMAT = "format=6\n";
   private static final int SECONDS_TO_CLOSE = 10;
 

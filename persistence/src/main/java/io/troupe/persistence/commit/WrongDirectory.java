@@ -68,9 +68,13 @@ public final class WrongDirectory {
             directory, STOCK));
   }
 
-  /** Returns whether this is a journal, even if one of its parts is missing. */
+  /** Returns whether this is a journal, even if a part is missing or it is being upgraded. */
   private static boolean isJournal(Path directory) {
-    return Stream.of(StoreDirectory.MARKER, HighWater.FILE, StoreDirectory.DATABASE)
+    return Stream.of(
+                StoreDirectory.MARKER,
+                HighWater.FILE,
+                StoreDirectory.DATABASE,
+                StoreDirectory.UPGRADING)
             .filter(part -> Files.exists(directory.resolve(part)))
             .count()
         >= 2;

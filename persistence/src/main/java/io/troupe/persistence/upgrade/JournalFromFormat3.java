@@ -36,7 +36,7 @@ import scala.jdk.javaapi.FutureConverters;
 public final class JournalFromFormat3 {
   private static final Logger LOG = LoggerFactory.getLogger(JournalFromFormat3.class);
   private static final String MARKER = "store";
-  private static final String SCRATCH = "upgrade-from-3";
+  private static final String SCRATCH = StoreDirectory.UPGRADING;
   private static final String OLD = "format=3\n";
   private static final String REMOVING = "format=upgrading from 3, removing the old files\n";
   private static final String MOVING = "format=upgrading from 3, moving the new files\n";
