@@ -42,8 +42,13 @@ final class Nodes implements AutoCloseable {
 
   /** Starts a node that is none of the founding nodes; returns its number. */
   int startGuest() {
+    return startGuest("");
+  }
+
+  /** Does the same, with some settings of its own. */
+  int startGuest(String settings) {
     ports.add(0);
-    kits.add(start(0, ""));
+    kits.add(start(0, settings));
     return kits.size() - 1;
   }
 

@@ -263,9 +263,14 @@ public final class ShardedStore implements Extension {
     }
   }
 
+  /**
+   * Only the nodes of the ring group raise the level, and the others follow them. Every node talks
+   * to them, while a guest or a new node may not have met an older guest.
+   */
   private void raiseLevel() {
-    if (shared.compatibility().level() < Compatibility.NEWEST) {
-      Placement now = Objects.requireNonNull(newest.get());
+    Placement now = Objects.requireNonNull(newest.get());
+    if (shared.compatibility().level() < Compatibility.NEWEST
+        && now.keepers().contains(self.node())) {
       Set<NodeId> nodes = new HashSet<>(now.nodes());
       nodes.addAll(now.keepers());
       shared.compatibility().raiseIfUnderstoodBy(nodes);
