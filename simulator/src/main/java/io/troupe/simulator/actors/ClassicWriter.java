@@ -90,7 +90,7 @@ final class ClassicWriter implements StoreClient {
                   Props.create(Writing.class, () -> new Writing()), "classic-" + world.nextId());
     }
 
-    /** What an earlier incarnation is told is ignored, as if it had not heard it. */
+    /** Answers for an earlier incarnation are ignored. */
     private boolean counts() {
       return current == this && !process.isOver();
     }

@@ -15,7 +15,7 @@ final class SnapshotHistory {
   private final String name;
   private final BiConsumer<String, String> fail;
 
-  /** How many saves of each snapshot have no acknowledgement. These may take effect any time. */
+  /** The unacknowledged saves of each snapshot, which may take effect at any time. */
   private final Map<Long, Integer> unanswered = new HashMap<>();
 
   private final TreeSet<Long> kept = new TreeSet<>();

@@ -49,7 +49,7 @@ final class TypedWriter implements StoreClient {
 
   private static final int EVENT_LENGTH = 6_000;
 
-  /** How the actor is run. */
+  /** The way in which the actor is run. */
   enum Kind {
     /** A plain actor that keeps all its events, and has no snapshots. */
     PLAIN,
