@@ -237,11 +237,9 @@ public final class ShardedStore implements Extension {
         ShardingDispatcher.SELECTOR);
   }
 
-  /** While nodes of an older release take part, the ring group keeps no order. */
+  /** At level 1 no turn comes: an older leader would not fill this node, nor could it roll back. */
   private RefillTurn refillTurn() {
-    return shared.compatibility().level() < 2
-        ? RefillTurn.NOW
-        : placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
+    return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
   }
 
   private void watchDatabase(RingNode ring, List<Shard> all) {
