@@ -83,6 +83,7 @@ public record AppendOnlyLists<K, V>()
 
   @Deprecated
   @Override
+  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
   public boolean isObserver(Input<K, V> input, Outcome<Output<V>> outcome) {
     return isObserver(input, outcome.toOperationOutcome());
   }
