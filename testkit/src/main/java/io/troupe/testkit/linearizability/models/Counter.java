@@ -50,6 +50,7 @@ public record Counter() implements Model<Long, Counter.Input, Counter.Output> {
 
   @Deprecated
   @Override
+  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
   public boolean isObserver(Input input, Outcome<Output> outcome) {
     return isObserver(input, outcome.toOperationOutcome());
   }

@@ -81,6 +81,7 @@ public record FifoQueue<V>() implements Model<List<V>, FifoQueue.Input<V>, FifoQ
 
   @Deprecated
   @Override
+  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
   public boolean isObserver(Input<V> input, Outcome<Output<V>> outcome) {
     return isObserver(input, outcome.toOperationOutcome());
   }

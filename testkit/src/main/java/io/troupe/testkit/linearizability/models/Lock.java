@@ -53,6 +53,7 @@ public record Lock<N>() implements Model<Optional<N>, Lock.Input<N>, Lock.Output
 
   @Deprecated
   @Override
+  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
   public boolean isObserver(Input<N> input, Outcome<Output> outcome) {
     return isObserver(input, outcome.toOperationOutcome());
   }

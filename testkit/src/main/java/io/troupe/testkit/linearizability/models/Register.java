@@ -118,6 +118,7 @@ public record Register<V>() implements Model<Optional<V>, Register.Input<V>, Reg
 
   @Deprecated
   @Override
+  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
   public boolean isObserver(Input<V> input, Outcome<Output<V>> outcome) {
     return isObserver(input, outcome.toOperationOutcome());
   }
