@@ -8,6 +8,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +31,7 @@ import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +73,7 @@ class NeighboursTest {
 
   /** Covers founding, recoveries, messages between nodes, a hand-over and the move of shards. */
   @Test
+  @Tag("soak")
   void entities_answer_while_the_default_and_the_blocking_dispatcher_are_blocked(
       @TempDir Path directory) throws InterruptedException {
     String config =
@@ -154,7 +157,15 @@ class NeighboursTest {
         ActorSelection there =
             Adapter.toClassic(nodes.system(from))
                 .actorSelection(nodes.system(to).address() + "/system/cluster");
-        get(there.resolveOne(Nodes.PATIENCE));
+        // A message is lost if it is sent while Artery waits to connect again.
+        Waiting.until(
+            "a connection to " + there,
+            Nodes.PATIENCE,
+            () ->
+                get(
+                    there
+                        .resolveOne(Duration.ofSeconds(1))
+                        .handle((found, failure) -> Optional.ofNullable(found))));
       }
     }
   }

@@ -115,7 +115,10 @@ public abstract class ReadJournalContract extends OnJournal {
     org.junit.jupiter.api.Assumptions.assumeTrue(completesAfterDeletedEvents());
     journal.write(id, WRITER, 1, 30);
     journal.delete(id, 20);
+    journal.write(id, WRITER, 31, 31);
     EventsByPersistenceIdQuery events = query(EventsByPersistenceIdQuery.class);
+    // A live query may read a replica that is behind. With this event, it has the deletion, too.
+    assertThat(all(events.eventsByPersistenceId(id, 31, 31))).hasSize(1);
 
     assertThat(all(events.eventsByPersistenceId(id, 1, 5))).isEmpty();
     assertThat(sequenceNrs(all(events.eventsByPersistenceId(id, 1, 22)))).containsExactly(21L, 22L);

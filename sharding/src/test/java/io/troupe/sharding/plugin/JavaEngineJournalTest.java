@@ -4,10 +4,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The store on the engine of all machines but x86-64, with so small a buffer that tables matter.
  */
+@Tag("soak")
 class JavaEngineJournalTest extends JournalContract {
   @Override
   protected Config config(Path directory) {

@@ -24,6 +24,7 @@ import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What does not fit into one message between nodes. */
@@ -67,6 +68,7 @@ class LargeObjectsTest extends OnJournal {
   }
 
   @Test
+  @Tag("soak")
   void a_snapshot_of_half_the_limit_is_loaded_before_its_actor_would_give_up() {
     byte[] large = megabytes(32);
     snapshotStore(new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata(id, 7, 0), large));
