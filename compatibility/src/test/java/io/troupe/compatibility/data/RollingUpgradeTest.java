@@ -86,7 +86,7 @@ class RollingUpgradeTest {
     start(1, today);
     awaitRequests("a late rollback is refused");
 
-    started.forEach(JvmGroup::killAll);
+    running.values().forEach(JvmProcess::kill);
     assertAllIsStored();
     assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
   }
