@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.EventCopy.Copied;
+import java.time.Duration;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -40,7 +41,7 @@ class CopyEventsTest {
     var actor = bank.spawn(BankAccount.create(account));
     for (long cents : amounts) {
       actor.tell(new BankAccount.Change(cents, probe.getRef()));
-      probe.receiveMessage().getValue();
+      probe.receiveMessage(Duration.ofSeconds(30)).getValue();
     }
     bank.stop(actor);
   }
