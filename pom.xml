@@ -38,6 +38,7 @@
     <module>protocols</module>
     <module>leveldb</module>
     <module>persistence</module>
+    <module>shaded</module>
     <module>actors</module>
     <module>testkit</module>
     <module>sharding</module>
@@ -62,7 +63,6 @@
     <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <!-- What is used of it is the same in 4.2: applications may have either. -->
     <netty.version>4.1.141.Final</netty.version>
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
@@ -238,6 +238,11 @@
       </dependency>
       <dependency>
         <groupId>io.troupe</groupId>
+        <artifactId>troupe-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
         <artifactId>troupe-protocols</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -408,6 +413,32 @@
           <configuration>
             <protocVersion>${protobuf.version}</protocVersion>
           </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.1</version>
+        </plugin>
+        <plugin>
+          <!-- Points generated code at the copy of Protocol Buffers in troupe-shaded. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+          <executions>
+            <execution>
+              <id>shaded-protobuf</id>
+              <phase>process-sources</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <replace dir="${project.build.directory}/generated-sources/protobuf" encoding="UTF-8"
+                           token="com.google.protobuf." value="troupe.shaded.protobuf."/>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -15,7 +15,7 @@
   <description>One actor per role: thin shells around the protocols, the gateway, the wire format and the group API.</description>
 
   <properties>
-    <javadoc.internalPackages>io.troupe.actors.common:io.troupe.actors.direct:io.troupe.actors.gateway:io.troupe.actors.node:io.troupe.actors.paxos:io.troupe.actors.replica:io.troupe.actors.wire:io.troupe.actors.wire.proto</javadoc.internalPackages>
+    <javadoc.internalPackages>io.troupe.actors.internal:io.troupe.actors.internal.*</javadoc.internalPackages>
     <tests.parallelism>4</tests.parallelism>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
@@ -53,13 +53,8 @@
     </dependency>
 
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-shaded</artifactId>
     </dependency>
 
     <dependency>
@@ -88,7 +83,7 @@
 
   <build>
     <plugins>
-      <!-- Generates io.troupe.actors.wire.proto from src/main/proto. -->
+      <!-- Generates io.troupe.actors.internal.wire.proto from src/main/proto. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -105,6 +100,10 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -29,6 +29,11 @@
       </dependency>
       <dependency>
         <groupId>io.troupe</groupId>
+        <artifactId>troupe-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
         <artifactId>troupe-persistence</artifactId>
         <version>${project.version}</version>
       </dependency>

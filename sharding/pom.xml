@@ -15,7 +15,7 @@
   <description>Pekko's sharded entities and their events, replicated: shard groups, the ring coordinator, and plugins for Pekko Persistence.</description>
 
   <properties>
-    <javadoc.internalPackages>io.troupe.sharding.entity:io.troupe.sharding.ring.proto:io.troupe.sharding.store.proto:io.troupe.sharding.entity.proto</javadoc.internalPackages>
+    <javadoc.internalPackages>io.troupe.sharding.internal:io.troupe.sharding.internal.*</javadoc.internalPackages>
     <tests.parallelism>4</tests.parallelism>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
@@ -58,8 +58,8 @@
     </dependency>
 
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-shaded</artifactId>
     </dependency>
 
     <dependency>
@@ -125,7 +125,7 @@
 
   <build>
     <plugins>
-      <!-- Generates io.troupe.sharding.store.proto and io.troupe.sharding.ring.proto from src/main/proto. -->
+      <!-- Generates io.troupe.sharding.internal.proto from src/main/proto. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -142,6 +142,10 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

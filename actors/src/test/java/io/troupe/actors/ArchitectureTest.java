@@ -69,7 +69,7 @@ class ArchitectureTest {
         resideInAPackage("io.troupe.actors.*..")
             .and(not(resideInAPackage("io.troupe.actors.spi"))) // for what is built on groups
             .or(resideInAPackage("io.troupe.persistence.."))
-            .or(resideInAPackage("com.google.protobuf.."));
+            .or(resideInAPackage("troupe.shaded.protobuf.."));
     methods()
         .that()
         .areDeclaredInClassesThat()
@@ -91,7 +91,7 @@ class ArchitectureTest {
         .resideOutsideOfPackage("io.troupe.actors.wire..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("com.google.protobuf..", "io.troupe.actors.wire.proto..")
+        .resideInAnyPackage("troupe.shaded.protobuf..", "io.troupe.actors.wire.proto..")
         .check(ACTORS);
   }
 

@@ -2,7 +2,7 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import troupe.shaded.protobuf.ByteString;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.store.ShardedStore;
 import io.troupe.sharding.store.proto.Append;

@@ -1,12 +1,12 @@
 package io.troupe.actors.direct;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufOutputStream;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.handler.ssl.SslHandler;
+import troupe.shaded.io.netty.bootstrap.Bootstrap;
+import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.buffer.ByteBufOutputStream;
+import troupe.shaded.io.netty.channel.Channel;
+import troupe.shaded.io.netty.channel.ChannelFuture;
+import troupe.shaded.io.netty.channel.ChannelFutureListener;
+import troupe.shaded.io.netty.handler.ssl.SslHandler;
 import io.troupe.actors.wire.EncodedEnvelope;
 import io.troupe.actors.wire.Envelope;
 import io.troupe.protocols.NodeId;

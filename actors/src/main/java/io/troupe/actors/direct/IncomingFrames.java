@@ -1,10 +1,10 @@
 package io.troupe.actors.direct;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.channel.ChannelHandlerContext;
+import troupe.shaded.io.netty.channel.SimpleChannelInboundHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.troupe.actors.wire.WireFormatException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.troupe.actors.direct;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.socket.nio.NioSocketChannel;
+import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package io.troupe.actors.direct;
 
-import io.netty.handler.ssl.SslHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandler;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;

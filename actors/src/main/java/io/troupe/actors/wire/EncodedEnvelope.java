@@ -1,6 +1,6 @@
 package io.troupe.actors.wire;
 
-import com.google.protobuf.MessageLite;
+import troupe.shaded.protobuf.MessageLite;
 import java.io.IOException;
 import java.io.OutputStream;
 

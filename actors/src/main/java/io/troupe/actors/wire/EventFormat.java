@@ -1,9 +1,9 @@
 package io.troupe.actors.wire;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import com.google.protobuf.Parser;
+import troupe.shaded.protobuf.CodedInputStream;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.MessageLite;
+import troupe.shaded.protobuf.Parser;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 

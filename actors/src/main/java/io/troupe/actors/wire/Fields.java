@@ -1,7 +1,7 @@
 package io.troupe.actors.wire;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.UnsafeByteOperations;
 import io.troupe.actors.wire.proto.RaftProto;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;

@@ -2,7 +2,7 @@ package io.troupe.actors.wire;
 
 import static io.troupe.actors.wire.Fields.natural;
 
-import com.google.protobuf.ByteString;
+import troupe.shaded.protobuf.ByteString;
 import io.troupe.actors.wire.proto.LogProto;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;

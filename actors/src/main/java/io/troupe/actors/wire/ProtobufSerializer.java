@@ -1,11 +1,11 @@
 package io.troupe.actors.wire;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnsafeByteOperations;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.CodedInputStream;
+import troupe.shaded.protobuf.CodedOutputStream;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.MessageLite;
+import troupe.shaded.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferOverflowException;

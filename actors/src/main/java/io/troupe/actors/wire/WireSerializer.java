@@ -1,8 +1,8 @@
 package io.troupe.actors.wire;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
+import troupe.shaded.protobuf.CodedInputStream;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.MessageLite;
 import io.troupe.actors.wire.proto.GatewayProto;
 import org.apache.pekko.actor.ExtendedActorSystem;
 

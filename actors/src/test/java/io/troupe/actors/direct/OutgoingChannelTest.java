@@ -2,10 +2,10 @@ package io.troupe.actors.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.buffer.Unpooled;
+import troupe.shaded.io.netty.channel.EventLoopGroup;
+import troupe.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

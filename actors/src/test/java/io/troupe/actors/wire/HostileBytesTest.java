@@ -3,7 +3,7 @@ package io.troupe.actors.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
+import troupe.shaded.protobuf.ByteString;
 import io.troupe.actors.wire.proto.GatewayProto;
 import io.troupe.actors.wire.proto.LogProto;
 import io.troupe.actors.wire.proto.RaftProto;

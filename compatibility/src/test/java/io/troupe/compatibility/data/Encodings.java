@@ -1,7 +1,5 @@
 package io.troupe.compatibility.data;
 
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.troupe.app.kv.Condition;
 import io.troupe.app.kv.Key;
 import io.troupe.app.kv.KeyValueMachine;
@@ -11,7 +9,6 @@ import io.troupe.app.kv.KvQuery;
 import io.troupe.app.kv.KvReply;
 import io.troupe.persistence.tools.JournalFiles;
 import io.troupe.protocols.Bytes;
-import io.troupe.sharding.ring.proto.RingState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,20 +34,41 @@ final class Encodings {
     List<String> lines = keyValueLines();
     byte[] export = export(scratch);
     lines.add("export " + export.length + " " + UUID.nameUUIDFromBytes(export));
-    for (Descriptor message : RingState.getDescriptor().getFile().getMessageTypes()) {
-      for (FieldDescriptor field : message.getFields()) {
+    try {
+      lines.addAll(ringLines());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the ring's messages cannot be described", e);
+    }
+    return lines;
+  }
+
+  /** Uses reflection, as each release has the messages and protobuf in packages of its own. */
+  private static List<String> ringLines() throws ReflectiveOperationException {
+    Class<?> state;
+    try {
+      state = Class.forName("io.troupe.sharding.internal.proto.ring.RingState");
+    } catch (ClassNotFoundException inRelease) {
+      state = Class.forName("io.troupe.sharding.ring" + ".proto.RingState");
+    }
+    Object file = get(state.getMethod("getDescriptor").invoke(null), "getFile");
+    List<String> lines = new ArrayList<>();
+    for (Object message : (List<?>) get(file, "getMessageTypes")) {
+      for (Object field : (List<?>) get(message, "getFields")) {
+        String type = get(field, "getType").toString();
         lines.add(
             String.format(
-                "%s = %d %s%s",
-                field.getFullName(),
-                field.getNumber(),
-                field.isRepeated() ? "repeated " : "",
-                field.getType() == FieldDescriptor.Type.MESSAGE
-                    ? field.getMessageType().getName()
-                    : field.getType()));
+                "%s = %s %s%s",
+                get(field, "getFullName"),
+                get(field, "getNumber"),
+                (boolean) get(field, "isRepeated") ? "repeated " : "",
+                type.equals("MESSAGE") ? get(get(field, "getMessageType"), "getName") : type));
       }
     }
     return lines;
+  }
+
+  private static Object get(Object owner, String getter) throws ReflectiveOperationException {
+    return owner.getClass().getMethod(getter).invoke(owner);
   }
 
   /** Unpacks the journal of the latest release, and returns its export. */

@@ -1,7 +1,7 @@
 package io.troupe.sharding.entity;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.UnsafeByteOperations;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Serialized;
 import io.troupe.protocols.NodeId;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.plugin;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.store.proto.Event;
 import io.troupe.sharding.store.proto.EventRecord;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.plugin;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.UnsafeByteOperations;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.sharding.store.proto.Serialized;
 import org.apache.pekko.actor.ActorSystem;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.plugin;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;

@@ -2,7 +2,7 @@ package io.troupe.sharding.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.MessageLite;
+import troupe.shaded.protobuf.MessageLite;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.store.Places.Place;
 import io.troupe.sharding.store.proto.Append;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.store;
 
-import com.google.protobuf.ByteString;
+import troupe.shaded.protobuf.ByteString;
 import io.troupe.sharding.store.proto.Item;
 import io.troupe.sharding.store.proto.ItemOrBuilder;
 import io.troupe.sharding.store.proto.Page;

@@ -5,7 +5,7 @@ import static io.troupe.sharding.store.Commands.putState;
 import static io.troupe.sharding.store.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import troupe.shaded.protobuf.ByteString;
 import io.troupe.sharding.store.proto.Command;
 import io.troupe.sharding.store.proto.Item;
 import io.troupe.sharding.store.proto.Query;
