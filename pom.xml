@@ -367,7 +367,8 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile</arg>
+              <!-- "serial" objects to each of Pekko's lambdas in a package below "internal". -->
+              <arg>-Xlint:all,-processing,-classfile,-serial</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>

@@ -9,7 +9,7 @@
   </appender>
 
   <!-- The nodes that "raft propose" and "paxos propose" play keep nothing, on purpose. -->
-  <logger name="io.troupe.actors.node.NodeJournal" level="ERROR"/>
+  <logger name="io.troupe.actors.internal.node.NodeJournal" level="ERROR"/>
 
   <root level="WARN">
     <appender-ref ref="ERR"/>

@@ -1,7 +1,7 @@
 package io.troupe.actors;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.node.Node;
+import io.troupe.actors.internal.node.Node;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;

@@ -3,8 +3,7 @@
  * as a {@link io.troupe.actors.ReplicatedGroup}, start it through the {@link
  * io.troupe.actors.Troupe} extension and use the {@link io.troupe.actors.Group} it returns.
  *
- * <p>The actors behind it live in {@code io.troupe.actors.node} and {@code io.troupe.actors.wire},
- * which are internal.
+ * <p>Packages below {@code io.troupe.actors.internal} are not API, and may change with any release.
  */
 @NullMarked
 package io.troupe.actors;

@@ -48,14 +48,14 @@ class ArchitectureTest {
 
   @Test
   void the_packages_know_each_other_one_way() {
-    slices().matching("io.troupe.actors.(*)..").should().beFreeOfCycles().check(ACTORS);
+    slices().matching("io.troupe.actors.internal.(*)..").should().beFreeOfCycles().check(ACTORS);
   }
 
   @Test
   void the_gateway_knows_no_protocol_but_the_support_between_nodes() {
     noClasses()
         .that()
-        .resideInAPackage("io.troupe.actors.gateway")
+        .resideInAPackage("io.troupe.actors.internal.transport")
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.troupe.protocols.*..")
@@ -88,10 +88,10 @@ class ArchitectureTest {
   void the_actors_do_not_know_how_their_messages_become_bytes() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("io.troupe.actors.wire..")
+        .resideOutsideOfPackage("io.troupe.actors.internal.wire..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("troupe.shaded.protobuf..", "io.troupe.actors.wire.proto..")
+        .resideInAnyPackage("troupe.shaded.protobuf..", "io.troupe.actors.internal.wire.proto..")
         .check(ACTORS);
   }
 
@@ -146,7 +146,7 @@ class ArchitectureTest {
         .areStatic()
         .and()
         .areDeclaredInClassesThat()
-        .resideOutsideOfPackage("io.troupe.actors.wire.proto..")
+        .resideOutsideOfPackage("io.troupe.actors.internal.wire.proto..")
         .should()
         .haveModifier(JavaModifier.FINAL)
         .check(ACTORS);

@@ -4,9 +4,9 @@ import static io.troupe.actors.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.troupe.actors.internal.wire.WireSerializer;
+import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.wire.WireSerializer;
-import io.troupe.actors.wire.proto.GatewayProto;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.troupe.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.wire.WireSerializer;
-import io.troupe.actors.wire.proto.GatewayProto;
+import io.troupe.actors.internal.wire.WireSerializer;
+import io.troupe.actors.internal.wire.proto.GatewayProto;
 import java.nio.file.Path;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;

@@ -14,7 +14,7 @@ class SynodJournalTest {
   private static final String CONFIG =
       """
       troupe.log.journal-plugin-id = broken
-      broken { class = "io.troupe.actors.paxos.BrokenJournal", replay-filter.mode = fail }
+      broken { class = "io.troupe.actors.internal.paxos.BrokenJournal", replay-filter.mode = fail }
       troupe.synods.seats.members = [node-1]
       """;
 

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.entity.Regions;
+import io.troupe.sharding.internal.entity.Regions;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;

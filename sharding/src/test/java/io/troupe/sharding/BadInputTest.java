@@ -12,9 +12,9 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.DurableFile;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
-import io.troupe.sharding.ring.proto.RingState;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.ShardedStore.Shards;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.proto.ring.RingState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ class BadInputTest {
               nodes.system(2),
               () -> {
                 init(nodes, 2);
-                return get(ShardedStore.get(nodes.system(2)).shards());
+                return get(StoreNode.get(nodes.system(2)).shards());
               });
 
       assertThat(get(account(nodes, 2).<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
@@ -73,7 +73,7 @@ class BadInputTest {
       for (int node = 0; node < 3; node++) {
         ReplicatedSharding.get(nodes.system(node));
       }
-      String entityId = entityLedElsewhere(ShardedStore.get(nodes.system(0)));
+      String entityId = entityLedElsewhere(StoreNode.get(nodes.system(0)));
 
       LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
           .withMessageContains("type Account")
@@ -89,7 +89,7 @@ class BadInputTest {
   }
 
   /** Returns the id of an account whose shard another node leads. */
-  private static String entityLedElsewhere(ShardedStore store) {
+  private static String entityLedElsewhere(StoreNode store) {
     Shards shards = get(store.shards());
     CompletableFuture<String> found = new CompletableFuture<>();
     for (int i = 0; i < 100; i++) {
@@ -224,7 +224,7 @@ class BadInputTest {
 
   /** Returns the id of an entity whose shard is led by another node than the first. */
   private static String entityElsewhere(Nodes nodes) {
-    ShardedStore store = ShardedStore.get(nodes.system(0));
+    StoreNode store = StoreNode.get(nodes.system(0));
     Shards shards = get(store.shards());
     CompletableFuture<Integer> elsewhere = new CompletableFuture<>();
     for (int number = 0; number < shards.all().size(); number++) {
@@ -319,7 +319,7 @@ class BadInputTest {
   /** Changes the store that the node knows from its file, so that the ring answers for another. */
   private static void restartInOtherStore(
       Nodes nodes, UnaryOperator<RingState.Builder> change, String consequence) throws IOException {
-    get(ShardedStore.get(nodes.system(0)).shards());
+    get(StoreNode.get(nodes.system(0)).shards());
     Path file = Troupe.get(nodes.system(0)).directory("ring");
     nodes.stop(0);
     RingState.Builder known = RingState.parseFrom(DurableFile.readAll(file)).toBuilder();
@@ -328,7 +328,7 @@ class BadInputTest {
     nodes.restart(0);
     LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
         .withMessageRegex(consequence)
-        .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(0)));
+        .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
   }
 
   @Test
@@ -336,7 +336,7 @@ class BadInputTest {
     String settings = "troupe { node-id = %s, data-dir = \"" + directory.resolve("a") + "\" }";
     Config first = ConfigFactory.parseString(settings.formatted("node-1"));
     ActorTestKit kit = ActorTestKit.create("bank", first.withFallback(ConfigFactory.load()));
-    get(ShardedStore.get(kit.system()).shards());
+    get(StoreNode.get(kit.system()).shards());
     kit.shutdownTestKit();
 
     Config second = ConfigFactory.parseString(settings.formatted("node-2"));

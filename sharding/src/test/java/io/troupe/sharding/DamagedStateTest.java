@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.store.Shard;
+import io.troupe.sharding.internal.client.Shard;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

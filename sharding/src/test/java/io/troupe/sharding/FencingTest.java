@@ -2,10 +2,10 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.proto.Claim;
-import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Reply;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Reply;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -89,13 +89,13 @@ class FencingTest {
       @TempDir Path directory) {
     String settings = "pekko.persistence.state.plugin = troupe.sharding.durable-state";
     try (Nodes nodes = new Nodes(directory, 1, settings)) {
-      ShardedStore.Shards first = Nodes.get(ShardedStore.get(nodes.system(0)).shards());
+      StoreNode.Shards first = Nodes.get(StoreNode.get(nodes.system(0)).shards());
       first.all().forEach(shard -> Nodes.get(shard.findLeader()));
       nodes.stop(0);
       nodes.restart(0); // term 1 is over in every shard
       ClusterSharding sharding = ReplicatedSharding.get(nodes.system(0));
       sharding.init(Entity.of(TYPE, entity -> create(entity.getEntityId())));
-      ShardedStore.Shards shards = Nodes.get(ShardedStore.get(nodes.system(0)).shards());
+      StoreNode.Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards());
 
       for (String id :
           List.of("events-1", "events-2", "state-1", "state-2", "child-1", "child-2")) {

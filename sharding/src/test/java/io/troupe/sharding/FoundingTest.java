@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import java.nio.file.Path;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class FoundingTest {
       }
 
       for (int node = 0; node < 3; node++) {
-        assertThat(get(ShardedStore.get(nodes.system(node)).shards()).all()).hasSize(7);
+        assertThat(get(StoreNode.get(nodes.system(node)).shards()).all()).hasSize(7);
       }
     }
   }
@@ -43,7 +43,7 @@ class FoundingTest {
       // It joins after its store has started, as the refusal ends its ActorSystem.
       nodes.startHolder(
           "node-2", "troupe.sharding.founding-nodes = [node-2], pekko.cluster.seed-nodes = []");
-      ShardedStore second = ShardedStore.get(nodes.system(1));
+      StoreNode second = StoreNode.get(nodes.system(1));
 
       LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
           .expect(
@@ -63,12 +63,12 @@ class FoundingTest {
   @Test
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
-      get(ShardedStore.get(nodes.system(0)).shards());
+      get(StoreNode.get(nodes.system(0)).shards());
       int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
-      ShardedStore second =
+      StoreNode second =
           LoggingTestKit.warn("has a store already")
-              .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(newcomer)));
+              .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
 
       assertThat(second.placement()).isEmpty();
     }
@@ -83,9 +83,9 @@ class FoundingTest {
       nodes.stop(0);
 
       nodes.restart(0, off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
-      ShardedStore empty =
+      StoreNode empty =
           LoggingTestKit.warn("may-found is off")
-              .expect(nodes.system(0), () -> ShardedStore.get(nodes.system(0)));
+              .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
       assertThat(empty.placement()).isEmpty();
       nodes.stop(0);
 

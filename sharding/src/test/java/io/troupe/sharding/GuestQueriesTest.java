@@ -2,13 +2,12 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import troupe.shaded.protobuf.ByteString;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.proto.Append;
-import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Event;
-import io.troupe.sharding.store.proto.Serialized;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +17,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import troupe.shaded.protobuf.ByteString;
 
 /** A node that holds no shard reads through messages, which have a limit. */
 class GuestQueriesTest {
@@ -28,7 +28,7 @@ class GuestQueriesTest {
       @TempDir Path directory) {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
       ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      ShardedStore.Shards shards = Nodes.get(ShardedStore.get(nodes.system(0)).shards());
+      StoreNode.Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards());
       String cart = "ShoppingCartOfCustomer|" + UUID.randomUUID();
       String longest = "x".repeat(120 << 10);
       Nodes.get(shards.of(cart).write(append(cart, 2_000, 1)));

@@ -8,10 +8,10 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.Deposited;
 import io.troupe.sharding.Account.GetBalance;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.ring.Health;
-import io.troupe.sharding.store.Shard;
-import io.troupe.sharding.store.ShardedStore;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -42,11 +42,11 @@ class MovingShardsTest {
   }
 
   private static List<Shard> shards(Nodes nodes, int node) {
-    return get(ShardedStore.get(nodes.system(node)).shards()).all();
+    return get(StoreNode.get(nodes.system(node)).shards()).all();
   }
 
   private static NodeId idOf(Nodes nodes, int node) {
-    return ShardedStore.get(nodes.system(node)).self();
+    return StoreNode.get(nodes.system(node)).self();
   }
 
   /** Waits until a node knows that the shards lie where they shall. */
@@ -84,7 +84,7 @@ class MovingShardsTest {
       deposit(nodes, fourth);
 
       NodeId leaving = idOf(nodes, 0);
-      get(get(ShardedStore.get(nodes.system(1)).ring()).drain(leaving));
+      get(get(StoreNode.get(nodes.system(1)).ring()).drain(leaving));
       awaitShards(nodes, fourth, all -> heldBy(leaving, all) == 0);
       deposit(nodes, 0);
       nodes.stop(0);
@@ -120,7 +120,7 @@ class MovingShardsTest {
       List<NodeId> lost = shards(nodes, 0).get(0).nodes().subList(0, 2);
       List<Integer> left =
           IntStream.range(0, 5).filter(node -> !lost.contains(idOf(nodes, node))).boxed().toList();
-      ShardedStore store = ShardedStore.get(nodes.system(left.get(0)));
+      StoreNode store = StoreNode.get(nodes.system(left.get(0)));
 
       LoggingTestKit.error("node " + store.self() + ": the store is degraded")
           .expect(
@@ -144,7 +144,7 @@ class MovingShardsTest {
     }
   }
 
-  private static Health awaitHealth(ShardedStore store, Predicate<Health> wanted) {
+  private static Health awaitHealth(StoreNode store, Predicate<Health> wanted) {
     return Waiting.until(
         "the health that is wanted", PATIENCE.multipliedBy(3), () -> store.health().filter(wanted));
   }
@@ -173,7 +173,7 @@ class MovingShardsTest {
       }
       for (int node = 0; node < 3; node++) {
         NodeId leaving = idOf(nodes, node);
-        get(get(ShardedStore.get(nodes.system(3)).ring()).drain(leaving));
+        get(get(StoreNode.get(nodes.system(3)).ring()).drain(leaving));
         awaitShards(nodes, 3, all -> heldBy(leaving, all) == 0);
       }
       for (int node = 0; node < 3; node++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,8 +96,8 @@ class NeighboursTest {
         }
         assertDeposits(nodes, 1);
 
-        ShardedStore store = ShardedStore.get(nodes.system(0));
-        NodeId leaving = ShardedStore.get(nodes.system(2)).self();
+        StoreNode store = StoreNode.get(nodes.system(0));
+        NodeId leaving = StoreNode.get(nodes.system(2)).self();
         get(store.ring().thenCompose(ring -> ring.drain(leaving)));
         Waiting.until(
             "no shard on the drained node",

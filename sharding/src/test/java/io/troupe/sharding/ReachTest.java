@@ -6,12 +6,12 @@ import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Group;
-import io.troupe.actors.replica.ReplicaCommand;
+import io.troupe.actors.internal.group.replica.ReplicaCommand;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Command;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -103,13 +103,13 @@ class ReachTest {
       EntityRef<Account.Command> account = nodes.account(guest, "anna");
       Nodes.ask(account, to -> new Account.Deposit(5, to));
       Group<?, ?, ?> group =
-          Nodes.get(ShardedStore.get(nodes.system(guest)).shards()).of("Account|anna").group();
+          Nodes.get(StoreNode.get(nodes.system(guest)).shards()).of("Account|anna").group();
       CompletableFuture<NodeId> known = new CompletableFuture<>();
       group.watchLeader(now -> now.leader().ifPresent(known::complete));
       ActorSystem<?> leader =
           IntStream.range(0, guest)
               .mapToObj(nodes::system)
-              .filter(node -> ShardedStore.get(node).self().equals(Nodes.get(known)))
+              .filter(node -> StoreNode.get(node).self().equals(Nodes.get(known)))
               .findAny()
               .orElseThrow();
 

@@ -4,14 +4,14 @@ import static io.troupe.sharding.Nodes.PATIENCE;
 import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.store.Shard;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.ShardedStore.Shards;
-import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Item;
-import io.troupe.sharding.store.proto.Query;
-import io.troupe.sharding.store.proto.ReadRemembered;
-import io.troupe.sharding.store.proto.Remember;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadRemembered;
+import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +102,7 @@ class RememberedEntitiesTest {
   void one_that_is_passivated_is_forgotten() {
     try (Nodes nodes = new Nodes(directory, 3, REMEMBER)) {
       init(nodes);
-      Shards shards = get(ShardedStore.get(nodes.system(1)).shards());
+      Shards shards = get(StoreNode.get(nodes.system(1)).shards());
       Shard shard = shards.all().get(shards.numberOf(TYPE.name() + "|a"));
       tell(nodes, "a", "begin");
       awaitStart("a", 0);
@@ -127,7 +127,7 @@ class RememberedEntitiesTest {
       nodes.restart(0); // term 1 is over
       init(nodes, 1);
       awaitStart("a", 1);
-      Shard shard = get(ShardedStore.get(nodes.system(0)).shards()).of(TYPE.name() + "|a");
+      Shard shard = get(StoreNode.get(nodes.system(0)).shards()).of(TYPE.name() + "|a");
       Remember.Builder late =
           Remember.newBuilder().setType(TYPE.name()).addEntityIds("a").setForget(true).setTerm(1);
 

@@ -5,8 +5,8 @@ import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.Account.Deposit;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.ShardedStore.Shards;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.StoreNode.Shards;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ class ShardLeadersTest {
       for (int node = 0; node <= guest; node++) {
         Sender sender = senders.get(node);
         ask(nodes.account(node, "anna"), Account.GetBalance::new);
-        get(ShardedStore.get(nodes.system(node)).shards())
+        get(StoreNode.get(nodes.system(node)).shards())
             .of("Account|anna")
             .group()
             .watchLeader(
@@ -106,8 +106,8 @@ class ShardLeadersTest {
     try (Nodes nodes =
         new Nodes(directory, 1, "pekko.coordinated-shutdown.run-by-actor-system-terminate = on")) {
       ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      get(ShardedStore.get(nodes.system(0)).shards());
-      get(ShardedStore.get(guest).shards());
+      get(StoreNode.get(nodes.system(0)).shards());
+      get(StoreNode.get(guest).shards());
       ReplicatedSharding.get(guest).init(Entity.of(type, context -> counter));
       for (int i = 0; i < messages; i++) {
         ReplicatedSharding.get(guest).entityRefFor(type, "one").tell("count");
@@ -136,7 +136,7 @@ class ShardLeadersTest {
 
   private static void moveLeader(Nodes nodes, String persistenceId) {
     for (int node = 0; node < 3; node++) {
-      get(ShardedStore.get(nodes.system(node)).shards())
+      get(StoreNode.get(nodes.system(node)).shards())
           .of(persistenceId)
           .group()
           .transferLeadership(Optional.empty());
@@ -160,7 +160,7 @@ class ShardLeadersTest {
 
   private static void awaitSpread(Nodes nodes) {
     for (int node = 0; node < 3; node++) {
-      ShardedStore store = ShardedStore.get(nodes.system(node));
+      StoreNode store = StoreNode.get(nodes.system(node));
       Shards shards = get(store.shards());
       for (int shard = 0; shard < shards.all().size(); shard++) {
         if (shards.all().get(shard).preferredLeader().equals(store.self())) {

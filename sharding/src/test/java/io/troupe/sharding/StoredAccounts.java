@@ -3,11 +3,11 @@ package io.troupe.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
-import io.troupe.sharding.store.Shard;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.proto.Page;
-import io.troupe.sharding.store.proto.Query;
-import io.troupe.sharding.store.proto.ReadEvents;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,8 +59,8 @@ final class StoredAccounts implements AutoCloseable {
     init(node);
   }
 
-  ShardedStore store(int node) {
-    return ShardedStore.get(nodes.system(node));
+  StoreNode store(int node) {
+    return StoreNode.get(nodes.system(node));
   }
 
   List<Shard> shards(int node) {
@@ -124,7 +124,7 @@ final class StoredAccounts implements AutoCloseable {
 
   /** Checks that a node's own replicas come to have every deposit that was acknowledged. */
   void assertWhole(int node) {
-    ShardedStore.Shards shards = Nodes.get(store(node).shards());
+    StoreNode.Shards shards = Nodes.get(store(node).shards());
     for (int id = 0; id < ACCOUNTS; id++) {
       String persistenceId = "Account|a" + id;
       Shard shard = shards.of(persistenceId);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.LocalNode;
-import io.troupe.sharding.store.ShardedStore;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -22,10 +22,10 @@ class UpgradeOfGuestsTest {
       ActorSystem<?> holder = nodes.system(0);
       LocalNode.join(holder);
       int older = nodes.startGuest("troupe.compatibility.max-level = 1");
-      ShardedStore olderStore = ShardedStore.get(nodes.system(older));
+      StoreNode olderStore = StoreNode.get(nodes.system(older));
       NodeId olderId = olderStore.self();
       await(holder, () -> Troupe.get(holder).addressOf(olderId).isPresent());
-      Nodes.get(ShardedStore.get(holder).shards());
+      Nodes.get(StoreNode.get(holder).shards());
 
       // It reaches the store before it has joined the Pekko Cluster.
       ActorSystem<?> upgraded =
@@ -37,7 +37,7 @@ class UpgradeOfGuestsTest {
                   troupe.gateway.contact-points = [%s]
                   """
                       .formatted(nodes.addresses(0), nodes.seed(0))));
-      Nodes.get(Nodes.get(ShardedStore.get(upgraded).shards()).of("a").newest("a", 0));
+      Nodes.get(Nodes.get(StoreNode.get(upgraded).shards()).of("a").newest("a", 0));
 
       assertThat(levelOf(upgraded)).isOne();
       assertThat(levelOf(holder)).isOne();

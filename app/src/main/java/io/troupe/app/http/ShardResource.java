@@ -2,17 +2,17 @@ package io.troupe.app.http;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.store.ShardedStore;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /shards}: which nodes hold them, and which shall. */
 final class ShardResource {
   private final Troupe troupe;
-  private final ShardedStore store;
+  private final StoreNode store;
 
-  ShardResource(Troupe troupe, ShardedStore store) {
+  ShardResource(Troupe troupe, StoreNode store) {
     this.troupe = troupe;
     this.store = store;
   }

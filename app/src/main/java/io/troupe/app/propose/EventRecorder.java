@@ -1,6 +1,6 @@
 package io.troupe.app.propose;
 
-import io.troupe.actors.wire.Item;
+import io.troupe.actors.internal.wire.Item;
 import io.troupe.app.recording.MessageText;
 import io.troupe.app.recording.MessageText.Weight;
 import io.troupe.app.recording.RecordedEvent;

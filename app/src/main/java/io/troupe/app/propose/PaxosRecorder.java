@@ -1,7 +1,7 @@
 package io.troupe.app.propose;
 
-import io.troupe.actors.wire.Item;
-import io.troupe.actors.wire.PaxosItem;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.app.recording.MessageText;
 import io.troupe.app.recording.RecordedEvent.RoleLevel;
 import io.troupe.app.recording.RecordedEvent.Tone;

@@ -2,11 +2,11 @@ package io.troupe.app.propose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.actors.wire.CarriedOutcome;
-import io.troupe.actors.wire.ClientReply;
-import io.troupe.actors.wire.ClientRequest;
-import io.troupe.actors.wire.Item;
-import io.troupe.actors.wire.RaftItem;
+import io.troupe.actors.internal.wire.CarriedOutcome;
+import io.troupe.actors.internal.wire.ClientReply;
+import io.troupe.actors.internal.wire.ClientRequest;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.app.recording.MessageText;
 import io.troupe.app.recording.MessageText.Weight;
 import io.troupe.app.recording.RecordedEvent.RoleLevel;

@@ -48,7 +48,7 @@ final class Encodings {
     try {
       state = Class.forName("io.troupe.sharding.internal.proto.ring.RingState");
     } catch (ClassNotFoundException inRelease) {
-      state = Class.forName("io.troupe.sharding.ring" + ".proto.RingState");
+      state = Class.forName("io.troupe.sharding.ring.proto.RingState");
     }
     Object file = get(state.getMethod("getDescriptor").invoke(null), "getFile");
     List<String> lines = new ArrayList<>();

@@ -4,19 +4,24 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.persistence.plugin.JavaReadJournal;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.plugin.Rounds.Round;
-import io.troupe.sharding.store.EntityTypes;
-import io.troupe.sharding.store.News;
-import io.troupe.sharding.store.Shard;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.ShardedStore.Shards;
-import io.troupe.sharding.store.proto.Item;
-import io.troupe.sharding.store.proto.Page;
-import io.troupe.sharding.store.proto.Query;
-import io.troupe.sharding.store.proto.ReadByOffset;
-import io.troupe.sharding.store.proto.ReadEvents;
-import io.troupe.sharding.store.proto.ReadIds;
-import io.troupe.sharding.store.proto.Slices;
+import io.troupe.sharding.internal.client.EventNotifier;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.journal.Answers;
+import io.troupe.sharding.internal.journal.EventCodec;
+import io.troupe.sharding.internal.journal.EventsByOffset;
+import io.troupe.sharding.internal.journal.Plugins;
+import io.troupe.sharding.internal.journal.Rounds;
+import io.troupe.sharding.internal.journal.Rounds.Round;
+import io.troupe.sharding.internal.machine.EntityTypes;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadIds;
+import io.troupe.sharding.internal.proto.store.Slices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +66,7 @@ public final class ReplicatedReadJournal
   public static final String IDENTIFIER = "troupe.sharding.query";
 
   private final Persistence persistence;
-  private final ShardedStore store;
+  private final StoreNode store;
   private final Executor executor;
   private final EventCodec codec;
   private final Envelopes envelopes;
@@ -70,7 +75,7 @@ public final class ReplicatedReadJournal
   ReplicatedReadJournal(ExtendedActorSystem system, Config config) {
     Settings.rejectUnknownKeys(config, IDENTIFIER, IDENTIFIER);
     this.persistence = Persistence.get(system);
-    this.store = ShardedStore.get(Adapter.toTyped(system));
+    this.store = StoreNode.get(Adapter.toTyped(system));
     this.executor = Plugins.get(system).executor();
     this.codec = new EventCodec(system);
     this.envelopes = new Envelopes(system, "troupe.sharding.journal");
@@ -234,7 +239,7 @@ public final class ReplicatedReadJournal
   }
 
   private Source<EventEnvelope, NotUsed> live(ReadByOffset which, Offset offset) {
-    News news = store.news();
+    EventNotifier news = store.news();
     return new Rounds<>(new EventsByOffset(store.shards(), which, Long.MAX_VALUE, Shard::readHere))
         .live(Envelopes.number(offset), at -> false, news, refresh)
         .mapConcat(item -> envelopes(List.of(item), Item::getOffset));

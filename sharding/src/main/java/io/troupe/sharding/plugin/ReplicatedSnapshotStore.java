@@ -1,19 +1,24 @@
 package io.troupe.sharding.plugin;
 
-import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.store.HostTerm;
-import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Criteria;
-import io.troupe.sharding.store.proto.DeleteSnapshots;
-import io.troupe.sharding.store.proto.Item;
-import io.troupe.sharding.store.proto.Query;
-import io.troupe.sharding.store.proto.ReadSnapshot;
-import io.troupe.sharding.store.proto.SaveSnapshot;
-import io.troupe.sharding.store.proto.Snapshot;
+import io.troupe.sharding.internal.client.HostTerm;
+import io.troupe.sharding.internal.journal.Answers;
+import io.troupe.sharding.internal.journal.Claims;
+import io.troupe.sharding.internal.journal.Objects;
+import io.troupe.sharding.internal.journal.Plugins;
+import io.troupe.sharding.internal.journal.Recovery;
+import io.troupe.sharding.internal.journal.RecoveryMessages;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Criteria;
+import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.SaveSnapshot;
+import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -29,6 +34,7 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
 import scala.runtime.BoxedUnit;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /**
  * The plugin {@code troupe.sharding.snapshot-store}; Pekko creates it. A confirmed snapshot is on

@@ -1,17 +1,20 @@
 package io.troupe.sharding.plugin;
 
-import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.store.HostTerm;
-import io.troupe.sharding.store.proto.ChangeState;
-import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Item;
-import io.troupe.sharding.store.proto.Query;
-import io.troupe.sharding.store.proto.ReadState;
-import io.troupe.sharding.store.proto.StateRecord;
+import io.troupe.sharding.internal.client.HostTerm;
+import io.troupe.sharding.internal.journal.Answers;
+import io.troupe.sharding.internal.journal.Fence;
+import io.troupe.sharding.internal.journal.Objects;
+import io.troupe.sharding.internal.journal.Plugins;
+import io.troupe.sharding.internal.proto.store.ChangeState;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadState;
+import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,6 +24,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /**
  * Replicated durable states: {@code

@@ -1,6 +1,6 @@
 package io.troupe.sharding.ring;
 
-import io.troupe.sharding.ring.proto.Founding;
+import io.troupe.sharding.internal.proto.ring.Founding;
 import java.util.ArrayList;
 import java.util.List;
 

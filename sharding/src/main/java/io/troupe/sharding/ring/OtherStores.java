@@ -2,6 +2,7 @@ package io.troupe.sharding.ring;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

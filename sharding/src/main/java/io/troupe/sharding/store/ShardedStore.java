@@ -1,364 +1,45 @@
 package io.troupe.sharding.store;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.typesafe.config.Config;
-import io.troupe.actors.Group;
-import io.troupe.actors.ReplicatedGroup;
-import io.troupe.actors.Troupe;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Surroundings;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.ring.KeySpace;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Health;
-import io.troupe.sharding.ring.LocalNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.ring.ProtobufCodec;
-import io.troupe.sharding.ring.RefillTurn;
 import io.troupe.sharding.ring.RingNode;
-import io.troupe.sharding.ring.ShardingDispatcher;
-import io.troupe.sharding.store.proto.Command;
-import io.troupe.sharding.store.proto.Query;
-import io.troupe.sharding.store.proto.Reply;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.jspecify.annotations.Nullable;
-import scala.concurrent.ExecutionContextExecutor;
 
-/**
- * The Pekko extension that keeps this node's shards and reaches all others. It starts with the
- * first plugin or entity type that needs it. Thread-safe.
- */
+/** Shows the health and the placement of shards. Thread-safe. */
 public final class ShardedStore implements Extension {
-  /** The prefix of the names of shards' groups. */
-  private static final String NAME = "shard-";
+  private final StoreNode node;
 
-  private final ActorSystem<?> system;
-  private final Surroundings surroundings;
-  private final LocalNode.Joined self;
-  private final StoreSettings settings;
-  private final ShardDatabase database;
-  private final News news = new News();
-
-  private final Shard.Shared shared;
-  private final LargeItems largeItems;
-  private final Hosted hosted = new Hosted();
-  private final long host;
-  private final AtomicLong lastRequest;
-  private final CompletableFuture<Shards> shards = new CompletableFuture<>();
-
-  private final CompletableFuture<RingNode> ringNode = new CompletableFuture<>();
-  private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
-
-  /** Whether a replica here lacks its state, as last seen. */
-  private volatile boolean isRefilled;
-
-  /** Is there once it is known which node has which shard. */
-  private @Nullable ActorRef<PlacementActor.Event> placement;
-
-  private ShardedStore(ActorSystem<?> system) {
-    this.system = system;
-    this.surroundings = Troupe.get(system).surroundings();
-    RandomGenerator random = surroundings.newRandom();
-    this.host = random.nextLong();
-    this.lastRequest = new AtomicLong(random.nextLong());
-    this.settings = StoreSettings.read(system.settings().config());
-    this.self = LocalNode.join(system);
-    ExecutionContextExecutor executor = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);
-    this.shared =
-        new Shard.Shared(
-            self.node(),
-            host,
-            settings,
-            new Semaphore(settings.mostUploadBytes()),
-            new Turns(StoreSettings.MOST_LARGE_WRITES, executor),
-            new Activity(),
-            Troupe.get(system).compatibility(),
-            surroundings::nanoTime,
-            system.scheduler(),
-            executor);
-    this.largeItems = new LargeItems(settings.mostUploadBytes());
-    this.database =
-        new ShardDatabase(
-            surroundings,
-            Troupe.get(system).directory("shards"),
-            settings,
-            RingNode.knowsOtherReplicas(Troupe.get(system)),
-            this::refillTurn);
-    Adapter.toClassic(system).registerOnTermination(database::close);
-    RingNode.start(system, self, this::onPlacement);
+  private ShardedStore(StoreNode node) {
+    this.node = node;
   }
 
-  /**
-   * Returns the extension of {@code system}, and starts it if need be.
-   *
-   * @throws io.troupe.actors.TroupeConfigurationException if a setting is missing or wrong
-   */
+  /** Returns the store of {@code system}, and starts it if need be. */
   public static ShardedStore get(ActorSystem<?> system) {
-    return Id.INSTANCE.apply(system);
+    return new ShardedStore(StoreNode.get(system));
   }
 
   /** Returns this node. */
   public NodeId self() {
-    return self.node();
+    return node.self();
   }
 
-  /** Returns the shards, once it is known which node has which. */
-  public CompletionStage<Shards> shards() {
-    return shards;
-  }
-
-  /** Returns the shards, or empty as long as that is not known. */
-  public Optional<Shards> shardsNow() {
-    return Optional.ofNullable(shards.getNow(null));
-  }
-
-  /**
-   * A way to each shard, wherever it is.
-   *
-   * @param keys tells the shard of a persistence id
-   * @param all by number
-   */
-  public record Shards(KeySpace keys, List<Shard> all) {
-    public Shards {
-      all = List.copyOf(all);
-    }
-
-    /** Returns the number of the shard that holds a persistence id. */
-    public int numberOf(String persistenceId) {
-      return keys.shardOf(persistenceId.getBytes(UTF_8));
-    }
-
-    /** Returns the shard that holds a persistence id. */
-    public Shard of(String persistenceId) {
-      return all.get(numberOf(persistenceId));
-    }
-  }
-
-  /**
-   * Returns this node's part in the ring group, by which nodes are drained and admitted, once it is
-   * known which node has which shard.
-   */
+  /** Returns the way to drain and admit nodes, once it is known which node has which shard. */
   public CompletionStage<RingNode> ring() {
-    return ringNode;
+    return node.ring();
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */
   public Optional<Placement> placement() {
-    return Optional.ofNullable(newest.get());
+    return node.placement();
   }
 
   /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */
   public Optional<Health> health() {
-    return placement().map(this::healthOf);
-  }
-
-  private Health healthOf(Placement now) {
-    return Health.of(now, Troupe.get(system)::isReachable)
-        .with(self.node(), isRefilled || database.isRefilled(), database.problems());
-  }
-
-  private void onPlacement(RingNode ring, Placement now) {
-    newest.set(now);
-    database.setReplicated(now.isReplicated());
-    ringNode.complete(ring);
-    if (placement == null) {
-      placement = begin(ring, now);
-    } else {
-      placement.tell(new PlacementActor.Changed(now));
-    }
-  }
-
-  /** Starts the replicas of this node, and makes a way to all other shards. */
-  private ActorRef<PlacementActor.Event> begin(RingNode ring, Placement first) {
-    List<Shard> all = new ArrayList<>();
-    List<PlacementActor.Part> parts = new ArrayList<>();
-    List<ReplicaLink> links = new ArrayList<>();
-    KeySpace keys = first.table().keys();
-    for (int number = 0; number < keys.shards(); number++) {
-      List<NodeId> nodes = first.nodesOf(number);
-      // What is left of a replica may be needed: only the group can tell.
-      boolean hasReplica =
-          nodes.contains(self.node())
-              || Troupe.get(system).hasReplica(new GroupId(NAME + number))
-              || database.hasState(number);
-      News shardNews = new News();
-      ReplicaLink link = new ReplicaLink(() -> tell(shardNews), largeItems);
-      Group<Command, Query, Reply> group =
-          start(number, keys.shards(), nodes, hasReplica, !first.moved().contains(number), link);
-      links.add(link);
-      all.add(new Shard(number, group, nodes, shardNews, shared));
-      parts.add(new PlacementActor.Part(hasReplica, hasReplica ? List.of() : nodes));
-    }
-    Shards known = new Shards(keys, all);
-    system.systemActorOf(
-        LeaderSpreadActor.create(self.node(), known, surroundings),
-        "troupe-leaders",
-        ShardingDispatcher.SELECTOR);
-    raiseLevel();
-    system.systemActorOf(
-        MaintenanceActor.create(
-            new MaintenanceActor.Setup(shared, all, links, largeItems, this::raiseLevel)),
-        "troupe-maintenance",
-        ShardingDispatcher.SELECTOR);
-    watchDatabase(ring, all);
-    shards.complete(known);
-    return system.systemActorOf(
-        PlacementActor.create(
-            new PlacementActor.Setup(
-                self.node(),
-                Troupe.get(system),
-                ring,
-                settings,
-                all,
-                parts,
-                first,
-                this::healthOf)),
-        "troupe-placement",
-        ShardingDispatcher.SELECTOR);
-  }
-
-  /** At level 1 no turn comes: an older leader would not fill this node, nor could it roll back. */
-  private RefillTurn refillTurn() {
-    return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
-  }
-
-  private void watchDatabase(RingNode ring, List<Shard> all) {
-    Consumer<Boolean> onLook =
-        isRefilledNow -> {
-          isRefilled = isRefilledNow;
-          boolean isKnown = placement().orElseThrow().refilled().contains(self.node());
-          if (isRefilledNow != isKnown && shared.compatibility().level() >= 2) {
-            ring.sayRefilled(self.node(), isRefilledNow);
-          }
-        };
-    system.systemActorOf(
-        RefillActor.create(new RefillActor.Setup(database, Troupe.get(system), all, onLook)),
-        "troupe-refill",
-        ShardingDispatcher.IO);
-    if (settings.scanBytesPerSecond() > 0) {
-      system.systemActorOf(
-          ScanActor.create(database, settings), "troupe-scan", ShardingDispatcher.IO);
-    }
-  }
-
-  /**
-   * Only the nodes of the ring group raise the level, and the others follow them. Every node talks
-   * to them, while a guest or a new node may not have met an older guest.
-   */
-  private void raiseLevel() {
-    Placement now = Objects.requireNonNull(newest.get());
-    if (shared.compatibility().level() < Compatibility.NEWEST
-        && now.keepers().contains(self.node())) {
-      Set<NodeId> nodes = new HashSet<>(now.nodes());
-      nodes.addAll(now.keepers());
-      shared.compatibility().raiseIfUnderstoodBy(nodes);
-    }
-  }
-
-  private Group<Command, Query, Reply> start(
-      int number,
-      int count,
-      List<NodeId> nodes,
-      boolean hasReplica,
-      boolean isFirst,
-      ReplicaLink link) {
-    ReplicatedGroup<Command, Query, Reply> description =
-        ReplicatedGroup.onDisk(
-            NAME + number,
-            () ->
-                database.machine(
-                    number,
-                    (opened, durability) ->
-                        new ShardMachine(
-                            opened,
-                            number,
-                            count,
-                            durability,
-                            settings.mostUnwrittenBytes(count),
-                            link)),
-            new ProtobufCodec<>(Command.parser()),
-            new ProtobufCodec<>(Query.parser()),
-            new ProtobufCodec<>(Reply.parser()));
-    Config section =
-        settings.section(isFirst ? RingNode.votersOf(nodes) : RingNode.joining(nodes, self.node()));
-    Troupe troupe = Troupe.get(system);
-    return hasReplica ? troupe.start(description, section) : troupe.call(description, section);
-  }
-
-  private void tell(News shardNews) {
-    shardNews.tell();
-    news.tell();
-  }
-
-  /** Returns what tells whether this node keeps its shards busy. */
-  public Activity activity() {
-    return shared.activity();
-  }
-
-  /** Returns the largest command that a shard takes, in bytes. */
-  public int maxObjectBytes() {
-    return settings.maxObjectBytes();
-  }
-
-  /** Returns a random id of this run of the ActorSystem. */
-  public long host() {
-    return host;
-  }
-
-  /** Returns a number for a request, by which the shard knows it if it comes again. */
-  public long newRequest() {
-    return lastRequest.incrementAndGet();
-  }
-
-  /** Returns the time of day, in microseconds since 1970. */
-  public long currentMicros() {
-    return TimeUnit.MILLISECONDS.toMicros(surroundings.currentTimeMillis());
-  }
-
-  /** Returns a monotonic clock, as {@link System#nanoTime}. */
-  public LongSupplier clock() {
-    return surroundings::nanoTime;
-  }
-
-  /** Returns the entities that run here because this node leads their shard. */
-  public Hosted hosted() {
-    return hosted;
-  }
-
-  /** Returns what tells of new events in any shard that this node has. */
-  public News news() {
-    return news;
-  }
-
-  /** The extension's id. */
-  public static final class Id extends ExtensionId<ShardedStore> {
-    private static final Id INSTANCE = new Id();
-
-    private Id() {}
-
-    @Override
-    public ShardedStore createExtension(ActorSystem<?> system) {
-      return new ShardedStore(system);
-    }
+    return node.health();
   }
 }

@@ -4,9 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.ShardedStore.Shards;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,7 +78,7 @@ final class NodeMain {
       threads.add(new Thread(() -> bursts.work(isComing, isThere, isOver), "bursts"));
     }
     if (config.getString("history.probes-on").equals(node)) {
-      Shards shards = ShardedStore.get(system).shards().toCompletableFuture().join();
+      Shards shards = StoreNode.get(system).shards().toCompletableFuture().join();
       threads.add(
           new Thread(() -> new Probes().work(sharding, shards, directory, isOver), "probes"));
     }
@@ -109,7 +109,7 @@ final class NodeMain {
   /** Writes down who holds shards, and has this node drained if it is asked for. */
   private static void follow(
       ActorSystem<?> system, String node, Path directory, BooleanSupplier isOver) {
-    ShardedStore store = ShardedStore.get(system);
+    StoreNode store = StoreNode.get(system);
     boolean isDraining = false;
     while (!isOver.getAsBoolean()) {
       store

@@ -42,7 +42,7 @@ final class Turns {
   /**
    * @param life a name that no other start of a node has
    */
-  Turns(Path directory, String life) throws IOException {
+  public Turns(Path directory, String life) throws IOException {
     this.file = new FileOutputStream(directory.resolve(life + SUFFIX).toFile());
   }
 

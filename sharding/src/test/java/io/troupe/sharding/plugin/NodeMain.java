@@ -1,7 +1,7 @@
 package io.troupe.sharding.plugin;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ final class NodeMain {
             arguments[0],
             ConfigFactory.parseFile(Path.of(arguments[1]).toFile())
                 .withFallback(ConfigFactory.load()));
-    ShardedStore.get(Adapter.toTyped(system))
+    StoreNode.get(Adapter.toTyped(system))
         .shards()
         .thenCompose(
             shards ->

@@ -7,11 +7,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
-import io.troupe.sharding.store.Shard;
-import io.troupe.sharding.store.ShardedStore;
-import io.troupe.sharding.store.proto.Append;
-import io.troupe.sharding.store.proto.Claim;
-import io.troupe.sharding.store.proto.Command;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.journal.EventCodec;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.Command;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorRef;
@@ -90,7 +91,7 @@ class OrderTest extends OnJournal {
 
   /** Does what another node's journal does. */
   private void writeElsewhere(long sequenceNr) {
-    Shard shard = get(ShardedStore.get(Adapter.toTyped(journal.system())).shards()).of(id);
+    Shard shard = get(StoreNode.get(Adapter.toTyped(journal.system())).shards()).of(id);
     Claim claim = Claim.newBuilder().setPersistenceId(id).setClaim(1).setHost(1).build();
     PersistentRepr event =
         PersistentRepr.apply(

@@ -1,6 +1,6 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.ClientHistory;
@@ -74,7 +74,7 @@ final class EntityClients {
 
   private static void handOver(ActorNode<?> node, int entity) {
     Optional.ofNullable(node.life())
-        .map(life -> ShardedStore.get(life.system()).shards().toCompletableFuture().getNow(null))
+        .map(life -> StoreNode.get(life.system()).shards().toCompletableFuture().getNow(null))
         .map(shards -> shards.of(RegisterEntity.KEY.name() + "|" + entity).group())
         .ifPresent(group -> group.transferLeadership(Optional.empty()));
   }

@@ -6,8 +6,8 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.store.ShardedStore;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.Sometimes;
@@ -296,7 +296,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   private static Optional<Placement> placementAt(ActorNode<?> node) {
     return Optional.ofNullable(node.life())
-        .flatMap(life -> ShardedStore.get(life.system()).placement());
+        .flatMap(life -> StoreNode.get(life.system()).placement());
   }
 
   /** Returns what is not as it shall be; empty if each node has the shards that the table says. */

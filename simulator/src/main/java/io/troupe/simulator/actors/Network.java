@@ -1,6 +1,6 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.wire.Envelope;
+import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.protocols.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -23,7 +23,7 @@ record NodeProcess(NodeId node, ActorNode.Life<?> life) {
 
   /** Returns whether the shard of a persistence id is known to have no replica here. */
   boolean lacksReplicaOf(String persistenceId) {
-    return ShardedStore.get(system())
+    return StoreNode.get(system())
         .shardsNow()
         .filter(shards -> !shards.of(persistenceId).isHere())
         .isPresent();

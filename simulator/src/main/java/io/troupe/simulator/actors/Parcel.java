@@ -1,8 +1,8 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.wire.ClientRequest;
-import io.troupe.actors.wire.Envelope;
-import io.troupe.actors.wire.RaftItem;
+import io.troupe.actors.internal.wire.ClientRequest;
+import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.protocols.Bytes;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import io.troupe.actors.Group;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.simulator.Sometimes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -57,7 +57,7 @@ final class ShardOperator {
     anybody()
         .ifPresent(
             life ->
-                ShardedStore.get(life.system())
+                StoreNode.get(life.system())
                     .ring()
                     .thenCompose(ring -> drains ? ring.drain(node) : ring.admit(node))
                     .whenComplete((placement, refusal) -> record(what, placement, refusal)));

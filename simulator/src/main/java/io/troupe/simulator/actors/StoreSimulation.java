@@ -5,7 +5,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.store.ShardedStore;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
@@ -174,7 +174,7 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
       NodeProcess process = NodeProcess.of(node);
       String unknown = "any shard at " + node.id();
       waiting.add(unknown);
-      ShardedStore.get(process.system())
+      StoreNode.get(process.system())
           .shards()
           .thenAccept(
               shards -> {
@@ -189,8 +189,7 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
     }
   }
 
-  private void probe(
-      NodeProcess process, ShardedStore.Shards shards, int shard, Set<String> waiting) {
+  private void probe(NodeProcess process, StoreNode.Shards shards, int shard, Set<String> waiting) {
     String id = "probe-" + nextId();
     while (shards.numberOf(id) != shard) {
       id = "probe-" + nextId();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.store.ShardedStore;
 import io.troupe.simulator.NetworkFault;
 import io.troupe.simulator.Target;
 import java.time.Duration;
@@ -82,7 +82,7 @@ class AbsentNodeTest {
         .toList();
   }
 
-  private static ShardedStore store(StoreWorld world) {
-    return ShardedStore.get(world.life(0).system());
+  private static StoreNode store(StoreWorld world) {
+    return StoreNode.get(world.life(0).system());
   }
 }

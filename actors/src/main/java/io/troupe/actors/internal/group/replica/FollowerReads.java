@@ -1,0 +1,121 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.actors.Outcome.Reason;
+import io.troupe.protocols.Bytes;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers reads at a replica that does not lead, linearizably: the leader says how far it had
+ * committed after they were asked, and the state here answers them when it is as new. One question
+ * to the leader serves all reads that came together. Belongs to the replica actor.
+ */
+final class FollowerReads {
+  private final Replica replica;
+  private List<Request.Read> gathered = new ArrayList<>();
+
+  /** The time at which the leader was last asked whose answer the state here has reached. */
+  private @Nullable Long freshNanos;
+
+  FollowerReads(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** Answers {@code request} if it is a read that may be as old as the state. */
+  boolean answer(Request request) {
+    boolean mayBeOld =
+        request instanceof Request.Read read
+            && read.maxAgeNanos() > 0 // a linearizable read trusts no clock
+            && freshNanos != null
+            && freshNanos - (read.askedNanos() - read.maxAgeNanos()) >= 0
+            && replica.machineKeepsUp();
+    if (mayBeOld) {
+      query(List.of((Request.Read) request));
+    }
+    return mayBeOld;
+  }
+
+  /** Has {@code read} wait for {@link #ask}. */
+  void add(Request.Read read) {
+    gathered.add(read);
+  }
+
+  private void query(List<Request.Read> reads) {
+    replica.query(
+        reads.stream()
+            .map(read -> new MachineCommand.Question(read.query(), read.replyTo()))
+            .toList());
+  }
+
+  /** Asks {@code leader} on behalf of all reads that wait. */
+  void ask(NodeId leader) {
+    if (!gathered.isEmpty()) {
+      long oldest = gathered.get(0).askedNanos();
+      Batch batch = new Batch(takeGathered(), replica.now());
+      replica.forwarding.forward(new Request.ReadIndex(batch, oldest), leader);
+    }
+  }
+
+  /** Returns the reads for which nobody was asked; they do not wait here any more. */
+  List<Request.Read> takeGathered() {
+    List<Request.Read> taken = gathered;
+    gathered = new ArrayList<>();
+    return taken;
+  }
+
+  /** Reads that one question serves. Answered by the replica actor. */
+  private final class Batch implements ReplyTo {
+    private final List<Request.Read> reads;
+    private final long askedNanos;
+
+    private Batch(List<Request.Read> reads, long askedNanos) {
+      this.reads = reads;
+      this.askedNanos = askedNanos;
+    }
+
+    @Override
+    public GroupId group() {
+      return replica.setup.group();
+    }
+
+    @Override
+    public void committed(Object members, long index) {
+      committedEncoded(Bytes.EMPTY, index);
+    }
+
+    /**
+     * All that was committed is on its way to the state machine, which takes the reads after it.
+     */
+    @Override
+    public void committedEncoded(Bytes members, long index) {
+      if (replica.commitIndex() < index || replica.lacksState() || !replica.machineKeepsUp()) {
+        reads.forEach(this::giveToLeader);
+        return;
+      }
+      freshNanos = askedNanos;
+      query(reads);
+    }
+
+    /** This replica is behind. */
+    private void giveToLeader(Request.Read read) {
+      replica
+          .leader()
+          .filter(leader -> !leader.equals(replica.setup.self()))
+          .ifPresentOrElse(leader -> replica.forward(read, leader), () -> replica.hold(read));
+    }
+
+    @Override
+    public void rejected(Reason reason, String message, Optional<NodeId> leader) {
+      reads.forEach(read -> read.replyTo().rejected(reason, message, leader));
+    }
+
+    @Override
+    public void unknown(String message) {
+      reads.forEach(read -> read.replyTo().unknown(message));
+    }
+  }
+}

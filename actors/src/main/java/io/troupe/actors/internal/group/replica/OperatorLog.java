@@ -1,0 +1,110 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.Output;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Tells the people who run a node what happens to one of its replicas, and what to do about it. */
+final class OperatorLog {
+  private static final Logger LOG = LoggerFactory.getLogger(OperatorLog.class);
+
+  /** A group may take so long to begin until the log says whom it waits for, and then again. */
+  private static final long BEGIN_NANOS = Duration.ofSeconds(15).toNanos();
+
+  private final GroupId group;
+  private final NodeId self;
+  private final boolean isAnnounced;
+  private long notBegunNanos;
+
+  /**
+   * @param isAnnounced whether leaders and members of the group are news
+   */
+  OperatorLog(GroupId group, NodeId self, boolean isAnnounced) {
+    this.group = group;
+    this.self = self;
+    this.isAnnounced = isAnnounced;
+  }
+
+  void started(long nowNanos) {
+    notBegunNanos = nowNanos;
+  }
+
+  /**
+   * @param missing the first members whose agreement the group needs, to begin
+   */
+  void notBegun(List<NodeId> missing, long nowNanos) {
+    if (nowNanos - notBegunNanos >= BEGIN_NANOS && !missing.isEmpty()) {
+      notBegunNanos = nowNanos;
+      LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
+          .log(
+              "group {} has not begun: all of its first members must run at the same time once, and"
+                  + " {} did not agree yet",
+              group,
+              missing);
+    }
+  }
+
+  void members(Members members) {
+    LOG.atLevel(isAnnounced ? Level.INFO : Level.DEBUG)
+        .log("node {} group {}: the members are {}", self, group, members);
+  }
+
+  /**
+   * @param isOfLeader whether the replica leads, or has led until now
+   */
+  void role(Output.RoleChanged now, boolean isOfLeader) {
+    LOG.atLevel(isAnnounced && isOfLeader ? Level.INFO : Level.DEBUG)
+        .log(
+            "node {} group {} term {}: {}{}, {}",
+            self,
+            group,
+            now.term(),
+            now.role().name().toLowerCase(Locale.ROOT),
+            now.leader().map(leader -> " of " + leader).orElse(""),
+            now.why());
+  }
+
+  void lacksState() {
+    LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
+        .log(
+            "node {} group {}: the state on disk is lost; the leader is asked for its own",
+            self,
+            group);
+  }
+
+  void lostLog() {
+    LOG.error(
+        "group {}: this node has lost the log that it had, and with it what it promised, so it"
+            + " does not count. Bring back its old data directory. If that is lost, make this a"
+            + " new member: ./troupe group replace {} --node {}",
+        group,
+        group,
+        self);
+  }
+
+  void otherGroup(NodeId node) {
+    LOG.error(
+        "group {}: node {} has another group of this name, which was begun on its own, with other"
+            + " voters in the configuration. The two do not hear each other. Decide which one is"
+            + " right, and give the other nodes new data directories",
+        group,
+        node);
+  }
+
+  void entriesLost(NodeId node) {
+    LOG.error(
+        "group {}: node {} came back without entries that its disk had acknowledged. It gets them"
+            + " again; but had another node failed now, they might be lost. Either that disk"
+            + " loses data, or an old copy was put in its place: use an empty data directory"
+            + " instead",
+        group,
+        node);
+  }
+}

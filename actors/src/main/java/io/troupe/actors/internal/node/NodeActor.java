@@ -1,0 +1,128 @@
+package io.troupe.actors.internal.node;
+
+import io.troupe.actors.internal.common.DeadLetterActor;
+import io.troupe.actors.internal.common.KeeperActor;
+import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.replica.ReplicaEraser;
+import io.troupe.actors.internal.transport.GatewayActor;
+import io.troupe.actors.internal.transport.GatewayCommand;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code /system/troupe}: the root of Troupe in one ActorSystem. Has the gateway and the keeper;
+ * where Pekko Cluster runs, tells the gateway of its members.
+ */
+final class NodeActor extends AbstractBehavior<NodeCommand> {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeActor.class);
+
+  /** Makes the gateway's setup, given who is to be told of a duplicate of this node. */
+  interface GatewayPlan {
+    GatewayActor.Setup setup(GatewayActor.DuplicateNode onDuplicate);
+  }
+
+  private final ActorRef<GatewayCommand> gateway;
+  private final ActorRef<KeeperCommand> keeper;
+  private boolean isDuplicate;
+
+  private NodeActor(ActorContext<NodeCommand> context, GatewayPlan plan) {
+    super(context);
+    ActorRef<NodeCommand> self = context.getSelf();
+    GatewayActor.Setup setup =
+        plan.setup(address -> self.tell(new NodeCommand.DuplicateFound(address)));
+    this.gateway =
+        context
+            .spawn(GatewayActor.create(setup), "gateway", TroupeDispatcher.SELECTOR)
+            .unsafeUpcast();
+    this.keeper =
+        context.spawn(
+            KeeperActor.create(setup.self(), setup.surroundings()::nanoTime),
+            "keeper",
+            TroupeDispatcher.SELECTOR);
+    String path = self.path().toStringWithoutAddress() + "/";
+    context.spawn(DeadLetterActor.create(path), "dead-letters", TroupeDispatcher.SELECTOR);
+    if (context
+        .getSystem()
+        .settings()
+        .config()
+        .getString("pekko.actor.provider")
+        .equals("cluster")) {
+      // Not those who leave: the gateway would look for them for ever.
+      lookForMembers(ClusterEvent.MemberJoined.class);
+      lookForMembers(ClusterEvent.MemberWeaklyUp.class);
+      lookForMembers(ClusterEvent.MemberUp.class);
+    }
+  }
+
+  static Behavior<NodeCommand> create(GatewayPlan plan) {
+    return Behaviors.setup(context -> new NodeActor(context, plan));
+  }
+
+  private <E extends ClusterEvent.MemberEvent> void lookForMembers(Class<E> events) {
+    ActorRef<E> members =
+        getContext()
+            .messageAdapter(
+                events, event -> new NodeCommand.Found(event.member().address().toString()));
+    // Typed subscriptions pass an actor on the default dispatcher, which may be blocked.
+    Cluster.get(Adapter.toClassic(getContext().getSystem()))
+        .subscribe(Adapter.toClassic(members), ClusterEvent.initialStateAsEvents(), events);
+  }
+
+  @Override
+  public Receive<NodeCommand> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(NodeCommand.Start.class, this::onStart)
+        .onMessage(NodeCommand.End.class, this::onEnd)
+        .onMessage(NodeCommand.Erase.class, this::onErase)
+        .onMessage(NodeCommand.Found.class, this::onFound)
+        .onMessage(NodeCommand.DuplicateFound.class, this::onDuplicateFound)
+        .build();
+  }
+
+  private Behavior<NodeCommand> onStart(NodeCommand.Start start) {
+    keeper.tell(
+        new KeeperCommand.Start(start.id().toString(), start.plan().parts(gateway, keeper)));
+    return this;
+  }
+
+  private Behavior<NodeCommand> onEnd(NodeCommand.End end) {
+    gateway.tell(new GatewayCommand.Forget(end.id()));
+    keeper.tell(new KeeperCommand.End(end.id().toString(), end.done()));
+    return this;
+  }
+
+  private Behavior<NodeCommand> onErase(NodeCommand.Erase erase) {
+    Adapter.actorOf(getContext(), ReplicaEraser.props(erase.what()));
+    return this;
+  }
+
+  private Behavior<NodeCommand> onFound(NodeCommand.Found found) {
+    gateway.tell(new GatewayCommand.Found(found.address()));
+    return this;
+  }
+
+  private Behavior<NodeCommand> onDuplicateFound(NodeCommand.DuplicateFound found) {
+    if (isDuplicate) {
+      return this;
+    }
+    String what =
+        "the node at "
+            + found.address()
+            + " already has this node's id: give each node its own troupe.node-id, and each cluster"
+            + " its own name, that of its ActorSystems";
+    LOG.error(what);
+    isDuplicate = true;
+    keeper.tell(new KeeperCommand.Stop(what));
+    return this;
+  }
+}

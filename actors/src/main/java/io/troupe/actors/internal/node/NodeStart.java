@@ -1,0 +1,189 @@
+package io.troupe.actors.internal.node;
+
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.transport.GatewayActor;
+import io.troupe.actors.internal.transport.MetNode;
+import io.troupe.actors.internal.transport.NodeLevel;
+import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.internal.transport.direct.DirectSettings;
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.DataDirectory;
+import io.troupe.persistence.DataDirectoryException;
+import io.troupe.persistence.DurableFile;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.SupportTable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts this node: opens its data directory, and begins to talk to other nodes. */
+final class NodeStart {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
+  private static final String INCARNATION = "incarnation";
+  private static final String ARTERY = "pekko.remote.artery.advanced.";
+  private static final String RECONNECTION = ARTERY + "outbound-restart-backoff";
+  private static final String ATTEMPTS = ARTERY + "outbound-max-restarts";
+
+  /** With fewer in 5 s, and a shorter pause between them than Pekko's, Artery ends the system. */
+  private static final int MIN_ATTEMPTS = 1_000;
+
+  private final ActorSystem<?> system;
+  private final Surroundings surroundings;
+  private final TroupeSettings settings;
+  private final @Nullable DirectSettings direct;
+  private final Map<NodeId, MetNode> met;
+
+  /**
+   * @param met gets the other nodes that the gateway meets
+   */
+  NodeStart(
+      ActorSystem<?> system,
+      Surroundings surroundings,
+      TroupeSettings settings,
+      @Nullable DirectSettings direct,
+      Map<NodeId, MetNode> met) {
+    this.system = system;
+    this.surroundings = surroundings;
+    this.settings = settings;
+    this.direct = direct;
+    this.met = met;
+  }
+
+  /**
+   * Starts the node.
+   *
+   * @param careFor gets callers of whom the actors may not answer all
+   * @throws TroupeConfigurationException if the directory cannot be used
+   */
+  RunningNode run(
+      NodeId self,
+      Path dataDir,
+      boolean isGuest,
+      ByteBudget requests,
+      Consumer<Callers<?, ?>> careFor) {
+    warnOfReconnection();
+    DataDirectory directory = openDataDirectory(self, dataDir);
+    // Before the system counts as terminated: whoever waits for that may start the node anew.
+    onEnd(system, directory::close);
+    // A node that ran before may have older clients, which greet it only after some seek intervals.
+    Duration delay =
+        Files.exists(directory.resolve(INCARNATION))
+            ? settings.seekInterval().multipliedBy(10)
+            : Duration.ZERO;
+    NodeLevel level =
+        new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
+    long incarnation;
+    try {
+      incarnation = nextIncarnation(directory);
+    } catch (IOException unreadable) {
+      directory.close();
+      throw new TroupeConfigurationException(
+          "troupe.data-dir: a file cannot be read or written: " + unreadable, unreadable);
+    }
+    Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
+    SupportTable support =
+        new SupportTable(GatewayActor.SUPPORT.toNanos(), incarnation, surroundings.nanoTime());
+    NodeActor.GatewayPlan gateway =
+        onDuplicate ->
+            new GatewayActor.Setup(
+                system.name(),
+                self,
+                directory.id(),
+                isGuest,
+                incarnation,
+                surroundings,
+                port,
+                settings.contactPoints(),
+                settings.seekInterval(),
+                settings.maxEnvelopeBytes(),
+                settings.watchConnections(),
+                support,
+                met,
+                level,
+                onDuplicate);
+    ActorRef<NodeCommand> actor =
+        system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);
+    NodeJournal journal = new NodeJournal(settings, directory);
+    onEnd(system, journal::close);
+    PaxosStart paxos =
+        new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
+    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level);
+  }
+
+  private DirectPort openPort(DirectSettings here, DataDirectory directory) {
+    try {
+      DirectPort port = DirectPort.open(here, system);
+      onEnd(system, port::close);
+      return port;
+    } catch (TroupeConfigurationException wrong) {
+      directory.close();
+      throw wrong;
+    }
+  }
+
+  private void warnOfReconnection() {
+    Duration backoff = system.settings().config().getDuration(RECONNECTION);
+    Duration patience = Duration.ofNanos(settings.replica().raft().electionTimeoutNanos());
+    int attempts = system.settings().config().getInt(ATTEMPTS);
+    if (!surroundings.address().hasGlobalScope()) {
+      return;
+    }
+    if (backoff.toMillis() < 1_000 && attempts < MIN_ATTEMPTS) {
+      LOG.warn(
+          "{} = {} is too few for {} = {} ms: Artery will end this ActorSystem when another node is"
+              + " away for some seconds. Set it to 1000000 in application.conf",
+          ATTEMPTS,
+          attempts,
+          RECONNECTION,
+          backoff.toMillis());
+    }
+    if (backoff.compareTo(patience) >= 0) {
+      LOG.warn(
+          "{} = {} ms, but followers wait {} ms for their leader: groups elect another whenever"
+              + " connections are reset. Set it to 100 ms in application.conf, and {} to 1000000",
+          RECONNECTION,
+          backoff.toMillis(),
+          patience.toMillis(),
+          ATTEMPTS);
+    }
+  }
+
+  private DataDirectory openDataDirectory(NodeId self, Path dataDir) {
+    try {
+      return DataDirectory.open(
+          dataDir, Map.of("cluster", system.name(), "node-id", self.value()), Compatibility.NEWEST);
+    } catch (DataDirectoryException refused) {
+      throw new TroupeConfigurationException("troupe.data-dir: " + refused.getMessage(), refused);
+    }
+  }
+
+  /** Larger than in any earlier life, also when the clock was set back. */
+  private long nextIncarnation(DataDirectory directory) throws IOException {
+    Path file = directory.resolve(INCARNATION);
+    long last = Files.exists(file) ? ByteBuffer.wrap(DurableFile.readAll(file)).getLong() : 0;
+    long next = Math.max(last + 1, surroundings.currentTimeMillis());
+    byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(next).array();
+    DurableFile.write(file, out -> out.write(bytes));
+    return next;
+  }
+
+  /** Has a task run when the ActorSystem ends, before it counts as terminated. */
+  static void onEnd(ActorSystem<?> system, Runnable task) {
+    Adapter.toClassic(system).registerOnTermination(task);
+  }
+}

@@ -1,0 +1,22 @@
+package io.troupe.actors.internal.node;
+
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.persistence.DataDirectory;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.SupportTable;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * A node that was started, with what it has opened.
+ *
+ * @param isGuest whether it keeps nothing that others rely on
+ */
+record RunningNode(
+    NodeId self,
+    boolean isGuest,
+    DataDirectory directory,
+    NodeJournal journal,
+    ActorRef<NodeCommand> actor,
+    PaxosStart paxos,
+    SupportTable support,
+    Compatibility compatibility) {}

@@ -1,0 +1,66 @@
+package io.troupe.actors.internal.node;
+
+import io.troupe.actors.spi.Surroundings;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.ActorPaths;
+import org.apache.pekko.actor.ActorSelection;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+
+/**
+ * The surroundings of a node in production: this machine's clock, and Artery to other nodes.
+ *
+ * <p>Artery abbreviates the addressees it hears of most. If a message comes for an actor that is
+ * not there yet, the abbreviation stands for no actor, and stays so after the actor has started: a
+ * minute later all that is sent to its path is lost. A reference with the actor's uid is not taken
+ * for one without, and a selection is not abbreviated: only these two are used.
+ */
+final class ThisMachine implements Surroundings {
+  private static final String GATEWAY = "/system/troupe/gateway";
+
+  private final org.apache.pekko.actor.ActorSystem system;
+  private final Address address;
+  private final ActorRefResolver resolver;
+
+  ThisMachine(ActorSystem<?> system) {
+    this.system = Adapter.toClassic(system);
+    this.address = this.system.provider().getDefaultAddress();
+    this.resolver = ActorRefResolver.get(system);
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public long currentTimeMillis() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public RandomGenerator newRandom() {
+    return RandomGenerator.getDefault();
+  }
+
+  /** Returns this node's address, which has no host if there is no network. */
+  @Override
+  public Address address() {
+    return address;
+  }
+
+  @Override
+  public ActorRef<Object> gatewayAt(String peer, int uid) {
+    return resolver.resolveActorRef(peer + GATEWAY + "#" + uid);
+  }
+
+  @Override
+  public Consumer<Object> actorAt(String peer, String path) {
+    ActorSelection there = system.actorSelection(ActorPaths.fromString(peer + path));
+    return message -> there.tell(message, org.apache.pekko.actor.ActorRef.noSender());
+  }
+}

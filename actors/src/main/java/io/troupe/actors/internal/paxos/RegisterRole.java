@@ -1,0 +1,65 @@
+package io.troupe.actors.internal.paxos;
+
+import io.troupe.actors.internal.wire.RegisterItem;
+import io.troupe.protocols.paxos.PaxosRole;
+import io.troupe.protocols.paxos.register.RegisterInput;
+import io.troupe.protocols.paxos.register.RegisterOutput;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the outputs of the roles of registers. */
+abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput>
+    implements RegisterOutput.Handler {
+  private static final Logger LOG = LoggerFactory.getLogger(RegisterRole.class);
+
+  final RegisterSetup setup;
+  private final Shell<Object> shell;
+
+  RegisterRole(RegisterSetup setup, PaxosRole role, Shell<Object> shell) {
+    super(setup.context(), role, RegisterInput.class, shell);
+    this.setup = setup;
+    this.shell = shell;
+  }
+
+  @Override
+  final void carryOut(RegisterInput input, List<RegisterOutput> outputs) {
+    context.surroundings().stepped(context.id(), context.self(), role, input, outputs);
+    outputs.forEach(output -> output.accept(this));
+  }
+
+  @Override
+  public void persisted(long write) {
+    step(new RegisterInput.Persisted(write));
+  }
+
+  @Override
+  public void tick() {
+    step(new RegisterInput.Tick());
+  }
+
+  @Override
+  public void onPersist(RegisterOutput.Persist output) {
+    shell.persist(output.write(), List.copyOf(output.events()));
+  }
+
+  @Override
+  public void onSend(RegisterOutput.Send output) {
+    context.mail().send(output.to(), new RegisterItem(context.id(), output.message()));
+  }
+
+  @Override
+  public void onFinished(RegisterOutput.Finished output) {}
+
+  @Override
+  public void onPhaseChanged(RegisterOutput.PhaseChanged output) {
+    LOG.debug(
+        "node {} register {} key {} ballot {}: {}, {}",
+        context.self(),
+        context.id(),
+        output.key(),
+        output.ballot(),
+        output.phase(),
+        output.why());
+  }
+}

@@ -1,0 +1,26 @@
+package io.troupe.actors.internal.paxos;
+
+import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.Standing;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The parts that all roles of one node in one synod, or in registers of one name, share.
+ *
+ * @param id of the synod or the registers
+ * @param keeper is told when a role cannot go on
+ */
+public record RoleContext(
+    GroupId id,
+    NodeId self,
+    Surroundings surroundings,
+    RoleMail mail,
+    ActorRef<KeeperCommand> keeper) {
+  /** Returns a number for the life of an acceptor, larger than that of any earlier one. */
+  long newLife(Standing remembered) {
+    return Math.max(remembered.log() / 2 + 1, surroundings.currentTimeMillis());
+  }
+}

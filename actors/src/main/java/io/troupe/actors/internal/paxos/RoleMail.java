@@ -1,0 +1,70 @@
+package io.troupe.actors.internal.paxos;
+
+import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.Recipient;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.actors.internal.wire.PaxosItem;
+import io.troupe.actors.internal.wire.RegisterItem;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.PaxosInput;
+import io.troupe.protocols.paxos.PaxosRole;
+import io.troupe.protocols.paxos.register.RegisterInput;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Carries messages between the roles of this node, and between them and those of other nodes. A
+ * role that is reading its journal, or has stopped, gets none: they may be lost. Thread-safe.
+ */
+public final class RoleMail implements Recipient {
+  private final NodeId self;
+  private final ActorRef<GatewayCommand> gateway;
+  private final Map<PaxosRole, ActorRef<Object>> roles = new ConcurrentHashMap<>();
+
+  public RoleMail(NodeId self, ActorRef<GatewayCommand> gateway) {
+    this.self = self;
+    this.gateway = gateway;
+  }
+
+  /** Delivers messages for {@code role} to {@code actor} from now on. */
+  void open(PaxosRole role, ActorRef<Object> actor) {
+    roles.put(role, actor);
+  }
+
+  /** Drops messages for {@code role} from now on. */
+  void close(PaxosRole role) {
+    roles.remove(role);
+  }
+
+  void send(NodeId to, Item item) {
+    if (to.equals(self)) {
+      receive(self, item);
+    } else {
+      gateway.tell(new GatewayCommand.Send(to, item));
+    }
+  }
+
+  @Override
+  public void receive(NodeId from, Item item) {
+    if (item instanceof PaxosItem synod) {
+      deliver(synod.message().receivers(), new PaxosInput.Received(from, synod.message()));
+    } else if (item instanceof RegisterItem register) {
+      deliver(
+          List.of(register.message().receiver()),
+          new RegisterInput.Received(from, register.message()));
+    } else {
+      throw new IllegalArgumentException("no role of Paxos takes " + item);
+    }
+  }
+
+  private void deliver(List<PaxosRole> receivers, Object input) {
+    for (PaxosRole role : receivers) {
+      ActorRef<Object> actor = roles.get(role);
+      if (actor != null) {
+        actor.tell(input);
+      }
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.troupe.actors.internal.paxos;
+
+import io.troupe.actors.internal.wire.PaxosItem;
+import io.troupe.protocols.paxos.PaxosEvent;
+import io.troupe.protocols.paxos.PaxosInput;
+import io.troupe.protocols.paxos.PaxosOutput;
+import io.troupe.protocols.paxos.PaxosRole;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the outputs of the roles of a synod. */
+abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput>
+    implements PaxosOutput.Handler {
+  private static final Logger LOG = LoggerFactory.getLogger(SynodRole.class);
+
+  final SynodSetup setup;
+  private final Shell<PaxosEvent> shell;
+
+  SynodRole(SynodSetup setup, PaxosRole role, Shell<PaxosEvent> shell) {
+    super(setup.context(), role, PaxosInput.class, shell);
+    this.setup = setup;
+    this.shell = shell;
+  }
+
+  @Override
+  final void carryOut(PaxosInput input, List<PaxosOutput> outputs) {
+    context.surroundings().stepped(context.id(), context.self(), role, input, outputs);
+    outputs.forEach(output -> output.accept(this));
+  }
+
+  @Override
+  public void persisted(long write) {
+    step(new PaxosInput.Persisted(write));
+  }
+
+  @Override
+  public void tick() {
+    step(new PaxosInput.Tick());
+  }
+
+  @Override
+  public void onPersist(PaxosOutput.Persist output) {
+    shell.persist(output.write(), output.events());
+  }
+
+  @Override
+  public void onSend(PaxosOutput.Send output) {
+    context.mail().send(output.to(), new PaxosItem(context.id(), output.message()));
+  }
+
+  @Override
+  public void onDecided(PaxosOutput.Decided output) {}
+
+  @Override
+  public void onPhaseChanged(PaxosOutput.PhaseChanged output) {
+    LOG.debug(
+        "node {} synod {} ballot {}: {}, {}",
+        context.self(),
+        context.id(),
+        output.ballot(),
+        output.phase(),
+        output.why());
+  }
+
+  @Override
+  public void onExhausted(PaxosOutput.Exhausted output) {
+    LOG.error(
+        "node {} synod {}: no ballot is left above {}",
+        context.self(),
+        context.id(),
+        output.seen());
+  }
+}

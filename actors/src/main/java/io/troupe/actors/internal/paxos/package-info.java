@@ -1,0 +1,16 @@
+/**
+ * The roles of Paxos as actors (internal): thin shells around {@link io.troupe.protocols.paxos}.
+ * Start at {@link io.troupe.actors.internal.paxos.ProposerActor}, {@link
+ * io.troupe.actors.internal.paxos.AcceptorActor} and {@link
+ * io.troupe.actors.internal.paxos.LearnerActor}.
+ *
+ * <p>A role with a memory is event-sourced through Pekko Persistence: {@link
+ * io.troupe.actors.internal.paxos.RoleActor} reads the memory back, and what the role says leaves
+ * only when the journal has confirmed what it rests on. Messages go through {@link
+ * io.troupe.actors.internal.paxos.RoleMail}, whether their receiver lives on this node or on
+ * another.
+ */
+@NullMarked
+package io.troupe.actors.internal.paxos;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.Addressee;
+import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.protocols.NodeId;
+
+/** The messages to a gateway from its own node; others send {@link Envelope} and {@link Hello}. */
+public sealed interface GatewayCommand {
+  /** Send an item to a node; losing it is allowed. */
+  record Send(NodeId to, Item item) implements GatewayCommand {}
+
+  /** Deliver what comes for {@code addressee} to {@code recipient} from now on. */
+  record Register(Addressee addressee, Recipient recipient) implements GatewayCommand {}
+
+  /** Deliver what comes for {@code addressee} to nobody from now on. */
+  record Forget(Addressee addressee) implements GatewayCommand {}
+
+  /** Send what was collected. */
+  record Flush() implements GatewayCommand {}
+
+  /** Look whether this node and others support each other. */
+  record Look() implements GatewayCommand {}
+
+  /** Look for nodes that are not known yet. */
+  record Seek() implements GatewayCommand {}
+
+  /** A node may run at {@code address}, e.g. {@code pekko://demo@10.0.0.1:7355}. */
+  record Found(String address) implements GatewayCommand {}
+
+  /**
+   * A connection to the peer that had lasted was reset, and none could be made since: its process
+   * may have died.
+   */
+  record ConnectionReset(NodeId peer, long incarnation) implements GatewayCommand {}
+}

@@ -1,0 +1,166 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.Levels;
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.persistence.DataDirectory;
+import io.troupe.protocols.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The compatibility level of this node. It is stored as the format of the data directory. */
+public final class NodeLevel implements Compatibility {
+  /** The key that holds the level down. */
+  public static final String MAX_LEVEL = "troupe.compatibility.max-level";
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Logger LOG = LoggerFactory.getLogger(NodeLevel.class);
+
+  private final NodeId self;
+  private final DataDirectory directory;
+  private final int maxLevel;
+  private final Map<NodeId, MetNode> met;
+  private final LongSupplier nanoTime;
+  private final long raiseFromNanos;
+  private long retryAtNanos;
+  private boolean hasFailed;
+
+  /**
+   * @param maxLevel the value of {@link #MAX_LEVEL}
+   * @param met the other nodes, which the gateway keeps up to date
+   * @param delay the time that older nodes get to introduce themselves before the level may rise
+   */
+  public NodeLevel(
+      NodeId self,
+      DataDirectory directory,
+      int maxLevel,
+      Map<NodeId, MetNode> met,
+      LongSupplier nanoTime,
+      Duration delay) {
+    this.self = self;
+    this.directory = directory;
+    this.maxLevel = maxLevel;
+    this.met = met;
+    this.nanoTime = nanoTime;
+    this.raiseFromNanos = nanoTime.getAsLong() + delay.toNanos();
+    if (maxLevel < level()) {
+      LOG.warn(
+          "node {}: {} = {} comes too late: {} is at level {}, and a level never falls. Remove the"
+              + " key",
+          self,
+          MAX_LEVEL,
+          maxLevel,
+          directory.path(),
+          level());
+    }
+  }
+
+  @Override
+  public int level() {
+    return directory.format();
+  }
+
+  /** Returns what this node tells others. One that is held down claims to understand no more. */
+  Levels levels() {
+    int level = level();
+    return new Levels(Math.max(level, maxLevel), level);
+  }
+
+  /** Returns why this node cannot talk to one with these levels, and the fix; empty if it can. */
+  Optional<String> mismatch(Levels theirs) {
+    Levels own = levels();
+    if (theirs.understood() == 0) {
+      return Optional.of(
+          "It runs release 468f6c9, which later releases cannot talk to. Stop all nodes of that"
+              + " release, and start them with this one");
+    }
+    if (theirs.understood() < own.inUse()) {
+      return Optional.of(
+          "It understands compatibility level %d, and this node is at level %d. Run this node's release on it, without %s"
+              .formatted(theirs.understood(), own.inUse(), MAX_LEVEL));
+    }
+    if (own.understood() < theirs.inUse()) {
+      return Optional.of(
+          "It is at compatibility level %d, and this node understands level %d. Run its release on this node, without %s"
+              .formatted(theirs.inUse(), own.understood(), MAX_LEVEL));
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public void raiseIfUnderstoodBy(Collection<NodeId> members) {
+    if (level() < NEWEST
+        && nanoTime.getAsLong() - raiseFromNanos >= 0
+        && members.stream().allMatch(this::understandsNewest)
+        && met.values().stream()
+            .noneMatch(node -> node.understood() < NEWEST && node.isHeard().getAsBoolean())) {
+      follow(NEWEST);
+    }
+  }
+
+  private boolean understandsNewest(NodeId member) {
+    MetNode node = met.get(member);
+    return member.equals(self) || (node != null && node.understood() >= NEWEST);
+  }
+
+  /** Raises the level to {@code level} if this node may and can. Returns whether it is there. */
+  boolean follow(int level) {
+    return level <= level() || (level <= maxLevel && tryToStore(level));
+  }
+
+  private synchronized boolean tryToStore(int level) {
+    if (hasFailed && nanoTime.getAsLong() - retryAtNanos < 0) {
+      return false;
+    }
+    try {
+      store(level);
+      return true;
+    } catch (IOException failed) {
+      if (!hasFailed) {
+        LOG.error(
+            "node {}: compatibility level {} cannot be stored in {}: {}. Nodes at that level are"
+                + " not heard until it can; check the disk",
+            self,
+            level,
+            directory.path(),
+            failed.toString());
+      }
+      hasFailed = true;
+      retryAtNanos = nanoTime.getAsLong() + RETRY.toNanos();
+      return false;
+    }
+  }
+
+  @Override
+  public void require(int level) {
+    if (level > NEWEST) {
+      throw new IllegalArgumentException(
+          "compatibility level " + level + " is unknown to this release, which has " + NEWEST);
+    }
+    try {
+      if (level > level()) {
+        store(level);
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(
+          "compatibility level " + level + " cannot be stored in " + directory.path(), failed);
+    }
+  }
+
+  private synchronized void store(int level) throws IOException {
+    if (level > level()) {
+      directory.raiseFormat(level);
+      hasFailed = false;
+      LOG.info(
+          "node {} is at compatibility level {}: releases below it cannot run here any more",
+          self,
+          level);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.troupe.actors.internal.transport.direct;
+
+import static io.troupe.actors.internal.common.Checks.checked;
+
+import com.typesafe.config.Config;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.apache.pekko.actor.Address;
+
+/**
+ * The section {@code troupe.gateway.direct}, and what Artery's settings say about it.
+ *
+ * @param port that others connect to; 0 if it is the one that is bound
+ * @param bound where to listen; port 0 takes a free one
+ * @param client the address that connections to others come from; the operating system's choice if
+ *     empty
+ * @param maxFrameBytes the bytes of one message
+ */
+public record DirectSettings(
+    int port, InetSocketAddress bound, Optional<InetSocketAddress> client, int maxFrameBytes) {
+  private static final String SECTION = "troupe.gateway.direct.";
+  private static final String ARTERY = "pekko.remote.artery.";
+
+  /**
+   * Returns the settings, or empty if everything shall go through Artery.
+   *
+   * @param self the address at which others reach this node's Artery, if there is a network
+   */
+  public static Optional<DirectSettings> read(Config system, Address self) {
+    if (!system.getBoolean(SECTION + "enabled") || !self.hasGlobalScope()) {
+      return Optional.empty();
+    }
+    int port = port(system, SECTION + "port");
+    int boundPort =
+        system.getString(SECTION + "bind-port").isEmpty()
+            ? port
+            : port(system, SECTION + "bind-port");
+    String boundHost = system.getString(ARTERY + "bind.hostname");
+    boolean isNamed = !boundHost.isEmpty() && !boundHost.startsWith("<");
+    String client = system.getString(ARTERY + "advanced.tcp.outbound-client-hostname");
+    return Optional.of(
+        new DirectSettings(
+            port,
+            new InetSocketAddress(isNamed ? boundHost : self.getHost().get(), boundPort),
+            client.isEmpty() ? Optional.empty() : Optional.of(new InetSocketAddress(client, 0)),
+            Math.toIntExact(system.getBytes(ARTERY + "advanced.maximum-frame-size"))));
+  }
+
+  private static int port(Config system, String key) {
+    return checked(key, () -> new InetSocketAddress(system.getInt(key)).getPort());
+  }
+}

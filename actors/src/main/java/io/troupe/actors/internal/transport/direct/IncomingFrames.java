@@ -1,0 +1,89 @@
+package io.troupe.actors.internal.transport.direct;
+
+import io.troupe.actors.internal.wire.WireFormatException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.channel.ChannelHandlerContext;
+import troupe.shaded.io.netty.channel.SimpleChannelInboundHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
+
+/** Reads what one connection brings: the token of this node, and then messages. */
+@SuppressWarnings("FutureReturnValueIgnored") // closing does not fail, and nobody waits for it
+final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
+  private static final Logger LOG = LoggerFactory.getLogger(IncomingFrames.class);
+
+  /** A connection that has not said the token by then is closed. */
+  private static final int PATIENCE_SECONDS = 5;
+
+  private final long token;
+  private final Predicate<SSLSession> isTrusted;
+  private final Consumer<byte[]> messages;
+  private boolean isKnown;
+
+  /**
+   * @param isTrusted asked once TLS is agreed
+   * @param messages takes a message; may throw {@link WireFormatException}
+   */
+  IncomingFrames(long token, Predicate<SSLSession> isTrusted, Consumer<byte[]> messages) {
+    this.token = token;
+    this.isTrusted = isTrusted;
+    this.messages = messages;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    context
+        .executor()
+        .schedule(
+            () -> {
+              if (!isKnown) {
+                context.close();
+              }
+            },
+            PATIENCE_SECONDS,
+            TimeUnit.SECONDS);
+    context.fireChannelActive();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent shaken
+        && shaken.isSuccess()
+        && !isTrusted.test(context.pipeline().get(SslHandler.class).engine().getSession())) {
+      LOG.warn("{} is not trusted", context.channel().remoteAddress());
+      context.close();
+    }
+    context.fireUserEventTriggered(event);
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+    if (isKnown) {
+      byte[] bytes = new byte[frame.readableBytes()];
+      frame.readBytes(bytes);
+      try {
+        messages.accept(bytes);
+      } catch (WireFormatException unreadable) {
+        LOG.error("a message from {} is dropped", context.channel().remoteAddress(), unreadable);
+      }
+    } else if (frame.readableBytes() == Long.BYTES && frame.readLong() == token) {
+      isKnown = true;
+    } else {
+      LOG.debug("{} has not met this life of this node", context.channel().remoteAddress());
+      context.close();
+    }
+  }
+
+  /** Connections end like this whenever a node does. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    LOG.debug("the connection from {} ends", context.channel().remoteAddress(), cause);
+    context.close();
+  }
+}

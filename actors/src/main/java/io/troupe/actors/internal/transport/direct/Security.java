@@ -1,0 +1,66 @@
+package io.troupe.actors.internal.transport.direct;
+
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import troupe.shaded.io.netty.handler.ssl.SslHandler;
+
+/** TLS as Artery has it: the same keys, the same checks. */
+final class Security {
+  private static final String PROVIDER = "pekko.remote.artery.ssl.ssl-engine-provider";
+
+  private final SSLEngineProvider engines;
+
+  private Security(SSLEngineProvider engines) {
+    this.engines = engines;
+  }
+
+  /** Returns nothing if Artery encrypts nothing. */
+  static Optional<Security> of(ExtendedActorSystem system) {
+    String transport = system.settings().config().getString("pekko.remote.artery.transport");
+    if (!transport.equals("tls-tcp")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Security(
+            system
+                .settings()
+                .setup()
+                .get(SSLEngineProviderSetup.class)
+                .map(setup -> setup.sslEngineProvider().apply(system))
+                .orElseGet(() -> configured(system))));
+  }
+
+  private static SSLEngineProvider configured(ExtendedActorSystem system) {
+    String name = system.settings().config().getString(PROVIDER);
+    try {
+      return Class.forName(name, true, system.dynamicAccess().classLoader())
+          .asSubclass(SSLEngineProvider.class)
+          .getConstructor(ActorSystem.class)
+          .newInstance(system);
+    } catch (ReflectiveOperationException wrong) {
+      throw new IllegalStateException(PROVIDER + " = " + name + " cannot be made", wrong);
+    }
+  }
+
+  SslHandler towards(String host, int port) {
+    return new SslHandler(engines.createClientSSLEngine(host, port));
+  }
+
+  SslHandler listeningAt(String host, int port) {
+    return new SslHandler(engines.createServerSSLEngine(host, port));
+  }
+
+  /** Returns whether the node at {@code host}, to which this one has connected, may be trusted. */
+  boolean trustsServer(String host, SSLSession session) {
+    return engines.verifyClientSession(host, session).isEmpty();
+  }
+
+  /** Returns whether a node that has connected may be trusted. */
+  boolean trustsClient(String ownHost, SSLSession session) {
+    return engines.verifyServerSession(ownHost, session).isEmpty();
+  }
+}

@@ -1,0 +1,47 @@
+package io.troupe.actors.internal.wire;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.Beat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that one gateway has for another at one moment, as one message of the transport. Items
+ * are in the order in which they were handed over. Envelopes may be lost, duplicated, reordered and
+ * delayed.
+ *
+ * @param from the node that sends
+ * @param fromIncarnation the sender's life, as in its {@link Hello}. Not negative
+ * @param to the node meant: another may have taken its address
+ * @param items at least none; the sender bounds their bytes with {@link Item#encodedBytesAtMost}
+ * @param beat asks the receiver's node for support, now and then
+ * @param level the compatibility level that the sender uses, and that the items may be of
+ */
+public record Envelope(
+    NodeId from,
+    long fromIncarnation,
+    NodeId to,
+    List<Item> items,
+    Optional<Beat> beat,
+    int level) {
+  /** Bytes that an envelope takes beyond its items, at most. */
+  public static final int OVERHEAD_BYTES = 192;
+
+  /** Makes one of level 1. */
+  public Envelope(
+      NodeId from, long fromIncarnation, NodeId to, List<Item> items, Optional<Beat> beat) {
+    this(from, fromIncarnation, to, items, beat, 1);
+  }
+
+  /** Makes one of level 1 without a beat. */
+  public Envelope(NodeId from, long fromIncarnation, NodeId to, List<Item> items) {
+    this(from, fromIncarnation, to, items, Optional.empty());
+  }
+
+  public Envelope {
+    items = List.copyOf(items);
+    if (fromIncarnation < 0) {
+      throw new IllegalArgumentException("incarnation must not be negative: " + fromIncarnation);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.troupe.actors.internal.wire;
+
+import io.troupe.protocols.NodeId;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A gateway introduces itself to another, so that the node behind an address becomes known.
+ *
+ * @param system the name of the cluster that the sender belongs to
+ * @param node who the sender is
+ * @param directory identity of the sender's data directory: two nodes with one {@code node} and
+ *     different directories are a mistake in configuration or a wiped disk
+ * @param incarnation number of the sender's life; a later life of the same directory has a larger
+ *     one. Not negative
+ * @param address of the sender, as Pekko writes it, e.g. {@code pekko://demo@10.0.0.1:7355}
+ * @param wantsReply whether the receiver is to answer with its own hello
+ * @param isGuest whether the sender holds nothing that others rely on: nobody need remember its
+ *     data directory
+ * @param uid of the sender's gateway, as in Pekko's actor paths
+ * @param direct how to reach the sender without Artery, if it can be
+ * @param levels what the sender understands and uses
+ */
+public record Hello(
+    String system,
+    NodeId node,
+    UUID directory,
+    long incarnation,
+    String address,
+    boolean wantsReply,
+    boolean isGuest,
+    int uid,
+    Optional<DirectAccess> direct,
+    Levels levels) {
+  public Hello {
+    if (incarnation < 0) {
+      throw new IllegalArgumentException("incarnation must not be negative: " + incarnation);
+    }
+  }
+}

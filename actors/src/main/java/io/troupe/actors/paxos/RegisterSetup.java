@@ -1,7 +1,0 @@
-package io.troupe.actors.paxos;
-
-import io.troupe.protocols.paxos.register.RegisterSettings;
-import io.troupe.protocols.quorum.QuorumSystem;
-
-/** The setup that the roles of replicated registers on one node share. */
-public record RegisterSetup(RoleContext context, QuorumSystem quorums, RegisterSettings settings) {}

@@ -1,9 +1,0 @@
-/**
- * A group on one node (internal): the replica in its role, its log, state machine and snapshots,
- * and the way of a client's request. Start at {@link io.troupe.actors.replica.GroupHandle} for a
- * request, at {@link io.troupe.actors.replica.ReplicaActor} for a replica's life.
- */
-@NullMarked
-package io.troupe.actors.replica;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.troupe.actors.internal.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.troupe.actors.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package io.troupe.sharding.internal.client;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.actor.ActorPath;
+
+/**
+ * The leadership under which an entity runs: a term of the shard of its type and id. That need not
+ * be the shard of its persistence id.
+ */
+public record HostTerm(int shard, long term) {
+  private static final Pattern ENTITY_PATH =
+      Pattern.compile("/system/troupe-region-[^/]+/shard-(\\d+)-(\\d+)/");
+
+  /** Returns the name of the actor that hosts the entities under this leadership. */
+  public String hostName() {
+    return "shard-" + shard + "-" + term;
+  }
+
+  /** Returns the leadership of an entity or of one of its children; empty for other actors. */
+  public static Optional<HostTerm> of(ActorPath actor) {
+    Matcher host = ENTITY_PATH.matcher(actor.toStringWithoutAddress());
+    return host.lookingAt()
+        ? Optional.of(new HostTerm(Integer.parseInt(host.group(1)), Long.parseLong(host.group(2))))
+        : Optional.empty();
+  }
+}

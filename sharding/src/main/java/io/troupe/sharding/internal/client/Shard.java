@@ -1,0 +1,253 @@
+package io.troupe.sharding.internal.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.actors.Group;
+import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.persistence.JournalException;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContextExecutor;
+
+/**
+ * One shard as its users on this node see it. Requests are held while the shard has no leader: they
+ * are tried again until they have an outcome, which does no harm because every command counts once.
+ * What is too large for one message goes and comes in pieces. Thread-safe.
+ */
+public final class Shard {
+  /** The longest persistence id, in bytes of UTF-8: with it, a query fits into a message. */
+  public static final int MAX_ID_BYTES = 120 << 10;
+
+  /** The level of compatibility from which commands are sent as numbered requests. */
+  static final int LEVEL_OF_REQUESTS = 2;
+
+  /**
+   * The parts that all shards of a node share.
+   *
+   * @param host the random id of this run of the ActorSystem
+   * @param uploadBytes bounds the writes that are larger than a message
+   * @param largeReads bounds the reads that are
+   * @param executor one that the application cannot block
+   */
+  public record Shared(
+      NodeId self,
+      long host,
+      StoreSettings settings,
+      Semaphore uploadBytes,
+      Turns largeReads,
+      Activity activity,
+      Compatibility compatibility,
+      LongSupplier clock,
+      Scheduler scheduler,
+      ExecutionContextExecutor executor) {}
+
+  private final int number;
+  private final Group<Command, Query, Reply> group;
+  private final EventNotifier news;
+  private final Shared shared;
+  private final Retries retries;
+  private final RequestNumbers requests;
+  private final LargeWrites largeWrites;
+  private volatile boolean isHere;
+  private volatile List<NodeId> nodes;
+  private volatile @Nullable NodeId leader;
+
+  public Shard(
+      int number,
+      Group<Command, Query, Reply> group,
+      List<NodeId> nodes,
+      EventNotifier news,
+      Shared shared) {
+    this.number = number;
+    this.group = group;
+    this.nodes = nodes;
+    this.isHere = nodes.contains(shared.self());
+    this.news = news;
+    this.shared = shared;
+    this.retries =
+        new Retries(
+            number,
+            shared.settings().holdTimeout(),
+            shared.clock(),
+            shared.scheduler(),
+            shared.executor());
+    this.requests = new RequestNumbers(shared.host());
+    this.largeWrites = new LargeWrites(this::send, shared.uploadBytes(), shared.executor());
+    group.watchLeader(now -> leader = now.leader().orElse(null));
+  }
+
+  /** Returns whether an id takes more than {@link #MAX_ID_BYTES}. */
+  public static boolean isTooLong(String id) {
+    return id.length() > MAX_ID_BYTES / 3 && id.getBytes(UTF_8).length > MAX_ID_BYTES;
+  }
+
+  /** Returns its number, from 0. */
+  public int number() {
+    return number;
+  }
+
+  /** Returns the group that keeps the shard. */
+  public Group<Command, Query, Reply> group() {
+    return group;
+  }
+
+  /** Returns what tells of new events. */
+  public EventNotifier news() {
+    return news;
+  }
+
+  /** Returns whether all nodes understand numbered requests, and what came with them. */
+  public boolean isAtLevel2() {
+    return shared.compatibility().level() >= LEVEL_OF_REQUESTS;
+  }
+
+  /**
+   * Has a command carried out, at most once. Fails with {@link JournalException.Overloaded} if it
+   * is too large, and with {@link JournalException.Unavailable} if it had no answer in time. Then
+   * it may be carried out or not, but never after a later command from this node.
+   */
+  public CompletionStage<Reply> write(Command command) {
+    int maxBytes = shared.settings().maxObjectBytes();
+    if (command.getSerializedSize() > maxBytes) {
+      return CompletableFuture.failedFuture(
+          new JournalException.Overloaded(
+              "a write takes "
+                  + command.getSerializedSize()
+                  + " bytes; troupe.sharding.max-object-bytes is "
+                  + maxBytes));
+    }
+    if (!isAtLevel2()) {
+      return sendOfAnySize(command);
+    }
+    Request request = requests.begin(command);
+    long requestNumber = request.getNumber();
+    return sendOfAnySize(Command.newBuilder().setRequest(request).build())
+        .whenComplete((reply, failure) -> end(requestNumber, failure))
+        .thenApply(this::unlessExpired);
+  }
+
+  private void end(long requestNumber, @Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause == null || cause instanceof JournalException.Overloaded) { // that was never sent
+      requests.answered(requestNumber);
+    } else {
+      requests.givenUp(requestNumber);
+    }
+  }
+
+  private Reply unlessExpired(Reply reply) {
+    if (reply.getRefused().getReason() == Refused.Reason.EXPIRED) {
+      throw new JournalException.Unavailable(
+          "shard " + number + " did not answer within troupe.sharding.hold-timeout");
+    }
+    return reply;
+  }
+
+  private CompletionStage<Reply> sendOfAnySize(Command command) {
+    return command.getSerializedSize() <= LargeWrites.PIECE_BYTES
+        ? send(command)
+        : largeWrites.write(command);
+  }
+
+  private CompletionStage<Reply> send(Command command) {
+    return shared.activity().count(retries.untilAnswered(() -> group.write(command)));
+  }
+
+  /**
+   * Returns a page that reflects every write that was acknowledged before this call. Fails with
+   * {@link JournalException.NotContiguous} if whoever asks has a successor.
+   */
+  public CompletionStage<Page> read(Query query) {
+    return page(query, group::read);
+  }
+
+  /**
+   * Reads as {@link #read(Query)} does, but fails once nobody waits any more. So a large item that
+   * is not needed makes room for others.
+   */
+  public CompletionStage<Page> read(Query query, BooleanSupplier isAbandoned) {
+    return page(
+        query,
+        next ->
+            isAbandoned.getAsBoolean()
+                ? CompletableFuture.failedFuture(new CancellationException("nobody waits for it"))
+                : group.read(next));
+  }
+
+  /** Other nodes hold the shard from now on. */
+  public void place(List<NodeId> now) {
+    nodes = now;
+    isHere = now.contains(shared.self());
+  }
+
+  /** Returns the node that shall lead the shard. */
+  public NodeId preferredLeader() {
+    return nodes.get(0);
+  }
+
+  /** Returns the node that leads the shard, if this node knows it. */
+  public Optional<NodeId> leader() {
+    return Optional.ofNullable(leader);
+  }
+
+  /** Returns the nodes that hold the shard. */
+  public List<NodeId> nodes() {
+    return nodes;
+  }
+
+  /** Returns whether this node has a whole replica of the shard. */
+  public boolean isHere() {
+    return isHere;
+  }
+
+  /** Makes a request that changes nothing, by which a node without a replica learns who leads. */
+  public CompletionStage<Reply> findLeader() {
+    return newest("", 0);
+  }
+
+  /**
+   * Returns a page of what this node has, if it has a replica, which may lack the newest writes.
+   */
+  public CompletionStage<Page> readHere(Query query) {
+    return page(query, next -> isHere ? group.readLocal(next) : group.read(next));
+  }
+
+  /**
+   * Returns the number of the newest event of a persistence id, deleted or not.
+   *
+   * @param claim by which the persistent actor that asks has taken over the id: the answer is a
+   *     refusal if another one has since then; 0 for others
+   */
+  public CompletionStage<Reply> newest(String persistenceId, long claim) {
+    ReadNewest which =
+        ReadNewest.newBuilder().setPersistenceId(persistenceId).setClaim(claim).build();
+    return retries.untilAnswered(() -> group.read(Query.newBuilder().setNewest(which).build()));
+  }
+
+  private CompletionStage<Page> page(
+      Query query, Function<Query, CompletionStage<Outcome<Reply>>> read) {
+    return new PageRead(
+            query, next -> retries.untilAnswered(() -> read.apply(next)), shared.largeReads())
+        .whole();
+  }
+}

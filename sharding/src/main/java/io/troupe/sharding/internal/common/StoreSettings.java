@@ -1,0 +1,107 @@
+package io.troupe.sharding.internal.common;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.troupe.actors.TroupeConfigurationException;
+import java.time.Duration;
+
+/**
+ * The settings by which this node keeps and reaches shards, from {@code troupe.sharding}.
+ *
+ * @param holdTimeout how long a request is tried again before it fails
+ * @param compareInterval how often the replicas of a busy shard compare their digests
+ * @param maxObjectBytes the largest command
+ * @param refills whether a damaged database is replaced, and filled from other replicas
+ * @param scanBytesPerSecond 0 if the database is not verified in the background
+ * @param raft what differs in the groups of shards from other groups
+ */
+public record StoreSettings(
+    Duration holdTimeout,
+    Duration compareInterval,
+    int maxObjectBytes,
+    boolean useNative,
+    int writeBufferBytes,
+    boolean refills,
+    long scanBytesPerSecond,
+    Duration scanInterval,
+    Config raft) {
+  private static final long MOST_BYTES = 1 << 30;
+
+  /** So many of the largest writes may wait on a node. */
+  public static final int MOST_LARGE_WRITES = 4;
+
+  /** The shards' changes that wait to be written take at most this part of the write buffer. */
+  private static final int SHARE_OF_UNWRITTEN = 8;
+
+  /** More at once would not make a write cheaper. */
+  private static final int MOST_UNWRITTEN_BYTES = 64 << 10;
+
+  /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
+  private static final int MAX_COMMAND_BYTES = 128 << 10;
+
+  public static StoreSettings read(Config system) {
+    Config sharding = system.getConfig("troupe.sharding");
+    return new StoreSettings(
+        sharding.getDuration("hold-timeout"),
+        compareInterval(sharding),
+        bytes(sharding, "max-object-bytes"),
+        sharding.getBoolean("state.native"),
+        bytes(sharding, "state.write-buffer-size"),
+        sharding.getBoolean("state.refill"),
+        scanRate(sharding),
+        scanInterval(sharding),
+        sharding.getConfig("raft"));
+  }
+
+  /** Returns a group's settings with what is the same for all shards. */
+  public Config section(Config voters) {
+    return voters
+        .withFallback(raft.atPath("raft"))
+        .withValue("client.max-command-bytes", ConfigValueFactory.fromAnyRef(MAX_COMMAND_BYTES))
+        .withValue("announce-leaders", ConfigValueFactory.fromAnyRef(false));
+  }
+
+  public int mostUploadBytes() {
+    return (int) Math.min(Integer.MAX_VALUE, (long) MOST_LARGE_WRITES * maxObjectBytes);
+  }
+
+  /** Returns how many bytes of a shard may wait in memory to be written to LevelDB together. */
+  public int mostUnwrittenBytes(int shards) {
+    return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MOST_UNWRITTEN_BYTES);
+  }
+
+  private static Duration compareInterval(Config sharding) {
+    Duration interval = sharding.getDuration("state.compare-interval");
+    if (interval.compareTo(Duration.ofSeconds(3)) < 0) {
+      throw new TroupeConfigurationException(
+          "troupe.sharding.state.compare-interval = "
+              + interval.toMillis()
+              + " ms: use 3s or more, so that all replicas have time to answer");
+    }
+    return interval;
+  }
+
+  private static long scanRate(Config sharding) {
+    return sharding.getBytes("state.scan-rate") == 0 ? 0 : bytes(sharding, "state.scan-rate");
+  }
+
+  private static Duration scanInterval(Config sharding) {
+    Duration interval = sharding.getDuration("state.scan-interval");
+    if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.toDays() > 100) {
+      throw new TroupeConfigurationException(
+          "troupe.sharding.state.scan-interval = "
+              + sharding.getValue("state.scan-interval").unwrapped()
+              + ": use a duration from 1 second to 100 days");
+    }
+    return interval;
+  }
+
+  private static int bytes(Config sharding, String key) {
+    long bytes = sharding.getBytes(key);
+    if (bytes < 64 << 10 || bytes > MOST_BYTES) {
+      throw new TroupeConfigurationException(
+          "troupe.sharding." + key + " = " + bytes + ": use a size from 64 KiB to 1 GiB");
+    }
+    return (int) bytes;
+  }
+}

@@ -1,0 +1,88 @@
+package io.troupe.sharding.internal.entity;
+
+import io.troupe.sharding.AskRefusedException;
+import io.troupe.sharding.internal.client.Activity;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
+import scala.concurrent.Future$;
+import scala.runtime.BoxedUnit;
+
+/**
+ * Sends the asks of this node to one type of entity, or refuses them in an overload. Asks with very
+ * different timeouts have an {@link AskLimit} each, as they ask for different things. Thread-safe.
+ */
+final class Asks {
+  private static final Logger LOG = LoggerFactory.getLogger(Asks.class);
+
+  private final String type;
+  private final boolean mayRefuse;
+  private final LongSupplier clock;
+  private final Activity activity;
+  private final String refusal;
+
+  /** By the number of binary digits of the timeout. */
+  private final Map<Integer, AskLimit> limits = new ConcurrentHashMap<>();
+
+  Asks(String type, boolean mayRefuse, LongSupplier clock, Activity activity) {
+    this.type = type;
+    this.mayRefuse = mayRefuse;
+    this.clock = clock;
+    this.activity = activity;
+    this.refusal =
+        "the ask was not sent: entities of type "
+            + type
+            + " are overloaded, and would answer it after its timeout. Ask again later";
+  }
+
+  /**
+   * Returns what {@code ask} returns, or fails with {@link AskRefusedException} without calling it.
+   */
+  <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
+    if (!mayRefuse || timeoutNanos <= 0) {
+      return ask.get();
+    }
+    long startNanos = clock.getAsLong();
+    AskLimit limit =
+        limits.computeIfAbsent(
+            Long.numberOfLeadingZeros(timeoutNanos),
+            digits -> new AskLimit(startNanos, activity::busyPeriod, this::log));
+    if (!limit.admit(startNanos, timeoutNanos)) {
+      return Future$.MODULE$.failed(new AskRefusedException(refusal));
+    }
+    Future<T> answer;
+    try {
+      answer = ask.get();
+    } catch (Throwable thrown) { // by the user's function that makes the message
+      limit.timedOut();
+      throw thrown;
+    }
+    answer.onComplete(
+        result -> {
+          if (result.isSuccess()) {
+            limit.answered(clock.getAsLong() - startNanos);
+          } else {
+            limit.timedOut();
+          }
+          return BoxedUnit.UNIT;
+        },
+        ExecutionContext.parasitic$.MODULE$);
+    return answer;
+  }
+
+  private void log(boolean isOverloaded) {
+    if (isOverloaded) {
+      LOG.warn(
+          "entities of type {} are overloaded: asks that they could not answer in time fail at once"
+              + " with AskRefusedException",
+          type);
+    } else {
+      LOG.info("entities of type {} are not overloaded any more", type);
+    }
+  }
+}

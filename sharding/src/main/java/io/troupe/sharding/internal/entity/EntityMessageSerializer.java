@@ -1,0 +1,133 @@
+package io.troupe.sharding.internal.entity;
+
+import io.troupe.persistence.plugin.ObjectCodec;
+import io.troupe.persistence.plugin.Serialized;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.RegionMessage.FindHost;
+import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.RegionMessage.Returned;
+import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.serialization.SerializerWithStringManifest;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.UnsafeByteOperations;
+
+/**
+ * Messages to entities as bytes; those of the user go through their own serializers. Pekko creates
+ * it.
+ */
+public final class EntityMessageSerializer extends SerializerWithStringManifest {
+  private static final int IDENTIFIER = 1742004;
+  private static final Map<Class<?>, String> MANIFESTS =
+      Map.of(FindHost.class, "F", HostFound.class, "H", ToHost.class, "T", Returned.class, "R");
+
+  private final ExtendedActorSystem system;
+
+  public EntityMessageSerializer(ExtendedActorSystem system) {
+    this.system = system;
+  }
+
+  @Override
+  public int identifier() {
+    return IDENTIFIER;
+  }
+
+  @Override
+  public String manifest(Object object) {
+    return Objects.requireNonNull(MANIFESTS.get(object.getClass()));
+  }
+
+  /**
+   * @throws IllegalArgumentException naming the message if it has no serializer
+   */
+  @Override
+  public byte[] toBinary(Object object) {
+    Origin origin = ((RegionMessage) object).origin();
+    RegionEnvelope.Builder envelope =
+        RegionEnvelope.newBuilder()
+            .setType(origin.type())
+            .setShard(origin.shard())
+            .setNode(origin.node().value())
+            .setQuestion(origin.question());
+    if (object instanceof HostFound found) {
+      envelope.setHost(found.host()).setHasType(found.hasType());
+      found.leader().map(NodeId::value).ifPresent(envelope::setLeader);
+    } else if (object instanceof ToHost sent) {
+      write(sent.message(), envelope.setHost(sent.host()));
+    } else if (object instanceof Returned returned) {
+      write(returned.message(), envelope);
+    }
+    return envelope.build().toByteArray();
+  }
+
+  private void write(EntityMessage message, RegionEnvelope.Builder envelope) {
+    Serialized content;
+    try {
+      content = new ObjectCodec(system).serialize(message.content());
+    } catch (Exception e) {
+      throw new IllegalArgumentException(
+          "a message of "
+              + message.content().getClass()
+              + " to entity "
+              + message.entityId()
+              + " of type "
+              + envelope.getType()
+              + " cannot be sent to another node, because it cannot be serialized: bind its class"
+              + " to a serializer in pekko.actor.serialization-bindings ("
+              + e
+              + ")",
+          e);
+    }
+    envelope
+        .setEntityId(message.entityId())
+        .setNumber(message.number())
+        .setSinceNanos(message.sinceNanos())
+        .setSerializerId(content.serializerId())
+        .setManifest(content.manifest())
+        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()));
+  }
+
+  @Override
+  public Object fromBinary(byte[] bytes, String manifest) {
+    try {
+      RegionEnvelope read = RegionEnvelope.parseFrom(bytes);
+      return switch (manifest) {
+        case "F" -> new FindHost(origin(read));
+        case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType(), leader(read));
+        case "T" -> new ToHost(origin(read), read.getHost(), message(read));
+        case "R" -> new Returned(origin(read), message(read));
+        default ->
+            throw new IllegalArgumentException(
+                "a message to an entity has the unknown manifest "
+                    + manifest
+                    + ": run the same version of Troupe on all nodes");
+      };
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("a message to an entity is not readable", e);
+    }
+  }
+
+  private static Origin origin(RegionEnvelope read) {
+    return new Origin(
+        read.getType(), read.getShard(), new NodeId(read.getNode()), read.getQuestion());
+  }
+
+  private static Optional<NodeId> leader(RegionEnvelope read) {
+    return Optional.of(read.getLeader()).filter(name -> !name.isEmpty()).map(NodeId::new);
+  }
+
+  private EntityMessage message(RegionEnvelope read) {
+    Serialized content =
+        new Serialized(read.getSerializerId(), read.getManifest(), read.getMessage().toByteArray());
+    return new EntityMessage(
+        read.getEntityId(),
+        new ObjectCodec(system).deserialize(content),
+        read.getNumber(),
+        read.getSinceNanos());
+  }
+}

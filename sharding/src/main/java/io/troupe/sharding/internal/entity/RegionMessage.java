@@ -1,0 +1,45 @@
+package io.troupe.sharding.internal.entity;
+
+import io.troupe.protocols.NodeId;
+import java.util.Optional;
+
+/** The messages between a {@link Route} and the region that hosts its shard's entities. */
+sealed interface RegionMessage {
+  /** Stands for the id of a host if there is none. */
+  long NO_HOST = 0;
+
+  /**
+   * Names a route, and one of its questions.
+   *
+   * @param type name of the entities' type
+   * @param node that has the route
+   * @param question for a message to an entity, the one by which its host was found
+   */
+  record Origin(String type, int shard, NodeId node, long question) {}
+
+  Origin origin();
+
+  /** Asks which host takes the shard's messages. */
+  record FindHost(Origin origin) implements RegionMessage {}
+
+  /**
+   * Answers that. Messages that came before the question, and were for another host, have reached
+   * their entities or have been returned.
+   *
+   * @param host its id, or {@link #NO_HOST}
+   * @param hasType whether the node has started the type
+   * @param leader of the shard, as the node knows it
+   */
+  record HostFound(Origin origin, long host, boolean hasType, Optional<NodeId> leader)
+      implements RegionMessage {}
+
+  /** A message that only this host may deliver. */
+  record ToHost(Origin origin, long host, EntityMessage message) implements RegionMessage {
+    Returned returned() {
+      return new Returned(origin, message);
+    }
+  }
+
+  /** A message that was not delivered, as its host has left. */
+  record Returned(Origin origin, EntityMessage message) implements RegionMessage {}
+}

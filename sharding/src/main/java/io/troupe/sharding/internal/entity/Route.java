@@ -1,0 +1,282 @@
+package io.troupe.sharding.internal.entity;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.RegionMessage.FindHost;
+import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.RegionMessage.Returned;
+import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the messages of one region to the entities of one shard, and keeps their order (I31).
+ * Belongs to the region.
+ *
+ * <p>Messages go to one host at a time, which returns those that it does not deliver. Before any
+ * goes to the next host, the node of the last one must say that it has returned them all. If that
+ * node is silent, the route goes on without it. A message that it returns later is dropped if a
+ * newer one has gone to the same entity.
+ */
+final class Route {
+  /** A node that is reachable counts as silent after so many retries. */
+  static final int MOST_RETRIES = 100;
+
+  /** After messages to more entities than this, all that a silent node returns is dropped. */
+  static final int MOST_ENTITIES = 4096;
+
+  /** So many held messages go out before the route waits for an answer: Artery's queue is short. */
+  static final int MOST_AT_ONCE = 256;
+
+  private static final String NO_LEADER = "their shard had no leader that could be reached";
+
+  /**
+   * The parts that the routes of a region share.
+   *
+   * @param post sends to the region on a node, and does not call the route
+   * @param questions gives numbers that no life of this node has used
+   */
+  record Setup(
+      String type,
+      NodeId self,
+      BiConsumer<NodeId, RegionMessage> post,
+      Predicate<NodeId> isReachable,
+      LongSupplier questions,
+      Backlog backlog) {}
+
+  private record Question(NodeId node, Origin origin) {}
+
+  private record Host(NodeId node, Origin origin, long id) {}
+
+  /**
+   * A host that may still return messages.
+   *
+   * @param sinceNanos no message that it got came to the region later
+   * @param newest the number of the newest message that went to another host since, by entity
+   */
+  private record SilentHost(Origin origin, long sinceNanos, Map<String, Long> newest) {}
+
+  private final Setup setup;
+  private final int shard;
+  private final HeldMessages held;
+  private @Nullable NodeId knownLeader;
+
+  /**
+   * The leader that another node has named since. A replica that was just removed hears of none.
+   */
+  private @Nullable NodeId namedLeader;
+
+  private @Nullable Host host;
+  private boolean hasHostLeft;
+  private @Nullable SilentHost silent;
+  private @Nullable Question question;
+  private int retries;
+  private int heldAfterPart;
+  private boolean hasSentSinceQuestion;
+  private long newestSentNanos = Long.MIN_VALUE;
+  private String whyHeld = NO_LEADER;
+
+  Route(Setup setup, int shard) {
+    this.setup = setup;
+    this.shard = shard;
+    this.held = new HeldMessages(setup.backlog());
+  }
+
+  /** Sends a message, or holds it. */
+  void send(EntityMessage message) {
+    forgetSilentLeader();
+    if (host != null && takesMessages(host) && held.isEmpty()) {
+      post(host, message);
+    } else {
+      held.add(message);
+      advance();
+    }
+  }
+
+  boolean holdsMessages() {
+    return !held.isEmpty();
+  }
+
+  /** Returns whether the route holds messages or waits for the node of its last host. */
+  boolean isBusy() {
+    return holdsMessages() || (host != null && question != null);
+  }
+
+  /** Keeps the route busy until the messages that it has sent have arrived or come back. */
+  void checkHost() {
+    if (host != null && hasSentSinceQuestion) {
+      ask(host.node());
+    }
+  }
+
+  void leaderIs(Optional<NodeId> now) {
+    knownLeader = now.orElse(null);
+    namedLeader = null;
+    hasSentSinceQuestion |= question != null; // its answer will not count
+    question = null;
+    whyHeld = NO_LEADER;
+    advance();
+  }
+
+  void onReturned(Returned returned) {
+    EntityMessage message = returned.message();
+    if (host != null && host.origin().equals(returned.origin())) {
+      hasHostLeft = true;
+      held.add(message);
+    } else if (mayBeOvertaken(returned)) {
+      setup
+          .backlog()
+          .drop(
+              "they came back from a node that was silent, and newer ones may have been delivered");
+    } else {
+      held.add(message);
+    }
+    advance();
+  }
+
+  private boolean mayBeOvertaken(Returned late) {
+    return silent == null
+        || !silent.origin().equals(late.origin())
+        || silent.newest().getOrDefault(late.message().entityId(), 0L) > late.message().number();
+  }
+
+  void onHostFound(HostFound found) {
+    if (question == null || !question.origin().equals(found.origin())) {
+      return;
+    }
+    whyHeld =
+        found.hasType()
+            ? NO_LEADER
+            : "node "
+                + question.node()
+                + " leads their shard, but has not called ReplicatedSharding.init for that type."
+                + " Call it on every node that holds shards";
+    NodeId asked = question.node();
+    if (leader() == null) {
+      namedLeader = found.leader().orElse(null);
+    }
+    if (found.host() == RegionMessage.NO_HOST) {
+      onNoHost(asked, found.leader());
+    } else if (host == null || host.id() != found.host()) {
+      use(new Host(asked, found.origin(), found.host()));
+      advance();
+    } else if (isCurrent(host)) {
+      question = null;
+      advance();
+    }
+  }
+
+  /** Nodes may name each other for a while, so a search goes on only with the next retry. */
+  private void onNoHost(NodeId asked, Optional<NodeId> itsLeader) {
+    if (asked.equals(leader())) {
+      namedLeader = itsLeader.orElse(null);
+    }
+    if (host != null) {
+      use(null);
+      advance();
+    } else if (!asked.equals(leader())) {
+      question = null;
+    }
+  }
+
+  private @Nullable NodeId leader() {
+    return namedLeader == null ? knownLeader : namedLeader;
+  }
+
+  private void forgetSilentLeader() {
+    if (namedLeader != null && isSilent(namedLeader)) {
+      namedLeader = null;
+      if (host == null) {
+        question = null;
+      }
+    }
+  }
+
+  /** Repeats the open question. Call it at intervals while the route is busy. */
+  void retry() {
+    if (question != null) {
+      retries++;
+      setup.post().accept(question.node(), new FindHost(question.origin()));
+    }
+    advance();
+  }
+
+  private void advance() {
+    held.expire(whyHeld);
+    forgetSilentLeader();
+    NodeId leader = leader();
+    Host last = host;
+    if (last == null) {
+      if (leader != null && holdsMessages()) {
+        ask(leader);
+      }
+    } else if (takesMessages(last)) {
+      sendHeld(last);
+    } else if (isSilent(last.node())) {
+      silent = new SilentHost(last.origin(), newestSentNanos, new HashMap<>());
+      use(null);
+      advance();
+    } else {
+      ask(last.node());
+    }
+  }
+
+  /** Also sends as many as have come since the last part, so that the route catches up. */
+  private void sendHeld(Host to) {
+    int added = heldAfterPart == 0 ? 0 : Math.max(0, held.size() - heldAfterPart);
+    held.drainTo(MOST_AT_ONCE + added, message -> post(to, message));
+    heldAfterPart = held.size();
+    if (holdsMessages()) {
+      ask(to.node());
+    }
+  }
+
+  private boolean takesMessages(Host last) {
+    return question == null && isCurrent(last);
+  }
+
+  private boolean isCurrent(Host last) {
+    return !hasHostLeft && last.node().equals(leader());
+  }
+
+  private boolean isSilent(NodeId node) {
+    return !node.equals(setup.self())
+        && ((question != null && retries >= MOST_RETRIES) || !setup.isReachable().test(node));
+  }
+
+  private void use(@Nullable Host next) {
+    host = next;
+    heldAfterPart = 0;
+    hasHostLeft = false;
+    question = null;
+  }
+
+  /** No message is sent while a question is open, so its answer covers all that were sent. */
+  private void ask(NodeId node) {
+    if (question == null) {
+      Origin origin = new Origin(setup.type(), shard, setup.self(), setup.questions().getAsLong());
+      question = new Question(node, origin);
+      retries = 0;
+      hasSentSinceQuestion = false;
+      setup.post().accept(node, new FindHost(origin));
+    }
+  }
+
+  private void post(Host to, EntityMessage message) {
+    if (silent != null) {
+      silent.newest().merge(message.entityId(), message.number(), Math::max);
+      if (silent.newest().size() > MOST_ENTITIES
+          || setup.backlog().hasExpired(silent.sinceNanos())) {
+        silent = null;
+      }
+    }
+    hasSentSinceQuestion = true;
+    newestSentNanos = Math.max(newestSentNanos, message.sinceNanos());
+    setup.post().accept(to.node(), new ToHost(to.origin(), to.id(), message));
+  }
+}

@@ -1,0 +1,32 @@
+package io.troupe.sharding.internal.journal;
+
+import io.troupe.persistence.plugin.ObjectCodec;
+import io.troupe.sharding.internal.proto.store.Serialized;
+import org.apache.pekko.actor.ActorSystem;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.UnsafeByteOperations;
+
+/** Between objects and records, through the actor system's serializers; throws what they throw. */
+public final class Objects {
+  private final ObjectCodec codec;
+
+  public Objects(ActorSystem system) {
+    this.codec = new ObjectCodec(system);
+  }
+
+  public Serialized serialize(Object object) {
+    io.troupe.persistence.plugin.Serialized serialized = codec.serialize(object);
+    return Serialized.newBuilder()
+        .setSerializerId(serialized.serializerId())
+        .setManifest(serialized.manifest())
+        .setPayload(UnsafeByteOperations.unsafeWrap(serialized.bytes()))
+        .build();
+  }
+
+  public Object deserialize(Serialized object) {
+    ByteString payload = object.getPayload();
+    return codec.deserialize(
+        new io.troupe.persistence.plugin.Serialized(
+            object.getSerializerId(), object.getManifest(), payload.toByteArray()));
+  }
+}

@@ -1,0 +1,73 @@
+package io.troupe.sharding.internal.journal;
+
+import java.util.Optional;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import scala.Option;
+
+/**
+ * The messages of Pekko Persistence by which an actor recovers, which are internal to Pekko. The
+ * plugins answer them themselves, because the plugin API tells neither which actor asks nor lets an
+ * answer be withheld; see {@link Recovery}.
+ */
+public final class RecoveryMessages {
+  /** An actor asks for its events; both bounds are inclusive. */
+  public record Replay(ActorRef actor, String persistenceId, long from, long to, long max) {}
+
+  /** An actor asks for its newest snapshot that fulfils the criteria. */
+  public record Load(String persistenceId, SnapshotSelectionCriteria criteria, long toSequenceNr) {
+    /** Returns whether the actor wants no snapshot. */
+    public boolean wantsNone() {
+      return criteria.equals(SnapshotSelectionCriteria.none());
+    }
+
+    public SnapshotSelectionCriteria limited() {
+      return criteria.limit(toSequenceNr);
+    }
+  }
+
+  private RecoveryMessages() {}
+
+  public static Optional<Replay> asReplay(Object message) {
+    return message instanceof JournalProtocol.ReplayMessages it
+        ? Optional.of(
+            new Replay(
+                it.persistentActor(),
+                it.persistenceId(),
+                it.fromSequenceNr(),
+                it.toSequenceNr(),
+                it.max()))
+        : Optional.empty();
+  }
+
+  public static Optional<Load> asLoad(Object message) {
+    return message instanceof SnapshotProtocol.LoadSnapshot it
+        ? Optional.of(new Load(it.persistenceId(), it.criteria(), it.toSequenceNr()))
+        : Optional.empty();
+  }
+
+  public static Object replayed(PersistentRepr event) {
+    return new JournalProtocol.ReplayedMessage(event);
+  }
+
+  public static Object replayEnded(long highestSequenceNr) {
+    return new JournalProtocol.RecoverySuccess(highestSequenceNr);
+  }
+
+  public static Object replayFailed(Throwable failure) {
+    return new JournalProtocol.ReplayMessagesFailure(Answers.causeOf(failure));
+  }
+
+  public static Object loaded(Load load, Optional<SelectedSnapshot> snapshot) {
+    return new SnapshotProtocol.LoadSnapshotResult(
+        Option.apply(snapshot.orElse(null)), load.toSequenceNr());
+  }
+
+  public static Object loadFailed(Throwable failure) {
+    return new SnapshotProtocol.LoadSnapshotFailed(Answers.causeOf(failure));
+  }
+}

@@ -1,0 +1,245 @@
+package io.troupe.sharding.internal.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.machine.Places.Place;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import troupe.shaded.protobuf.MessageLite;
+
+/**
+ * The events of a shard's persistence ids. An event is stored only if it is the next one of its id
+ * and comes from where its actor runs now. A claim, with which every persistent actor begins its
+ * recovery, names that ActorSystem: whatever comes from another one later is refused, also if its
+ * number would fit.
+ */
+final class Events {
+  private static final String TAKEN_OVER =
+      "an actor with this persistence id has taken over on another node";
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Counters counters;
+  private final Places places;
+  private final Digest digest;
+
+  Events(ShardKeys keys, Overlay overlay, Counters counters, Places places, Digest digest) {
+    this.digest = digest;
+    this.keys = keys;
+    this.overlay = overlay;
+    this.counters = counters;
+    this.places = places;
+  }
+
+  /** Returns what is known of a persistence id; number 0 if it never had an event. */
+  StreamRecord stream(String persistenceId) {
+    return overlay
+        .get(keys.stream(persistenceId), StreamRecord.parser())
+        .orElse(StreamRecord.getDefaultInstance());
+  }
+
+  Reply claim(Claim claim) {
+    StreamRecord stream = stream(claim.getPersistenceId());
+    if (isOutdated(claim.getTerm(), claim.getTermShard(), stream)) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, outdated(claim.getPersistenceId()));
+    }
+    if (stream.getClaim() != claim.getClaim()) { // else it is repeated
+      StreamRecord.Builder claimed =
+          stream.toBuilder()
+              .setClaim(claim.getClaim())
+              .setClaimedBy(claim.getHost())
+              .setIsClaimed(true);
+      if (claim.getTerm() > 0) {
+        claimed.setTerm(claim.getTerm()).setTermShard(claim.getTermShard());
+      }
+      put(claim.getPersistenceId(), claimed);
+    }
+    return Replies.done(stream.getNewest());
+  }
+
+  /** Answers a claim that was carried out before. */
+  Reply repeatedClaim(Claim claim) {
+    StreamRecord stream = stream(claim.getPersistenceId());
+    return isTakenOver(claim.getHost(), stream)
+        ? Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()))
+        : Replies.done(stream.getNewest());
+  }
+
+  /**
+   * Returns whether an entity has a successor: it ran while its node led the shard in {@code term},
+   * and since then one has begun to run in a later term. 0 for an actor that is no entity here. The
+   * terms of different shards cannot be compared.
+   */
+  static boolean isOutdated(long term, int termShard, StreamRecord stream) {
+    return term > 0 && term < stream.getTerm() && termShard == stream.getTermShard();
+  }
+
+  static String outdated(String persistenceId) {
+    return "entity "
+        + persistenceId
+        + " runs on another node by now: this one does not lead its shard any more";
+  }
+
+  /**
+   * Returns whether an actor on another host has begun to recover. Its predecessor may neither read
+   * events, as some may be deleted by now, nor delete any: the new one may have read a snapshot,
+   * and need those that follow.
+   *
+   * @param host 0 for whoever is no persistent actor
+   */
+  static boolean isTakenOver(long host, StreamRecord stream) {
+    return host != 0 && stream.getClaimedBy() != 0 && stream.getClaimedBy() != host;
+  }
+
+  static String takenOver(String persistenceId) {
+    return persistenceId + ": " + TAKEN_OVER;
+  }
+
+  Reply append(Append append) {
+    String id = append.getPersistenceId();
+    StreamRecord stream = stream(id);
+    Optional<String> refusal = refusal(append, stream);
+    if (refusal.isPresent()) {
+      return isStored(append, stream)
+          ? Replies.DONE
+          : Replies.refused(Refused.Reason.NOT_NEXT, refusal.get());
+    }
+    StreamRecord.Builder next = stream.toBuilder();
+    if (stream.getNumber() == 0) { // claimed at most
+      next.setNumber(counters.nextStream());
+      overlay.put(keys.name(next.getNumber()), id.getBytes(UTF_8));
+    }
+    for (Event event : append.getEventsList()) {
+      put(next.getNumber(), event, next.getNewest(), append);
+      next.setNewest(event.getSequenceNr());
+    }
+    put(id, next.setWriter(append.getWriter()).setIsClaimed(false));
+    return Replies.DONE;
+  }
+
+  private void put(long stream, Event event, long previous, Append append) {
+    long passed = counters.passed();
+    Place place = new Place(counters.nextOffset(append.getClock()), stream, event.getSequenceNr());
+    int inEntry = digest.isKept() ? counters.countInEntry() : 0;
+    places.add(keys.ofType(EntityTypes.of(append.getPersistenceId())), place, passed, inEntry);
+    for (String tag : event.getTagsList()) {
+      places.add(keys.tagged(tag), place, passed, inEntry);
+    }
+    put(
+        keys.event(stream, event.getSequenceNr()),
+        EventRecord.newBuilder()
+            .setEvent(event)
+            .setPrevious(previous)
+            .setWriter(append.getWriter())
+            .setOffset(place.offset())
+            .build());
+  }
+
+  private static Optional<String> refusal(Append append, StreamRecord stream) {
+    long first = append.getEvents(0).getSequenceNr();
+    boolean isSameWriter = append.getWriter().equals(stream.getWriter());
+    String why;
+    if (append.getAfter() < stream.getNewest()) {
+      why =
+          "number "
+              + stream.getNewest()
+              + " is stored already, by writer "
+              + stream.getWriter()
+              + ": another actor with this persistence id was faster";
+    } else if (stream.getIsClaimed() && stream.getClaimedBy() != append.getHost()) {
+      why = TAKEN_OVER;
+    } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
+      why = "the events from " + (stream.getNewest() + 1) + " on were not written";
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "event "
+            + first
+            + " of persistence id "
+            + append.getPersistenceId()
+            + " from writer "
+            + append.getWriter()
+            + " is refused: "
+            + why);
+  }
+
+  /**
+   * Whether this very write was carried out before, and is only repeated. Of the newest writer all
+   * events are stored, although some may be deleted by now. Deleted events of others do not count,
+   * as each replica removes them at its own time.
+   */
+  private boolean isStored(Append append, StreamRecord stream) {
+    long last = append.getEvents(append.getEventsCount() - 1).getSequenceNr();
+    if (append.getWriter().equals(stream.getWriter())) {
+      return last <= stream.getNewest();
+    }
+    for (Event event : append.getEventsList()) {
+      boolean isSame =
+          event.getSequenceNr() > stream.getDeletedTo()
+              && overlay
+                  .get(keys.event(stream.getNumber(), event.getSequenceNr()), EventRecord.parser())
+                  .filter(record -> record.getWriter().equals(append.getWriter()))
+                  .isPresent();
+      if (!isSame) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Deletes at once for every reader; {@link Purge} frees the space. */
+  Reply delete(DeleteEvents delete) {
+    StreamRecord stream = stream(delete.getPersistenceId());
+    if (isTakenOver(delete.getHost(), stream)) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(delete.getPersistenceId()));
+    }
+    long to = Math.min(delete.getTo(), stream.getNewest());
+    if (to > stream.getDeletedTo()) {
+      byte[] purged = keys.purged(stream.getNumber());
+      if (overlay.get(purged).isEmpty()) {
+        overlay.putLongs(purged, stream.getDeletedTo());
+      }
+      put(delete.getPersistenceId(), stream.toBuilder().setDeletedTo(to));
+    }
+    return Replies.DONE;
+  }
+
+  private void put(String persistenceId, StreamRecord.Builder stream) {
+    put(keys.stream(persistenceId), stream.build());
+  }
+
+  private void put(byte[] key, MessageLite record) {
+    byte[] value = record.toByteArray();
+    digest.add(key);
+    digest.add(value);
+    overlay.put(key, value);
+  }
+
+  /** Returns the persistence id that a stream's number stands for. */
+  String persistenceIdOf(long stream) {
+    return overlay
+        .get(keys.name(stream))
+        .map(Events::nameIn)
+        .orElseThrow(
+            () ->
+                new JournalException.Damaged(
+                    "persistence id number "
+                        + stream
+                        + " is missing in this node's state database"));
+  }
+
+  /** Returns the persistence id in what is stored under {@link ShardKeys#name}. */
+  static String nameIn(ByteBuffer value) {
+    return UTF_8.decode(value).toString();
+  }
+}

@@ -1,0 +1,258 @@
+package io.troupe.sharding.internal.machine;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.machine.Places.Place;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadIds;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.proto.store.ReadRemembered;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Answers queries. What waits in memory is written first if it may be part of the answer, which for
+ * most persistent actors that recover it is not.
+ */
+final class Reading {
+  private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+  private final ShardKeys keys;
+  private final StateDatabase database;
+  private final Overlay overlay;
+  private final Runnable write;
+  private final Events events;
+  private final Counters counters;
+  private final Places places;
+
+  /**
+   * @param write writes all changes of the overlay
+   */
+  Reading(
+      ShardKeys keys,
+      StateDatabase database,
+      Overlay overlay,
+      Runnable write,
+      Events events,
+      Counters counters,
+      Places places) {
+    this.keys = keys;
+    this.database = database;
+    this.overlay = overlay;
+    this.write = write;
+    this.events = events;
+    this.counters = counters;
+    this.places = places;
+  }
+
+  Reply answer(Query query, LargeItems largeItems) {
+    PageBuilder page = new PageBuilder(keys.shard(), query, largeItems);
+    if (page.addContinued()) {
+      return reply(page.build(false));
+    }
+    return switch (query.getBodyCase()) {
+      case EVENTS -> {
+        String id = query.getEvents().getPersistenceId();
+        yield Events.isTakenOver(query.getEvents().getHost(), events.stream(id))
+            ? Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id))
+            : reply(events(query.getEvents(), page));
+      }
+      case BY_OFFSET -> reply(byOffset(query.getByOffset(), page));
+      case IDS -> reply(ids(query.getIds(), page));
+      case SNAPSHOT -> reply(snapshot(query.getSnapshot(), page));
+      case STATE -> reply(state(query.getState().getPersistenceId(), page));
+      case REMEMBERED -> reply(remembered(query.getRemembered(), page));
+      case NEWEST -> newest(query.getNewest());
+      case FREE_SPACE, BODY_NOT_SET ->
+          throw new IllegalArgumentException("a query of a later release");
+    };
+  }
+
+  private Reply newest(ReadNewest query) {
+    StreamRecord stream = events.stream(query.getPersistenceId());
+    return query.getClaim() != 0 && query.getClaim() != stream.getClaim()
+        ? Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(query.getPersistenceId()))
+        : Replies.done(stream.getNewest());
+  }
+
+  private void writeChanges(byte[] prefix) {
+    if (overlay.hasChanges(prefix)) {
+      write.run();
+    }
+  }
+
+  private static Reply reply(Page.Builder page) {
+    return Reply.newBuilder().setPage(page).build();
+  }
+
+  /** Each event names the one before it, so that a missing one is noticed. */
+  private Page.Builder events(ReadEvents query, PageBuilder page) {
+    String id = query.getPersistenceId();
+    StreamRecord stream = events.stream(id);
+    long from = Math.max(query.getFrom(), stream.getDeletedTo() + 1);
+    long to = Math.min(query.getTo(), stream.getNewest());
+    if (from > to) {
+      return page.build(true).setCompleteTo(Math.max(0, to));
+    }
+    writeChanges(keys.events(stream.getNumber()));
+    boolean[] isEnd = {true};
+    long[] last = {0};
+    database.scan(
+        keys.event(stream.getNumber(), from),
+        (key, value) -> {
+          long number = ShardKeys.lastLong(key);
+          boolean belongs =
+              ShardKeys.hasPrefix(key, keys.events(stream.getNumber())) && number <= to;
+          if (belongs) {
+            requireNext(id, last[0], from, value);
+            last[0] = number;
+            isEnd[0] = page.add(id, number, 0, value);
+          }
+          return belongs && isEnd[0] && number < to; // many deleted keys may follow
+        });
+    if (isEnd[0] && to == stream.getNewest() && last[0] != to) {
+      throw missing(id, to);
+    }
+    return page.build(isEnd[0]).setCompleteTo(isEnd[0] ? to : 0);
+  }
+
+  private static void requireNext(String id, long last, long from, ByteBuffer value) {
+    long previous = Overlay.parse(value.duplicate(), EventRecord.parser()).getPrevious();
+    if (last == 0 ? previous >= from : previous != last) {
+      throw missing(id, previous);
+    }
+  }
+
+  private static JournalException.Damaged missing(String persistenceId, long number) {
+    return new JournalException.Damaged(
+        "event "
+            + number
+            + " of persistence id "
+            + persistenceId
+            + " is missing in this node's state database");
+  }
+
+  private Page.Builder byOffset(ReadByOffset query, PageBuilder page) {
+    byte[] index =
+        query.hasSlices()
+            ? keys.ofType(query.getSlices().getEntityType())
+            : keys.tagged(query.getTag());
+    write.run();
+    List<Place> found =
+        places.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
+    boolean isEnd = found.size() < PageBuilder.MAX_ITEMS;
+    long completeTo =
+        isEnd ? Math.min(counters.passed(), query.getTo()) : found.get(found.size() - 1).offset();
+    long before = query.getAfter();
+    for (Place place : found) {
+      if (!add(place, query, page)) {
+        isEnd = false;
+        completeTo = before;
+        break;
+      }
+      before = place.offset();
+    }
+    return page.build(isEnd).setCompleteTo(completeTo);
+  }
+
+  /**
+   * Returns false if the page is full. Deleted events and those of other slices are passed over.
+   */
+  private boolean add(Place place, ReadByOffset query, PageBuilder page) {
+    long stream = place.stream();
+    long number = place.number();
+    String id = events.persistenceIdOf(stream);
+    boolean isWanted = !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id);
+    if (!isWanted || number <= events.stream(id).getDeletedTo()) {
+      return true;
+    }
+    ByteBuffer value =
+        database.get(keys.event(stream, number)).orElseThrow(() -> missing(id, number));
+    return page.add(id, number, place.offset(), value);
+  }
+
+  private Page.Builder ids(ReadIds query, PageBuilder page) {
+    writeChanges(keys.allNames());
+    boolean[] isEnd = {true};
+    database.scan(
+        keys.name(query.getAfter() + 1),
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, keys.allNames());
+          if (belongs) {
+            isEnd[0] =
+                page.add(Events.nameIn(value.duplicate()), ShardKeys.lastLong(key), 0, EMPTY);
+          }
+          return belongs && isEnd[0];
+        });
+    return page.build(isEnd[0]);
+  }
+
+  private Page.Builder remembered(ReadRemembered query, PageBuilder page) {
+    byte[] prefix = keys.remembered(query.getType(), "");
+    byte[] before = keys.remembered(query.getType(), query.getAfter());
+    writeChanges(prefix);
+    boolean[] isEnd = {true};
+    database.scan(
+        before,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs && !Arrays.equals(key, before)) {
+            isEnd[0] = page.add(keys.entityIn(key, query.getType()), 0, 0, EMPTY);
+          }
+          return belongs && isEnd[0];
+        });
+    return page.build(isEnd[0]);
+  }
+
+  private Page.Builder snapshot(ReadSnapshot query, PageBuilder page) {
+    String id = query.getPersistenceId();
+    byte[] prefix = keys.snapshots(id);
+    writeChanges(prefix);
+    List<byte[]> matching = new ArrayList<>();
+    database.scan(
+        prefix,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs && Snapshots.matches(key, query.getCriteria())) {
+            matching.clear();
+            matching.add(key);
+          }
+          return belongs;
+        });
+    for (byte[] key : matching) {
+      ByteBuffer value =
+          database
+              .get(ShardKeys.content(key))
+              .orElseThrow(
+                  () ->
+                      new JournalException.Damaged(
+                          "a snapshot of " + id + " is missing in this node's state database"));
+      page.add(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key), value);
+    }
+    return page.build(true);
+  }
+
+  private Page.Builder state(String id, PageBuilder page) {
+    overlay
+        .get(keys.state(id))
+        .ifPresent(
+            value ->
+                page.add(
+                    id,
+                    Overlay.parse(value.duplicate(), StateRecord.parser()).getRevision(),
+                    0,
+                    value));
+    return page.build(true);
+  }
+}

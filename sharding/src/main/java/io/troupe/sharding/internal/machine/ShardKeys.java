@@ -1,0 +1,178 @@
+package io.troupe.sharding.internal.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The keys of one shard in the node's database. All begin with the shard's number, then a letter
+ * tells the kind. Numbers are big-endian, so that the order of keys is that of numbers.
+ */
+public record ShardKeys(int shard) {
+  private static final int PREFIX_BYTES = Integer.BYTES + 1;
+
+  /** Returns what all keys of the shard begin with. */
+  byte[] all() {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(shard).array();
+  }
+
+  /** The key of the last index that was applied. */
+  byte[] applied() {
+    return of('a', 0).array();
+  }
+
+  /** The last number given to a persistence id, and the last offset that was passed. */
+  byte[] counters() {
+    return of('c', 0).array();
+  }
+
+  /** A DigestRecord. */
+  byte[] digest() {
+    return of('g', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #session}. */
+  byte[] sessions() {
+    return of('h', 0).array();
+  }
+
+  /** A SessionRecord. */
+  byte[] session(long host) {
+    return numbered(sessions(), host);
+  }
+
+  /** A StreamRecord. */
+  byte[] stream(String persistenceId) {
+    return ofText('s', persistenceId);
+  }
+
+  /** The persistence id that a stream's number stands for. */
+  byte[] name(long stream) {
+    return of('n', Long.BYTES).putLong(stream).array();
+  }
+
+  /** An EventRecord. */
+  byte[] event(long stream, long sequenceNr) {
+    return of('e', 2 * Long.BYTES).putLong(stream).putLong(sequenceNr).array();
+  }
+
+  /** Returns the prefix of the keys of a stream's events. */
+  byte[] events(long stream) {
+    return of('e', Long.BYTES).putLong(stream).array();
+  }
+
+  /** Returns the prefix of the keys of the {@link Places} of events with a tag. */
+  byte[] tagged(String tag) {
+    return sized('t', tag, 0).array();
+  }
+
+  /** Returns the prefix of the keys of the {@link Places} of the events of an entity type. */
+  byte[] ofType(String entityType) {
+    return sized('o', entityType, 0).array();
+  }
+
+  /** Returns a prefix with a number behind it. */
+  static byte[] numbered(byte[] prefix, long number) {
+    return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(number).array();
+  }
+
+  /** Up to where a stream's deleted events are gone; there is none if all of them are. */
+  byte[] purged(long stream) {
+    return of('x', Long.BYTES).putLong(stream).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #purged}. */
+  byte[] allPurged() {
+    return of('x', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #name}. */
+  byte[] allNames() {
+    return of('n', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #snapshot}, for one persistence id. */
+  byte[] snapshots(String persistenceId) {
+    return sized('p', persistenceId, 0).array();
+  }
+
+  /** Tells that there is a snapshot: no bytes, so that many can be looked through. */
+  byte[] snapshot(String persistenceId, long sequenceNr, long timestamp) {
+    return sized('p', persistenceId, 2 * Long.BYTES).putLong(sequenceNr).putLong(timestamp).array();
+  }
+
+  /** A Snapshot, whose {@link #snapshot} key is given. */
+  static byte[] content(byte[] snapshotKey) {
+    byte[] key = snapshotKey.clone();
+    key[Integer.BYTES] = 'q';
+    return key;
+  }
+
+  /** A StateRecord. */
+  byte[] state(String persistenceId) {
+    return ofText('d', persistenceId);
+  }
+
+  /** Tells that an entity is remembered: no bytes. */
+  byte[] remembered(String type, String entityId) {
+    byte[] id = entityId.getBytes(UTF_8);
+    return sized('r', type, id.length).put(id).array();
+  }
+
+  /** The latest term whose leader has changed or recalled the remembered entities of a type. */
+  byte[] rememberedInTerm(String type) {
+    return ofText('m', type);
+  }
+
+  /** Returns the id of the entity that a {@link #remembered} key of {@code type} stands for. */
+  String entityIn(byte[] key, String type) {
+    int from = remembered(type, "").length;
+    return new String(key, from, key.length - from, UTF_8);
+  }
+
+  /** The Uploads that are not complete. */
+  byte[] uploads() {
+    return of('u', 0).array();
+  }
+
+  /** Returns the prefix of the keys of an upload's pieces. */
+  byte[] parts(byte[] upload) {
+    return of('v', upload.length).put(upload).array();
+  }
+
+  /** A piece of an upload. */
+  byte[] part(byte[] upload, int number) {
+    return of('v', upload.length + Integer.BYTES).put(upload).putInt(number).array();
+  }
+
+  static boolean hasPrefix(byte[] key, byte[] prefix) {
+    return key.length >= prefix.length
+        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+  }
+
+  /** Returns the last number in a key. */
+  static long lastLong(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+  }
+
+  /** Returns the number before the last one. */
+  static long lastLongButOne(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(key.length - 2 * Long.BYTES);
+  }
+
+  private ByteBuffer of(char kind, int moreBytes) {
+    return ByteBuffer.allocate(PREFIX_BYTES + moreBytes).putInt(shard).put((byte) kind);
+  }
+
+  private byte[] ofText(char kind, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return of(kind, bytes.length).put(bytes).array();
+  }
+
+  /** The length stands before the text, so that no text is the beginning of another's key. */
+  private ByteBuffer sized(char kind, String text, int moreBytes) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return of(kind, Integer.BYTES + bytes.length + moreBytes).putInt(bytes.length).put(bytes);
+  }
+}

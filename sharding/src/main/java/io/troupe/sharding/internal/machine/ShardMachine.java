@@ -1,0 +1,239 @@
+package io.troupe.sharding.internal.machine;
+
+import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.FrozenState;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Part;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Request;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * The state machine of a shard's group. Its state lies in a database that all shards of the node
+ * share, and says up to which index of the group's log it is complete.
+ *
+ * <p>What was applied is written when it has become much, or when somebody is to read it. Until
+ * then it is in memory and in the group's log, which is kept from the last durable index on.
+ */
+public final class ShardMachine implements DiskStateMachine<Command, Query, Reply> {
+  private static final Reply UPLOAD_LOST =
+      Replies.refused(Refused.Reason.UPLOAD_LOST, "pieces of the command are missing");
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Counters counters;
+  private final Events events;
+  private final Snapshots snapshots;
+  private final States states;
+  private final Remembered remembered;
+  private final Uploads uploads;
+  private final Purge purge;
+  private final Reading reading;
+  private final Durability durability;
+  private final Transfer transfer;
+  private final Sessions sessions;
+  private final Digest digest;
+  private final ReplicaLink link;
+  private final int mostUnwritten;
+  private boolean hasNewEvents;
+  private long applied;
+  private long written;
+
+  /**
+   * The state as the database has it.
+   *
+   * @param shard from 0
+   * @param shards how many there are in all
+   * @param durability of this shard, the same for all its machines
+   * @param mostUnwritten when so many bytes are in memory only, they are written
+   */
+  public ShardMachine(
+      StateDatabase database,
+      int shard,
+      int shards,
+      Durability durability,
+      int mostUnwritten,
+      ReplicaLink link) {
+    this.keys = new ShardKeys(shard);
+    this.overlay = new Overlay(database);
+    this.counters = new Counters(keys, shards, overlay);
+    Places places = new Places(shards, overlay, database);
+    this.digest = new Digest(keys, overlay);
+    this.sessions = new Sessions(keys, overlay);
+    this.events = new Events(keys, overlay, counters, places, digest);
+    this.snapshots = new Snapshots(keys, overlay, events, digest);
+    this.states = new States(keys, overlay, events, digest);
+    this.remembered = new Remembered(keys, overlay);
+    this.uploads = new Uploads(keys, overlay);
+    this.purge = new Purge(keys, database, overlay, events, places);
+    this.reading = new Reading(keys, database, overlay, this::write, events, counters, places);
+    this.transfer = new Transfer(keys, database);
+    this.durability = durability;
+    this.link = link;
+    this.mostUnwritten = mostUnwritten;
+    if (storedIndex() == 0) {
+      transfer.deleteAll(); // what a deletion or a restoration that was interrupted has left
+    }
+    readState();
+  }
+
+  /** Takes from the database what is kept in memory, too. */
+  private void readState() {
+    counters.read();
+    sessions.read();
+    digest.read();
+    applied = storedIndex();
+    written = applied;
+    purge.wake();
+    publishStatus();
+  }
+
+  private void publishStatus() {
+    link.publish(
+        new ReplicaLink.Status(
+            applied > 0 && purge.hasWork(), // without a state, its leader would be asked
+            digest.hasChanged(),
+            digest.checkpointIndex(),
+            digest.checkpointDigest()));
+  }
+
+  private long storedIndex() {
+    return Durability.indexIn(overlay.get(keys.applied()));
+  }
+
+  @Override
+  public Reply apply(Command command, long index) {
+    Reply reply = carryOut(command, index);
+    Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
+    if (!inner.hasCheckpoint() && !inner.hasDigestReport()) { // or a shard would never rest
+      digest.decided(reply);
+    }
+    return reply;
+  }
+
+  private Reply carryOut(Command command, long index) {
+    return switch (command.getBodyCase()) {
+      case CLAIM -> events.claim(command.getClaim());
+      case APPEND -> {
+        hasNewEvents = true;
+        yield events.append(command.getAppend());
+      }
+      case DELETE_EVENTS -> {
+        purge.wake();
+        yield events.delete(command.getDeleteEvents());
+      }
+      case SAVE_SNAPSHOT -> snapshots.save(command.getSaveSnapshot());
+      case DELETE_SNAPSHOTS -> snapshots.delete(command.getDeleteSnapshots());
+      case CHANGE_STATE -> states.change(command.getChangeState());
+      case PASS_OFFSET -> {
+        counters.pass(command.getPassOffset().getOffset());
+        yield Replies.DONE;
+      }
+      case REMEMBER -> remembered.change(command.getRemember());
+      case PART -> apply(command.getPart(), index);
+      case REQUEST -> apply(command.getRequest(), index);
+      case CHECKPOINT -> {
+        digest.checkpoint(command.getCheckpoint(), index);
+        yield Replies.DONE;
+      }
+      case DIGEST_REPORT -> {
+        digest.compare(command.getDigestReport());
+        yield Replies.DONE;
+      }
+      case BODY_NOT_SET ->
+          throw new IllegalStateException(
+              "a command of a later release of Troupe: upgrade this node");
+    };
+  }
+
+  private Reply apply(Request request, long index) {
+    digest.begin();
+    Command command = request.getCommand();
+    return sessions.answer(
+        request,
+        index,
+        () -> carryOut(command, index),
+        () -> command.hasClaim() ? events.repeatedClaim(command.getClaim()) : Replies.DONE);
+  }
+
+  private Reply apply(Part part, long index) {
+    if (!uploads.put(part)) {
+      return UPLOAD_LOST;
+    }
+    return part.getLast()
+        ? uploads.finish(part).map(whole -> carryOut(whole, index)).orElse(UPLOAD_LOST)
+        : Replies.DONE;
+  }
+
+  @Override
+  public Reply query(Query query) {
+    if (!query.hasFreeSpace()) {
+      return reading.answer(query, link.largeItems());
+    }
+    purge.step(this::write);
+    publishStatus();
+    return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!purge.hasWork())).build();
+  }
+
+  @Override
+  public long appliedIndex() {
+    return applied;
+  }
+
+  @Override
+  public void commit(long index) {
+    applied = index;
+    if (overlay.bytes() >= mostUnwritten) {
+      write();
+    }
+    if (hasNewEvents) {
+      hasNewEvents = false;
+      link.announceEvents();
+    }
+    publishStatus();
+  }
+
+  private void write() {
+    if (written < applied || overlay.bytes() > 0) {
+      counters.store();
+      sessions.store();
+      digest.store();
+      overlay.putLongs(keys.applied(), applied);
+      overlay.write();
+      written = applied;
+    }
+  }
+
+  @Override
+  public long durableIndex() {
+    write();
+    return durability.upTo(written);
+  }
+
+  @Override
+  public void destroy() {
+    overlay.forget();
+    durability.begin();
+    transfer.deleteAll();
+  }
+
+  @Override
+  public FrozenState freeze() {
+    write();
+    return transfer.freeze();
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    overlay.forget();
+    durability.begin();
+    transfer.restore(snapshot);
+    readState();
+    link.announceEvents();
+  }
+}

@@ -1,0 +1,63 @@
+package io.troupe.sharding.internal.entity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.RegionMessage.FindHost;
+import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.Test;
+
+/**
+ * These bytes are part of the wire format, whose version nodes compare when they meet. If an older
+ * node could misread new ones, that version must grow.
+ */
+class EntityMessageSerializerTest {
+  private static final Origin ORIGIN = new Origin("t", 1, new NodeId("n"), 2);
+  private static final ToHost SENT = new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5));
+
+  private record Golden(RegionMessage message, String manifest, String hex) {}
+
+  private static final List<Golden> GOLDEN =
+      List.of(
+          new Golden(new FindHost(ORIGIN), "F", "0a0174380142016e490200000000000000"),
+          new Golden(
+              new HostFound(ORIGIN, 3, true, Optional.of(new NodeId("l"))),
+              "H",
+              "0a0174380142016e490200000000000000510300000000000000580172016c"),
+          new Golden(
+              SENT,
+              "T",
+              "0a0174120165201432016d380142016e490200000000000000510300000000000000"
+                  + "6004690500000000000000"),
+          new Golden(
+              SENT.returned(),
+              "R",
+              "0a0174120165201432016d380142016e4902000000000000006004690500000000000000"));
+
+  @Test
+  void every_message_between_regions_keeps_its_bytes() {
+    ActorTestKit kit = ActorTestKit.create();
+    try {
+      EntityMessageSerializer serializer =
+          new EntityMessageSerializer((ExtendedActorSystem) Adapter.toClassic(kit.system()));
+
+      assertThat(GOLDEN).hasSameSizeAs(RegionMessage.class.getPermittedSubclasses());
+      for (Golden golden : GOLDEN) {
+        byte[] bytes = HexFormat.of().parseHex(golden.hex());
+        assertThat(serializer.manifest(golden.message())).isEqualTo(golden.manifest());
+        assertThat(serializer.toBinary(golden.message())).isEqualTo(bytes);
+        assertThat(serializer.fromBinary(bytes, golden.manifest())).isEqualTo(golden.message());
+      }
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+}

@@ -1,0 +1,269 @@
+package io.troupe.sharding.internal.entity;
+
+import static io.troupe.sharding.internal.entity.RegionMessage.NO_HOST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The messages of one node reach an entity in order, whatever its hosts do (I31). */
+class RouteTest {
+  private static final NodeId OLD = new NodeId("old");
+  private static final NodeId NEXT = new NodeId("next");
+  private static final Duration LONGEST = Duration.ofSeconds(30);
+  private static final int MOST_HELD = Route.MOST_AT_ONCE + 5;
+
+  private final Map<NodeId, Origin> questions = new HashMap<>();
+  private final Map<NodeId, List<ToHost>> got =
+      Map.of(OLD, new ArrayList<>(), NEXT, new ArrayList<>());
+  private final Set<NodeId> reachable = new HashSet<>(got.keySet());
+  private final AtomicLong clock = new AtomicLong();
+  private final Backlog backlog = new Backlog("type", MOST_HELD, LONGEST, clock::get);
+  private final Route route =
+      new Route(
+          new Route.Setup(
+              "type",
+              new NodeId("self"),
+              this::post,
+              reachable::contains,
+              new AtomicLong()::incrementAndGet,
+              backlog),
+          0);
+  private long lastNumber;
+
+  /** Each text is a message to the entity that is named before its dash. */
+  @BeforeEach
+  void sendToOldHost() {
+    route.leaderIs(Optional.of(OLD));
+    send("a-1", "a-2", "b-1");
+    answer(OLD, 1);
+  }
+
+  @Test
+  void returned_messages_go_to_the_next_host_before_newer_ones() {
+    route.leaderIs(Optional.of(NEXT));
+    send("a-3");
+    giveBack("a-2", "a-1");
+    assertThat(questions).doesNotContainKey(NEXT);
+
+    answer(OLD, NO_HOST);
+    answer(NEXT, 2);
+
+    assertThat(gotBy(NEXT)).containsExactly("a-1", "a-2", "a-3");
+    assertThat(backlog.isEmpty()).isTrue();
+  }
+
+  @Test
+  void the_route_waits_for_a_host_that_does_not_know_of_the_next_leader() {
+    route.leaderIs(Optional.of(NEXT));
+    send("a-3");
+
+    answer(OLD, 1);
+
+    assertThat(questions).doesNotContainKey(NEXT);
+    assertThat(gotBy(OLD)).doesNotContain("a-3");
+  }
+
+  @Test
+  void an_answer_to_a_question_from_before_the_last_message_does_not_count() {
+    Origin earlier = question(OLD);
+    route.leaderIs(Optional.of(NEXT));
+    send("a-3");
+
+    route.onHostFound(new HostFound(earlier, NO_HOST, true, Optional.empty()));
+
+    assertThat(questions).doesNotContainKey(NEXT);
+  }
+
+  @Test
+  void a_node_that_goes_on_leading_gets_the_returned_messages_for_its_next_host() {
+    giveBack("a-2");
+    send("a-3");
+
+    answer(OLD, 2);
+
+    assertThat(sentTo(OLD))
+        .filteredOn(sent -> sent.host() == 2)
+        .map(sent -> sent.message().content())
+        .containsExactly("a-2", "a-3");
+  }
+
+  @Test
+  void a_message_that_a_silent_node_returns_is_dropped_only_if_it_was_overtaken() {
+    failOver();
+
+    giveBack("b-1", "a-1", "a-2");
+
+    assertThat(gotBy(NEXT)).containsExactly("a-3", "b-1");
+  }
+
+  @Test
+  void the_entities_that_are_remembered_for_a_silent_node_are_bounded() {
+    failOver();
+    IntStream.range(0, Route.MOST_ENTITIES).forEach(entity -> send(entity + "-1"));
+
+    giveBack("a-1", "b-1");
+
+    assertThat(gotBy(NEXT)).doesNotContain("a-1", "b-1");
+  }
+
+  @Test
+  void a_message_that_comes_back_after_its_time_is_dropped() {
+    failOver();
+    clock.set(LONGEST.toNanos() + 1);
+
+    giveBack("b-1");
+
+    assertThat(gotBy(NEXT)).containsExactly("a-3");
+  }
+
+  @Test
+  void a_reachable_node_that_never_answers_is_given_up() {
+    route.leaderIs(Optional.of(NEXT));
+    send("a-3");
+    IntStream.range(1, Route.MOST_RETRIES).forEach(i -> route.retry());
+    assertThat(questions).doesNotContainKey(NEXT);
+
+    route.retry();
+    answer(NEXT, 2);
+
+    assertThat(gotBy(NEXT)).containsExactly("a-3");
+  }
+
+  @Test
+  void held_messages_are_bounded_and_go_out_in_parts() {
+    route.leaderIs(Optional.of(NEXT));
+    IntStream.rangeClosed(0, MOST_HELD).forEach(i -> send("c-" + i));
+
+    answer(OLD, NO_HOST);
+    answer(NEXT, 2);
+    send("c-last");
+    assertThat(gotBy(NEXT)).hasSize(Route.MOST_AT_ONCE);
+
+    answer(NEXT, 2);
+    assertThat(gotBy(NEXT)).hasSize(MOST_HELD + 1).startsWith("c-0").endsWith("c-last");
+  }
+
+  @Test
+  void a_question_that_was_lost_is_repeated() {
+    giveBack("a-2");
+    Origin lost = questions.remove(OLD);
+
+    route.retry();
+
+    assertThat(question(OLD)).isEqualTo(lost);
+  }
+
+  @Test
+  void a_route_that_checks_its_host_is_busy_until_the_answer() {
+    route.checkHost();
+    assertThat(route.isBusy()).isTrue();
+
+    answer(OLD, 1);
+    assertThat(route.isBusy()).isFalse();
+  }
+
+  @Test
+  void a_check_of_the_host_is_repeated_if_news_of_the_leader_has_ended_it() {
+    route.checkHost();
+    route.leaderIs(Optional.of(OLD));
+    route.checkHost();
+
+    assertThat(route.isBusy()).isTrue();
+  }
+
+  @Test
+  void the_route_follows_the_leader_that_the_last_one_names_while_that_is_reachable() {
+    giveBack("a-2");
+    route.onHostFound(new HostFound(question(OLD), NO_HOST, true, Optional.of(NEXT)));
+    answer(NEXT, 2);
+
+    reachable.remove(NEXT);
+    send("a-3");
+    answer(OLD, 3);
+
+    assertThat(gotBy(NEXT)).containsExactly("a-2");
+    assertThat(gotBy(OLD)).endsWith("a-3");
+  }
+
+  @Test
+  void a_node_that_knows_no_leader_goes_on_with_the_one_that_its_host_names() {
+    route.leaderIs(Optional.empty());
+    send("a-3");
+
+    route.onHostFound(new HostFound(question(OLD), 1, true, Optional.of(OLD)));
+
+    assertThat(gotBy(OLD)).endsWith("a-3");
+  }
+
+  @Test
+  void the_route_catches_up_while_more_messages_come() {
+    giveBack("a-2");
+    IntStream.range(0, Route.MOST_AT_ONCE).forEach(i -> send("c-" + i));
+    answer(OLD, 2);
+    IntStream.range(0, Route.MOST_AT_ONCE).forEach(i -> send("d-" + i));
+
+    answer(OLD, 2);
+
+    assertThat(route.isBusy()).isFalse();
+  }
+
+  private void failOver() {
+    reachable.remove(OLD);
+    route.leaderIs(Optional.of(NEXT));
+    send("a-3");
+    answer(NEXT, 2);
+  }
+
+  private void post(NodeId node, RegionMessage message) {
+    if (message instanceof ToHost sent) {
+      sentTo(node).add(sent);
+    } else {
+      questions.put(node, message.origin());
+    }
+  }
+
+  private void send(String... texts) {
+    for (String text : texts) {
+      route.send(
+          new EntityMessage(text.substring(0, text.indexOf('-')), text, ++lastNumber, clock.get()));
+    }
+  }
+
+  private void answer(NodeId node, long host) {
+    route.onHostFound(new HostFound(question(node), host, true, Optional.empty()));
+  }
+
+  private void giveBack(String... texts) {
+    for (String text : texts) {
+      route.onReturned(sentTo(OLD).get(gotBy(OLD).indexOf(text)).returned());
+    }
+  }
+
+  private Origin question(NodeId node) {
+    return Objects.requireNonNull(questions.get(node), "the node was not asked");
+  }
+
+  private List<ToHost> sentTo(NodeId node) {
+    return Objects.requireNonNull(got.get(node));
+  }
+
+  private List<Object> gotBy(NodeId node) {
+    return sentTo(node).stream().map(sent -> sent.message().content()).toList();
+  }
+}

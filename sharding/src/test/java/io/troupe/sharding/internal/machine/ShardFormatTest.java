@@ -1,0 +1,135 @@
+package io.troupe.sharding.internal.machine;
+
+import static io.troupe.sharding.internal.machine.Commands.checkpoint;
+import static io.troupe.sharding.internal.machine.Commands.claim;
+import static io.troupe.sharding.internal.machine.Commands.deleteEvents;
+import static io.troupe.sharding.internal.machine.Commands.deleteSnapshots;
+import static io.troupe.sharding.internal.machine.Commands.deleteState;
+import static io.troupe.sharding.internal.machine.Commands.inPieces;
+import static io.troupe.sharding.internal.machine.Commands.passOffset;
+import static io.troupe.sharding.internal.machine.Commands.putState;
+import static io.troupe.sharding.internal.machine.Commands.remember;
+import static io.troupe.sharding.internal.machine.Commands.report;
+import static io.troupe.sharding.internal.machine.Commands.request;
+import static io.troupe.sharding.internal.machine.Commands.saveSnapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.machine.Commands.Writer;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Reply;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The bytes of commands, and what a replica answers and stores for them. Replicas of different
+ * releases apply the same log, so a difference needs a new level of compatibility and a new file.
+ * Release 58752d80 wrote the file of level 1. {@code -Dtroupe.golden.write=true} writes a file that
+ * is missing.
+ */
+class ShardFormatTest {
+  private static final Writer FIRST = new Writer("first", 1);
+  private static final Writer SECOND = new Writer("second", 2);
+
+  @TempDir private Path directory;
+
+  private static List<Command> ofEachKind() {
+    Command.Builder ofEntity = claim("a|1", 2, 2).toBuilder();
+    ofEntity.getClaimBuilder().setTerm(3);
+    Command.Builder outdated = claim("a|1", 3, 1).toBuilder();
+    outdated.getClaimBuilder().setTerm(2);
+    List<Command> commands =
+        new ArrayList<>(
+            List.of(
+                claim("a|1", 1, 1),
+                FIRST.append("a|1", 1, 3, "red"),
+                ofEntity.build(),
+                outdated.build(),
+                FIRST.append("a|1", 4, 4),
+                SECOND.append("a|1", 4, 4, "red", "blue"),
+                SECOND.append("b|1", 1, 260),
+                deleteEvents("b|1", 258),
+                deleteEvents("a|1", 2),
+                saveSnapshot("a|1", 2, 22, "two"),
+                saveSnapshot("a|1", 4, 44, "four"),
+                deleteSnapshots("a|1", 2),
+                putState("c", 1, 1, "state"),
+                putState("d", 1, 2, "state"),
+                deleteState("d", 2, 3),
+                remember("a", false, "1", "2"),
+                remember("a", true, "2"),
+                passOffset(1L << 50)));
+    commands.addAll(inPieces("whole", putState("e", 1, 4, "in pieces"), 12));
+    commands.add(inPieces("begun", putState("f", 1, 5, "in pieces"), 12).get(0));
+    return commands;
+  }
+
+  @Test
+  void a_shard_at_level_1_answers_and_stores_as_in_the_release() throws IOException {
+    requireGolden("shard-level-1.txt", ofEachKind());
+  }
+
+  @Test
+  void a_shard_at_level_2_answers_and_stores_as_ever() throws IOException {
+    Command.Builder ofOtherShard = claim("g", 4, 1).toBuilder();
+    ofOtherShard.getClaimBuilder().setTerm(2).setTermShard(5);
+    List<Command> commands = new ArrayList<>(ofEachKind());
+    commands.addAll(List.of(ofOtherShard.build(), checkpoint("a", "b", "c")));
+    commands.add(report("a", commands.size(), 42));
+    for (int i = 0; i < commands.size(); i++) {
+      if (!commands.get(i).hasPart()) {
+        commands.set(i, request(1, i + 1, Math.min(i + 1, 3), commands.get(i)));
+      }
+    }
+    commands.add(commands.get(0));
+
+    requireGolden("shard-level-2.txt", commands);
+  }
+
+  @Test
+  void so_does_it_with_the_terms_of_remembered_entities() throws IOException {
+    Command.Builder ofLeader = remember("a", false, "1").toBuilder();
+    ofLeader.getRememberBuilder().setTerm(3);
+    Command.Builder outdated = remember("a", true, "1").toBuilder();
+    outdated.getRememberBuilder().setTerm(2);
+
+    requireGolden(
+        "shard-level-2-remembered.txt",
+        List.of(request(1, 1, 1, ofLeader.build()), request(2, 1, 1, outdated.build())));
+  }
+
+  private void requireGolden(String name, List<Command> commands) throws IOException {
+    StringBuilder text = new StringBuilder();
+    try (OneShard shard = new OneShard(directory, 7)) {
+      for (Command command : commands) {
+        Reply reply = shard.apply(command);
+        text.append("command ").append(hex(command.toByteString().asReadOnlyByteBuffer()));
+        text.append(" -> ")
+            .append(reply.hasDone() ? reply.getDone().getNewest() : reply.getRefused().getReason())
+            .append('\n');
+      }
+      shard.freeSpace();
+      shard
+          .content()
+          .forEach((key, value) -> text.append("key " + hex(key) + " = " + hex(value) + ".\n"));
+    }
+    Path file = Path.of("src/test/resources/golden", name);
+    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(file)) {
+      Files.writeString(file, text);
+    }
+    assertThat(text.toString().lines()).containsExactlyElementsOf(Files.readAllLines(file));
+  }
+
+  /** The first bytes of a long command stand for the rest, which repeats them. */
+  private static String hex(ByteBuffer bytes) {
+    byte[] first = new byte[Math.min(bytes.remaining(), 200)];
+    bytes.get(bytes.position(), first);
+    return HexFormat.of().formatHex(first);
+  }
+}
