@@ -5,13 +5,13 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.client.HostTerm;
-import io.troupe.sharding.internal.journal.Answers;
 import io.troupe.sharding.internal.journal.Appends;
 import io.troupe.sharding.internal.journal.Claims;
 import io.troupe.sharding.internal.journal.EventCodec;
 import io.troupe.sharding.internal.journal.Plugins;
 import io.troupe.sharding.internal.journal.Recoveries;
-import io.troupe.sharding.internal.journal.RecoveryMessages;
+import io.troupe.sharding.internal.journal.Results;
+import io.troupe.sharding.internal.pekko.RecoveryMessages;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
@@ -120,7 +120,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
         pending.after(
             persistenceId,
             () -> plugins.write(persistenceId, Command.newBuilder().setDeleteEvents(delete)));
-    return Answers.nothing(plugins.claims().noteDeletion(persistenceId, deleted));
+    return Results.nothing(plugins.claims().noteDeletion(persistenceId, deleted));
   }
 
   /** Takes the persistence id over, as every recovery does. */
@@ -153,7 +153,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   @Override
   public Future<Void> doAsyncReplayMessages(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
-    return Answers.nothing(replay(persistenceId, from, to, max, replay, () -> false));
+    return Results.nothing(replay(persistenceId, from, to, max, replay, () -> false));
   }
 
   /** Ends with a failure if the consumer throws. */
@@ -239,7 +239,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
                 requireAwaited();
                 return RecoveryMessages.replayEnded(highest);
               })
-          .exceptionally(RecoveryMessages::replayFailed)
+          .exceptionally(failure -> RecoveryMessages.replayFailed(Results.causeOf(failure)))
           .thenAccept(this::end);
     }
 

@@ -6,12 +6,9 @@ import io.troupe.persistence.plugin.JavaReadJournal;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.client.EventNotifier;
 import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.journal.Answers;
 import io.troupe.sharding.internal.journal.EventCodec;
-import io.troupe.sharding.internal.journal.EventsByOffset;
 import io.troupe.sharding.internal.journal.Plugins;
-import io.troupe.sharding.internal.journal.Rounds;
-import io.troupe.sharding.internal.journal.Rounds.Round;
+import io.troupe.sharding.internal.journal.Results;
 import io.troupe.sharding.internal.machine.EntityTypes;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
@@ -22,6 +19,9 @@ import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadIds;
 import io.troupe.sharding.internal.proto.store.Slices;
+import io.troupe.sharding.internal.query.BatchSource;
+import io.troupe.sharding.internal.query.BatchSource.Batch;
+import io.troupe.sharding.internal.query.OffsetReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -102,15 +102,15 @@ public final class ReplicatedReadJournal
                         ids(shard, Shard::readHere).live(0L, at -> false, shard.news(), refresh)));
   }
 
-  private static Rounds<Long, String> ids(
+  private static BatchSource<Long, String> ids(
       Shard shard, BiFunction<Shard, Query, CompletionStage<Page>> read) {
-    return new Rounds<>(
+    return new BatchSource<>(
         after ->
             read.apply(
                     shard, Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(after)).build())
                 .thenApply(
                     page ->
-                        new Round<>(
+                        new Batch<>(
                             page.getItemsList().stream().map(Item::getPersistenceId).toList(),
                             last(page).map(Item::getNumber).orElse(after),
                             page.getIsEnd())));
@@ -144,14 +144,14 @@ public final class ReplicatedReadJournal
         });
   }
 
-  private Rounds<Long, EventEnvelope> events(
+  private BatchSource<Long, EventEnvelope> events(
       Shard shard, String id, long to, BiFunction<Shard, Query, CompletionStage<Page>> read) {
-    return new Rounds<>(
+    return new BatchSource<>(
         from ->
             read.apply(shard, events(id, from, to))
                 .thenApplyAsync(
                     page ->
-                        new Round<>(
+                        new Batch<>(
                             envelopes(page.getItemsList(), Item::getNumber),
                             nextAfter(page, from),
                             page.getIsEnd()),
@@ -224,10 +224,10 @@ public final class ReplicatedReadJournal
   }
 
   private Source<EventEnvelope, NotUsed> current(ReadByOffset which, Offset offset) {
-    return Source.completionStage(EventsByOffset.newest(store.shards()))
+    return Source.completionStage(OffsetReader.newest(store.shards()))
         .flatMapConcat(
             newest ->
-                new Rounds<>(new EventsByOffset(store.shards(), which, newest, Shard::read))
+                new BatchSource<>(new OffsetReader(store.shards(), which, newest, Shard::read))
                     .current(Envelopes.number(offset)))
         .mapConcat(item -> envelopes(List.of(item), Item::getOffset));
   }
@@ -240,7 +240,8 @@ public final class ReplicatedReadJournal
 
   private Source<EventEnvelope, NotUsed> live(ReadByOffset which, Offset offset) {
     EventNotifier news = store.news();
-    return new Rounds<>(new EventsByOffset(store.shards(), which, Long.MAX_VALUE, Shard::readHere))
+    return new BatchSource<>(
+            new OffsetReader(store.shards(), which, Long.MAX_VALUE, Shard::readHere))
         .live(Envelopes.number(offset), at -> false, news, refresh)
         .mapConcat(item -> envelopes(List.of(item), Item::getOffset));
   }
@@ -316,7 +317,7 @@ public final class ReplicatedReadJournal
     return store
         .shards()
         .thenCompose(shards -> shards.of(persistenceId).newest(persistenceId, 0))
-        .thenApply(reply -> Optional.of(Answers.newest(reply)).filter(number -> number > 0))
+        .thenApply(reply -> Optional.of(Results.newest(reply)).filter(number -> number > 0))
         .whenCompleteAsync((found, failure) -> {}, executor); // callers attach their code
   }
 

@@ -5,12 +5,12 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.client.HostTerm;
-import io.troupe.sharding.internal.journal.Answers;
 import io.troupe.sharding.internal.journal.Claims;
-import io.troupe.sharding.internal.journal.Objects;
+import io.troupe.sharding.internal.journal.PayloadCodec;
 import io.troupe.sharding.internal.journal.Plugins;
 import io.troupe.sharding.internal.journal.Recovery;
-import io.troupe.sharding.internal.journal.RecoveryMessages;
+import io.troupe.sharding.internal.journal.Results;
+import io.troupe.sharding.internal.pekko.RecoveryMessages;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
@@ -44,13 +44,13 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   private static final String PATH = "troupe.sharding.snapshot-store";
 
   private final Plugins plugins;
-  private final Objects objects;
+  private final PayloadCodec objects;
   private final Pending pending;
 
   public ReplicatedSnapshotStore(Config config, String path) {
     Settings.rejectUnknownKeys(config, path, PATH);
     this.plugins = Plugins.get(context().system());
-    this.objects = new Objects(context().system());
+    this.objects = new PayloadCodec(context().system());
     this.pending = new Pending(plugins.executor());
   }
 
@@ -87,7 +87,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
                                     found.map(it -> it.metadata().sequenceNr()).orElse(0L)))))
         .exceptionally(
             failure -> {
-              recovery.tell(RecoveryMessages.loadFailed(failure));
+              recovery.tell(RecoveryMessages.loadFailed(Results.causeOf(failure)));
               return null;
             });
   }
@@ -130,7 +130,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
-    return Answers.nothing(
+    return Results.nothing(
         write(metadata.persistenceId(), () -> plugins.mayTakeLong(() -> save(metadata, state))));
   }
 
@@ -178,7 +178,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
                             .setPersistenceId(persistenceId)
                             .setCriteria(criteria)
                             .setHost(plugins.store().host())));
-    return Answers.nothing(plugins.claims().noteDeletion(persistenceId, deleted));
+    return Results.nothing(plugins.claims().noteDeletion(persistenceId, deleted));
   }
 
   private CompletionStage<Done> write(String persistenceId, Supplier<Command.Builder> command) {

@@ -5,10 +5,10 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.client.HostTerm;
-import io.troupe.sharding.internal.journal.Answers;
 import io.troupe.sharding.internal.journal.Fence;
-import io.troupe.sharding.internal.journal.Objects;
+import io.troupe.sharding.internal.journal.PayloadCodec;
 import io.troupe.sharding.internal.journal.Plugins;
+import io.troupe.sharding.internal.journal.Results;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -48,14 +48,14 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
   /** Only the changes among what is pending: reads wait for them, and not for each other. */
   private final Pending changes;
 
-  private final Objects objects;
+  private final PayloadCodec objects;
 
   ReplicatedStateStore(ExtendedActorSystem system, Config config, String path) {
     Settings.rejectUnknownKeys(config, path, IDENTIFIER);
     this.plugins = Plugins.get(system);
     this.pending = new Pending(plugins.executor());
     this.changes = new Pending(plugins.executor());
-    this.objects = new Objects(system);
+    this.objects = new PayloadCodec(system);
   }
 
   /**
@@ -142,7 +142,7 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
         revision < 1 ? refused(persistenceId, revision) : write(change(persistenceId, revision));
     return deleted.exceptionally(
         failure -> {
-          Throwable cause = Answers.causeOf(failure);
+          Throwable cause = Results.causeOf(failure);
           throw cause instanceof JournalException.NotContiguous
               ? new DeleteRevisionException(cause.getMessage())
               : new CompletionException(cause);

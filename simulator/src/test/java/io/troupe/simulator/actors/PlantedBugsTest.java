@@ -54,7 +54,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("PlacementActor", "onChanged", "place"), 3),
         arguments(new OmittedCall("PlacementActor", "leads", "equals"), 3),
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
-        arguments(new OmittedCall("Reading", "writeChanges", "run"), 1),
+        arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 1),
         arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 9),
         arguments(new OmittedCall("Events", "claim", "setClaimedBy"), 1),
         arguments(new OmittedCall("Tenure", "lasts", "getAsLong"), 23),

@@ -32,7 +32,7 @@ final class LargeWrites {
 
   private final Function<Command, CompletionStage<Reply>> send;
   private final Semaphore waitingBytes;
-  private final Turns turns;
+  private final ConcurrencyLimit limit;
 
   /**
    * @param send has a command of ordinary size carried out
@@ -42,7 +42,7 @@ final class LargeWrites {
       Function<Command, CompletionStage<Reply>> send, Semaphore waitingBytes, Executor executor) {
     this.send = send;
     this.waitingBytes = waitingBytes;
-    this.turns = new Turns(MAX_UNDER_WAY, executor);
+    this.limit = new ConcurrencyLimit(MAX_UNDER_WAY, executor);
   }
 
   /** Fails with {@link JournalException.Overloaded}, at once, if too many bytes wait already. */
@@ -58,7 +58,7 @@ final class LargeWrites {
                   + " times troupe.sharding.max-object-bytes already"));
     }
     ByteString encoded = command.toByteString();
-    return turns
+    return limit
         .take(() -> upload(encoded, 1))
         .whenComplete((reply, failure) -> waitingBytes.release(bytes));
   }
@@ -80,7 +80,7 @@ final class LargeWrites {
               }
               throw new JournalException.Unavailable(
                   "a large write was given up: more than "
-                      + Uploads.OPEN_MOST
+                      + Uploads.MAX_OPEN
                       + " others were under way to its shard, "
                       + MAX_ATTEMPTS
                       + " times");

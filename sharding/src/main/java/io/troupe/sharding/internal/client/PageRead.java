@@ -18,12 +18,13 @@ public final class PageRead {
 
   private final Query query;
   private final Function<Query, CompletionStage<Reply>> reader;
-  private final Turns largeReads;
+  private final ConcurrencyLimit largeReads;
 
   /**
    * @param largeReads bounds the items that this node reads in pieces at a time
    */
-  public PageRead(Query query, Function<Query, CompletionStage<Reply>> reader, Turns largeReads) {
+  public PageRead(
+      Query query, Function<Query, CompletionStage<Reply>> reader, ConcurrencyLimit largeReads) {
     this.query = query;
     this.reader = reader;
     this.largeReads = largeReads;

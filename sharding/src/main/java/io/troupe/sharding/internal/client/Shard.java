@@ -54,7 +54,7 @@ public final class Shard {
       long host,
       StoreSettings settings,
       Semaphore uploadBytes,
-      Turns largeReads,
+      ConcurrencyLimit largeReads,
       Activity activity,
       Compatibility compatibility,
       LongSupplier clock,

@@ -6,7 +6,7 @@ import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.HostTerm;
-import io.troupe.sharding.internal.client.Hosted;
+import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -112,7 +112,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
       EntityLease tenure,
       Group<?, ?, ?> group,
       RememberedEntities memory,
-      Hosted hosted,
+      HostedEntities hosted,
       Activity activity,
       Lifetimes lifetimes,
       EntitySettings settings,

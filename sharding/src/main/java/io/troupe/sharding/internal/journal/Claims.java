@@ -81,7 +81,7 @@ public final class Claims {
             .setTermShard(fence.termShard());
     return shard
         .write(Command.newBuilder().setClaim(claim).build())
-        .thenApply(reply -> new Taken(number, Answers.newest(reply)));
+        .thenApply(reply -> new Taken(number, Results.newest(reply)));
   }
 
   /**
@@ -92,6 +92,6 @@ public final class Claims {
     return plugins
         .shardOf(persistenceId)
         .thenCompose(shard -> shard.newest(persistenceId, claim))
-        .thenApply(Answers::newest);
+        .thenApply(Results::newest);
   }
 }

@@ -14,10 +14,10 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /** Between Pekko's events and those of the store. */
 public final class EventCodec {
-  private final Objects objects;
+  private final PayloadCodec objects;
 
   public EventCodec(ActorSystem system) {
-    this.objects = new Objects(system);
+    this.objects = new PayloadCodec(system);
   }
 
   /** Serializes an event; throws whatever its serializer throws. */

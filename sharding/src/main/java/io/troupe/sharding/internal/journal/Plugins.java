@@ -102,7 +102,7 @@ public final class Plugins implements Extension {
   /** Fails with {@link JournalException.NotContiguous} if the shard refuses the command. */
   public CompletionStage<Done> write(String persistenceId, Command.Builder command) {
     Command built = command.build();
-    return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Answers::done);
+    return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
   }
 
   /** Reads a page, and decodes it where users' code runs. */

@@ -25,7 +25,9 @@ final class Counters {
   private long stream;
   private long ticks;
 
-  /** The entry of {@link Places} of the newest event, and how many events were counted in it. */
+  /**
+   * The entry of {@link OffsetIndex} of the newest event, and how many events were counted in it.
+   */
   private long entry;
 
   private int inEntry;
@@ -62,9 +64,12 @@ final class Counters {
     }
   }
 
-  /** Counts the event of the last offset, and returns its number in its entry of {@link Places}. */
+  /**
+   * Counts the event of the last offset, and returns its number in its entry of {@link
+   * OffsetIndex}.
+   */
   int countInEntry() {
-    long now = ticks / Places.TICKS_OF_ENTRY;
+    long now = ticks / OffsetIndex.TICKS_OF_ENTRY;
     inEntry = now == entry ? inEntry + 1 : 1;
     entry = now;
     return inEntry;

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.machine.Places.Place;
+import io.troupe.sharding.internal.machine.OffsetIndex.Position;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
@@ -29,15 +29,16 @@ final class Events {
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Counters counters;
-  private final Places places;
+  private final OffsetIndex offsetIndex;
   private final Digest digest;
 
-  Events(ShardKeys keys, Overlay overlay, Counters counters, Places places, Digest digest) {
+  Events(
+      ShardKeys keys, Overlay overlay, Counters counters, OffsetIndex offsetIndex, Digest digest) {
     this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
-    this.places = places;
+    this.offsetIndex = offsetIndex;
   }
 
   /** Returns what is known of a persistence id; number 0 if it never had an event. */
@@ -128,11 +129,13 @@ final class Events {
 
   private void put(long stream, Event event, long previous, Append append) {
     long passed = counters.passed();
-    Place place = new Place(counters.nextOffset(append.getClock()), stream, event.getSequenceNr());
+    Position position =
+        new Position(counters.nextOffset(append.getClock()), stream, event.getSequenceNr());
     int inEntry = digest.isKept() ? counters.countInEntry() : 0;
-    places.add(keys.ofType(EntityTypes.of(append.getPersistenceId())), place, passed, inEntry);
+    offsetIndex.add(
+        keys.ofType(EntityTypes.of(append.getPersistenceId())), position, passed, inEntry);
     for (String tag : event.getTagsList()) {
-      places.add(keys.tagged(tag), place, passed, inEntry);
+      offsetIndex.add(keys.tagged(tag), position, passed, inEntry);
     }
     put(
         keys.event(stream, event.getSequenceNr()),
@@ -140,7 +143,7 @@ final class Events {
             .setEvent(event)
             .setPrevious(previous)
             .setWriter(append.getWriter())
-            .setOffset(place.offset())
+            .setOffset(position.offset())
             .build());
   }
 

@@ -33,7 +33,7 @@ public final class Purge {
   private final StateDatabase database;
   private final Overlay overlay;
   private final Events events;
-  private final Places places;
+  private final OffsetIndex offsetIndex;
 
   /** Steps go round the streams, so that none passes over the keys that earlier ones deleted. */
   private long nextStream;
@@ -45,12 +45,17 @@ public final class Purge {
   private long compactedBytes;
   private long consideredBytes;
 
-  Purge(ShardKeys keys, StateDatabase database, Overlay overlay, Events events, Places places) {
+  Purge(
+      ShardKeys keys,
+      StateDatabase database,
+      Overlay overlay,
+      Events events,
+      OffsetIndex offsetIndex) {
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
     this.events = events;
-    this.places = places;
+    this.offsetIndex = offsetIndex;
   }
 
   /** Events may have been deleted. */
@@ -101,7 +106,7 @@ public final class Purge {
       }
       overlay.delete(keys.purged(work.stream()));
     }
-    offsets.forEach(places::delete);
+    offsets.forEach(offsetIndex::delete);
     if (pending.isEmpty()) {
       nextStream = 0;
       hasEvents = !isRoundComplete;

@@ -62,12 +62,12 @@ public record ShardKeys(int shard) {
     return of('e', Long.BYTES).putLong(stream).array();
   }
 
-  /** Returns the prefix of the keys of the {@link Places} of events with a tag. */
+  /** Returns the prefix of the keys of the {@link OffsetIndex} of events with a tag. */
   byte[] tagged(String tag) {
     return sized('t', tag, 0).array();
   }
 
-  /** Returns the prefix of the keys of the {@link Places} of the events of an entity type. */
+  /** Returns the prefix of the keys of the {@link OffsetIndex} of the events of an entity type. */
   byte[] ofType(String entityType) {
     return sized('o', entityType, 0).array();
   }

@@ -33,13 +33,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Remembered remembered;
   private final Uploads uploads;
   private final Purge purge;
-  private final Reading reading;
+  private final ShardReader reader;
   private final Durability durability;
   private final Transfer transfer;
   private final Sessions sessions;
   private final Digest digest;
   private final ReplicaLink link;
-  private final int mostUnwritten;
+  private final int maxUnwrittenBytes;
   private boolean hasNewEvents;
   private long applied;
   private long written;
@@ -50,32 +50,33 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
    * @param shard from 0
    * @param shards how many there are in all
    * @param durability of this shard, the same for all its machines
-   * @param mostUnwritten when so many bytes are in memory only, they are written
+   * @param maxUnwrittenBytes when so many bytes are in memory only, they are written
    */
   public ShardMachine(
       StateDatabase database,
       int shard,
       int shards,
       Durability durability,
-      int mostUnwritten,
+      int maxUnwrittenBytes,
       ReplicaLink link) {
     this.keys = new ShardKeys(shard);
     this.overlay = new Overlay(database);
     this.counters = new Counters(keys, shards, overlay);
-    Places places = new Places(shards, overlay, database);
+    OffsetIndex offsetIndex = new OffsetIndex(shards, overlay, database);
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
-    this.events = new Events(keys, overlay, counters, places, digest);
+    this.events = new Events(keys, overlay, counters, offsetIndex, digest);
     this.snapshots = new Snapshots(keys, overlay, events, digest);
     this.states = new States(keys, overlay, events, digest);
     this.remembered = new Remembered(keys, overlay);
     this.uploads = new Uploads(keys, overlay);
-    this.purge = new Purge(keys, database, overlay, events, places);
-    this.reading = new Reading(keys, database, overlay, this::write, events, counters, places);
+    this.purge = new Purge(keys, database, overlay, events, offsetIndex);
+    this.reader =
+        new ShardReader(keys, database, overlay, this::write, events, counters, offsetIndex);
     this.transfer = new Transfer(keys, database);
     this.durability = durability;
     this.link = link;
-    this.mostUnwritten = mostUnwritten;
+    this.maxUnwrittenBytes = maxUnwrittenBytes;
     if (storedIndex() == 0) {
       transfer.deleteAll(); // what a deletion or a restoration that was interrupted has left
     }
@@ -173,7 +174,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   @Override
   public Reply query(Query query) {
     if (!query.hasFreeSpace()) {
-      return reading.answer(query, link.largeItems());
+      return reader.answer(query, link.largeItems());
     }
     purge.step(this::write);
     publishStatus();
@@ -188,7 +189,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   @Override
   public void commit(long index) {
     applied = index;
-    if (overlay.bytes() >= mostUnwritten) {
+    if (overlay.bytes() >= maxUnwrittenBytes) {
       write();
     }
     if (hasNewEvents) {

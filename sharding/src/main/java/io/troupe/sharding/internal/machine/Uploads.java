@@ -12,10 +12,10 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * Commands that are too large for one message and come in pieces. Those that were given up by their
- * senders make room for new ones: at most {@value #OPEN_MOST} are kept.
+ * senders make room for new ones: at most {@value #MAX_OPEN} are kept.
  */
 public final class Uploads {
-  public static final int OPEN_MOST = 64;
+  public static final int MAX_OPEN = 64;
 
   private final ShardKeys keys;
   private final Overlay overlay;
@@ -34,7 +34,7 @@ public final class Uploads {
       }
       List<ByteString> uploads = new ArrayList<>(open.getUploadsList());
       uploads.add(part.getUpload());
-      while (uploads.size() > OPEN_MOST) {
+      while (uploads.size() > MAX_OPEN) {
         deleteParts(uploads.remove(0));
       }
       put(uploads);

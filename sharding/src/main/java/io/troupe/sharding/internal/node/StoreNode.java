@@ -12,10 +12,10 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.client.Activity;
+import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.EventNotifier;
-import io.troupe.sharding.internal.client.Hosted;
+import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.client.Turns;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -75,7 +75,7 @@ public final class StoreNode implements Extension {
 
   private final Shard.Shared shared;
   private final LargeItems largeItems;
-  private final Hosted hosted = new Hosted();
+  private final HostedEntities hosted = new HostedEntities();
   private final long host;
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
@@ -104,7 +104,7 @@ public final class StoreNode implements Extension {
             host,
             settings,
             new Semaphore(settings.mostUploadBytes()),
-            new Turns(StoreSettings.MOST_LARGE_WRITES, executor),
+            new ConcurrencyLimit(StoreSettings.MOST_LARGE_WRITES, executor),
             new Activity(),
             Troupe.get(system).compatibility(),
             surroundings::nanoTime,
@@ -355,7 +355,7 @@ public final class StoreNode implements Extension {
   }
 
   /** Returns the entities that run here because this node leads their shard. */
-  public Hosted hosted() {
+  public HostedEntities hosted() {
     return hosted;
   }
 

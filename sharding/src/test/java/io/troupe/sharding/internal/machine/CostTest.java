@@ -7,8 +7,8 @@ import static io.troupe.sharding.internal.machine.Commands.request;
 import static io.troupe.sharding.internal.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.PageRead;
-import io.troupe.sharding.internal.client.Turns;
 import io.troupe.sharding.internal.machine.Commands.Writer;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
@@ -60,7 +60,7 @@ class CostTest {
   }
 
   private static Page read(Query.Builder query, Function<Query, CompletionStage<Reply>> reader) {
-    return new PageRead(query.build(), reader, new Turns(1, Runnable::run))
+    return new PageRead(query.build(), reader, new ConcurrencyLimit(1, Runnable::run))
         .whole()
         .toCompletableFuture()
         .join();

@@ -96,11 +96,11 @@ class UploadsTest {
     List<Command> begun = inPieces("first", change, 100);
     shard.applyAll(begun.subList(0, 5));
 
-    for (int i = 0; i < 3 * Uploads.OPEN_MOST; i++) {
+    for (int i = 0; i < 3 * Uploads.MAX_OPEN; i++) {
       shard.applyAll(inPieces("abandoned " + i, change, 100).subList(0, 5));
     }
 
-    assertThat(shard.content()).hasSize(2 + 5 * Uploads.OPEN_MOST);
+    assertThat(shard.content()).hasSize(2 + 5 * Uploads.MAX_OPEN);
     requireLost(shard.apply(begun.get(5)));
     Reply last = shard.applyAll(inPieces("last", change, 100)).get(begun.size() - 1);
     assertThat(last.hasDone()).isTrue();

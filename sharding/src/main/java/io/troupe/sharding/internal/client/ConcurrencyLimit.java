@@ -9,18 +9,18 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /** Has a few requests under way at a time; the others wait for their turn. Thread-safe. */
-public final class Turns {
+public final class ConcurrencyLimit {
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final Executor executor;
   private int free;
 
   /**
-   * @param most requests under way at a time
+   * @param max requests under way at a time
    * @param executor makes the requests that had to wait
    */
-  public Turns(int most, Executor executor) {
+  public ConcurrencyLimit(int max, Executor executor) {
     this.executor = executor;
-    this.free = most;
+    this.free = max;
   }
 
   /** Makes a request when it is its turn, which ends with the request, however that ends. */

@@ -1,7 +1,6 @@
-package io.troupe.sharding.internal.journal;
+package io.troupe.sharding.internal.query;
 
 import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.journal.Rounds.Round;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -9,6 +8,7 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.query.BatchSource.Batch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
  * given only when no shard can get an earlier one any more: a shard that is behind is told to pass
  * that offset. So what was seen up to an offset is complete, and a query can be resumed from there.
  */
-public final class EventsByOffset implements Rounds.Reader<Long, Item> {
+public final class OffsetReader implements BatchSource.Reader<Long, Item> {
   private final CompletionStage<Shards> shards;
   private final ReadByOffset which;
   private final long to;
@@ -32,7 +32,7 @@ public final class EventsByOffset implements Rounds.Reader<Long, Item> {
    * @param to the last offset of interest
    * @param firstRead how to look for events, before any shard is told anything
    */
-  public EventsByOffset(
+  public OffsetReader(
       CompletionStage<Shards> shards,
       ReadByOffset which,
       long to,
@@ -66,7 +66,7 @@ public final class EventsByOffset implements Rounds.Reader<Long, Item> {
   }
 
   @Override
-  public CompletionStage<Round<Long, Item>> read(Long after) {
+  public CompletionStage<Batch<Long, Item>> read(Long after) {
     return shards
         .thenCompose(
             all -> allOf(all.all().stream().map(shard -> part(shard, after, firstRead)).toList()))
@@ -74,7 +74,7 @@ public final class EventsByOffset implements Rounds.Reader<Long, Item> {
             parts -> {
               long needed = parts.stream().mapToLong(Part::needed).max().orElse(0);
               return needed == 0
-                  ? CompletableFuture.completedStage(new Round<>(List.of(), after, true))
+                  ? CompletableFuture.completedStage(new Batch<>(List.of(), after, true))
                   : allOf(parts.stream().map(part -> catchUp(part, after, needed)).toList())
                       .thenApply(complete -> merge(complete));
             });
@@ -96,7 +96,7 @@ public final class EventsByOffset implements Rounds.Reader<Long, Item> {
     return part.shard().write(pass).thenCompose(done -> part(part.shard(), after, Shard::read));
   }
 
-  private static Round<Long, Item> merge(List<Part> parts) {
+  private static Batch<Long, Item> merge(List<Part> parts) {
     long known = parts.stream().mapToLong(part -> part.page().getCompleteTo()).min().orElseThrow();
     List<Item> items =
         parts.stream()
@@ -104,7 +104,7 @@ public final class EventsByOffset implements Rounds.Reader<Long, Item> {
             .filter(item -> item.getOffset() <= known)
             .sorted(Comparator.comparingLong(Item::getOffset))
             .toList();
-    return new Round<>(items, known, false);
+    return new Batch<>(items, known, false);
   }
 
   private static <T> CompletionStage<List<T>> allOf(List<CompletionStage<T>> stages) {

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.journal;
+package io.troupe.sharding.internal.pekko;
 
 import java.util.Optional;
 import org.apache.pekko.actor.ActorRef;
@@ -12,7 +12,7 @@ import scala.Option;
 /**
  * The messages of Pekko Persistence by which an actor recovers, which are internal to Pekko. The
  * plugins answer them themselves, because the plugin API tells neither which actor asks nor lets an
- * answer be withheld; see {@link Recovery}.
+ * answer be withheld.
  */
 public final class RecoveryMessages {
   /** An actor asks for its events; both bounds are inclusive. */
@@ -59,7 +59,7 @@ public final class RecoveryMessages {
   }
 
   public static Object replayFailed(Throwable failure) {
-    return new JournalProtocol.ReplayMessagesFailure(Answers.causeOf(failure));
+    return new JournalProtocol.ReplayMessagesFailure(failure);
   }
 
   public static Object loaded(Load load, Optional<SelectedSnapshot> snapshot) {
@@ -68,6 +68,6 @@ public final class RecoveryMessages {
   }
 
   public static Object loadFailed(Throwable failure) {
-    return new SnapshotProtocol.LoadSnapshotFailed(Answers.causeOf(failure));
+    return new SnapshotProtocol.LoadSnapshotFailed(failure);
   }
 }

@@ -7,10 +7,10 @@ import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.UnsafeByteOperations;
 
 /** Between objects and records, through the actor system's serializers; throws what they throw. */
-public final class Objects {
+public final class PayloadCodec {
   private final ObjectCodec codec;
 
-  public Objects(ActorSystem system) {
+  public PayloadCodec(ActorSystem system) {
     this.codec = new ObjectCodec(system);
   }
 

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.journal;
+package io.troupe.sharding.internal.query;
 
 import io.troupe.sharding.internal.client.EventNotifier;
 import java.time.Duration;
@@ -13,28 +13,28 @@ import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * The results of a query as a stream: the next round is read when the last was consumed.
+ * The results of a query as a stream: the next batch is read when the last was consumed.
  *
  * @param <S> how far it has read
  * @param <E> one item
  */
-public final class Rounds<S, E> {
+public final class BatchSource<S, E> {
   /** Reads what follows a place. */
   public interface Reader<S, E> {
-    CompletionStage<Round<S, E>> read(S from);
+    CompletionStage<Batch<S, E>> read(S from);
   }
 
   /**
    * Some of what there is.
    *
-   * @param next where the next round begins
+   * @param next where the next batch begins
    * @param isEnd whether there was no more
    */
-  public record Round<S, E>(List<E> items, S next, boolean isEnd) {}
+  public record Batch<S, E>(List<E> items, S next, boolean isEnd) {}
 
   private final Reader<S, E> reader;
 
-  public Rounds(Reader<S, E> reader) {
+  public BatchSource(Reader<S, E> reader) {
     this.reader = reader;
   }
 
@@ -48,13 +48,13 @@ public final class Rounds<S, E> {
                     : reader
                         .read(at.get())
                         .thenApply(
-                            round ->
+                            batch ->
                                 Optional.of(
                                     Pair.create(
-                                        round.isEnd()
+                                        batch.isEnd()
                                             ? Optional.<S>empty()
-                                            : Optional.of(round.next()),
-                                        round.items()))))
+                                            : Optional.of(batch.next()),
+                                        batch.items()))))
         .mapConcat(items -> items);
   }
 
@@ -74,18 +74,18 @@ public final class Rounds<S, E> {
         .mapConcat(items -> items);
   }
 
-  /** An empty round goes through the stream, too, so that a stream that has ended reads no more. */
+  /** An empty batch goes through the stream, too, so that a stream that has ended reads no more. */
   private CompletionStage<Optional<Pair<S, List<E>>>> next(
       S at, EventNotifier news, Duration refresh) {
     CompletableFuture<Done> later = news.next(refresh);
     return reader
         .read(at)
         .thenCompose(
-            round -> {
-              if (!round.isEnd() || !round.items().isEmpty()) {
+            batch -> {
+              if (!batch.isEnd() || !batch.items().isEmpty()) {
                 later.complete(Done.getInstance());
               }
-              return later.thenApply(done -> Optional.of(Pair.create(round.next(), round.items())));
+              return later.thenApply(done -> Optional.of(Pair.create(batch.next(), batch.items())));
             });
   }
 }

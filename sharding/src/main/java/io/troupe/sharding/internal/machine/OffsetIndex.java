@@ -20,7 +20,7 @@ import java.util.function.Function;
  * one entry. So an entry takes only its first {@value #MAX_IN_ENTRY} events; the others go to
  * overflow entries of {@value #TICKS_OF_OVERFLOW} ticks, whose keys have one more byte.
  */
-final class Places {
+final class OffsetIndex {
   static final int TICKS_OF_ENTRY = 1 << 15;
   private static final int MAX_IN_ENTRY = 256;
   private static final int TICKS_OF_OVERFLOW = 128;
@@ -32,9 +32,9 @@ final class Places {
    * @param stream the number of its persistence id
    * @param number its sequence number
    */
-  record Place(long offset, long stream, long number) {
-    private static Place read(ByteBuffer from) {
-      return new Place(from.getLong(), from.getLong(), from.getLong());
+  record Position(long offset, long stream, long number) {
+    private static Position read(ByteBuffer from) {
+      return new Position(from.getLong(), from.getLong(), from.getLong());
     }
 
     private byte[] bytes() {
@@ -54,7 +54,7 @@ final class Places {
   /**
    * @param shards how many there are in all
    */
-  Places(int shards, Overlay overlay, StateDatabase database) {
+  OffsetIndex(int shards, Overlay overlay, StateDatabase database) {
     this.overlay = overlay;
     this.database = database;
     this.offsetsOfEntry = (long) TICKS_OF_ENTRY * shards;
@@ -69,14 +69,14 @@ final class Places {
    * @param inEntry see {@link Counters#countInEntry}; 0 in a shard at level 1, which has no
    *     overflow
    */
-  void add(byte[] index, Place place, long passed, int inEntry) {
+  void add(byte[] index, Position position, long passed, int inEntry) {
     boolean overflows = inEntry > MAX_IN_ENTRY;
-    byte[] key = overflows ? overflowKey(index, place.offset) : key(index, place.offset);
+    byte[] key = overflows ? overflowKey(index, position.offset) : key(index, position.offset);
     long width = overflows ? offsetsOfOverflow : offsetsOfEntry;
-    if (passed / width < place.offset / width) { // there is no such entry yet
-      overlay.put(key, place.bytes());
+    if (passed / width < position.offset / width) { // there is no such entry yet
+      overlay.put(key, position.bytes());
     } else {
-      overlay.append(key, place.bytes());
+      overlay.append(key, position.bytes());
     }
   }
 
@@ -98,9 +98,9 @@ final class Places {
     ByteBuffer before = overlay.get(key).orElse(NONE);
     ByteBuffer after = ByteBuffer.allocate(before.remaining());
     while (before.hasRemaining()) {
-      Place place = Place.read(before);
-      if (!offsets.remove(place.offset)) {
-        after.put(place.bytes());
+      Position position = Position.read(before);
+      if (!offsets.remove(position.offset)) {
+        after.put(position.bytes());
       }
     }
     if (!after.hasRemaining()) {
@@ -113,14 +113,14 @@ final class Places {
   }
 
   /** Returns the first places of an index with offsets in a range, as the database has them. */
-  List<Place> read(byte[] index, long from, long to, int atMost) {
-    List<Place> found = new ArrayList<>();
+  List<Position> read(byte[] index, long from, long to, int atMost) {
+    List<Position> found = new ArrayList<>();
     Consumer<ByteBuffer> collect =
         value -> {
           while (value.hasRemaining() && found.size() < atMost) {
-            Place place = Place.read(value);
-            if (place.offset >= from && place.offset <= to) {
-              found.add(place);
+            Position position = Position.read(value);
+            if (position.offset >= from && position.offset <= to) {
+              found.add(position);
             }
           }
         };

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * TYPE|id}. The durable state store is not told which actor calls it, and finds the actor's
  * leadership here. Thread-safe.
  */
-public final class Hosted {
+public final class HostedEntities {
   private final Map<String, HostTerm> terms = new ConcurrentHashMap<>();
 
   /** The keys of entities whose persistence id is another text, by that id, and the reverse. */
@@ -21,7 +21,7 @@ public final class Hosted {
   private final Map<String, String> persistenceIdsByKey = new ConcurrentHashMap<>();
   private final ThreadLocal<@Nullable String> recovering = new ThreadLocal<>();
 
-  public Hosted() {}
+  public HostedEntities() {}
 
   /** An entity starts. */
   public void started(String key, HostTerm term) {

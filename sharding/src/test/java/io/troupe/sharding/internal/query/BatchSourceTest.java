@@ -1,9 +1,9 @@
-package io.troupe.sharding.internal.journal;
+package io.troupe.sharding.internal.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.client.EventNotifier;
-import io.troupe.sharding.internal.journal.Rounds.Round;
+import io.troupe.sharding.internal.query.BatchSource.Batch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,26 +18,26 @@ import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Test;
 
-class RoundsTest {
+class BatchSourceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Round<Long, String> NOTHING = new Round<>(List.of(), 0L, true);
+  private static final Batch<Long, String> NOTHING = new Batch<>(List.of(), 0L, true);
 
-  private record Read(CompletableFuture<Round<Long, String>> result) {}
+  private record Read(CompletableFuture<Batch<Long, String>> result) {}
 
   @Test
   void a_live_query_that_finds_nothing_reads_no_more_when_it_is_cancelled() {
     ActorTestKit kit = ActorTestKit.create();
     try {
       TestProbe<Read> reads = kit.createTestProbe();
-      Rounds<Long, String> rounds =
-          new Rounds<>(
+      BatchSource<Long, String> batches =
+          new BatchSource<>(
               from -> {
                 Read read = new Read(new CompletableFuture<>());
                 reads.ref().tell(read);
                 return read.result();
               });
       Pair<CompletionStage<Done>, UniqueKillSwitch> query =
-          rounds
+          batches
               .live(0L, at -> false, new EventNotifier(), Duration.ofMillis(1))
               .watchTermination(Keep.right())
               .viaMat(KillSwitches.single(), Keep.both())

@@ -10,8 +10,8 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Turns the store's answers into what Pekko's plugins return. */
-public final class Answers {
-  private Answers() {}
+public final class Results {
+  private Results() {}
 
   /**
    * @throws JournalException.NotContiguous if the command was refused

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.machine;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.internal.machine.Places.Place;
+import io.troupe.sharding.internal.machine.OffsetIndex.Position;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -25,7 +25,7 @@ import java.util.List;
  * Answers queries. What waits in memory is written first if it may be part of the answer, which for
  * most persistent actors that recover it is not.
  */
-final class Reading {
+final class ShardReader {
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
   private final ShardKeys keys;
@@ -34,26 +34,26 @@ final class Reading {
   private final Runnable write;
   private final Events events;
   private final Counters counters;
-  private final Places places;
+  private final OffsetIndex offsetIndex;
 
   /**
    * @param write writes all changes of the overlay
    */
-  Reading(
+  ShardReader(
       ShardKeys keys,
       StateDatabase database,
       Overlay overlay,
       Runnable write,
       Events events,
       Counters counters,
-      Places places) {
+      OffsetIndex offsetIndex) {
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
     this.write = write;
     this.events = events;
     this.counters = counters;
-    this.places = places;
+    this.offsetIndex = offsetIndex;
   }
 
   Reply answer(Query query, LargeItems largeItems) {
@@ -149,19 +149,19 @@ final class Reading {
             ? keys.ofType(query.getSlices().getEntityType())
             : keys.tagged(query.getTag());
     write.run();
-    List<Place> found =
-        places.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
+    List<Position> found =
+        offsetIndex.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
     boolean isEnd = found.size() < PageBuilder.MAX_ITEMS;
     long completeTo =
         isEnd ? Math.min(counters.passed(), query.getTo()) : found.get(found.size() - 1).offset();
     long before = query.getAfter();
-    for (Place place : found) {
-      if (!add(place, query, page)) {
+    for (Position position : found) {
+      if (!add(position, query, page)) {
         isEnd = false;
         completeTo = before;
         break;
       }
-      before = place.offset();
+      before = position.offset();
     }
     return page.build(isEnd).setCompleteTo(completeTo);
   }
@@ -169,9 +169,9 @@ final class Reading {
   /**
    * Returns false if the page is full. Deleted events and those of other slices are passed over.
    */
-  private boolean add(Place place, ReadByOffset query, PageBuilder page) {
-    long stream = place.stream();
-    long number = place.number();
+  private boolean add(Position position, ReadByOffset query, PageBuilder page) {
+    long stream = position.stream();
+    long number = position.number();
     String id = events.persistenceIdOf(stream);
     boolean isWanted = !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id);
     if (!isWanted || number <= events.stream(id).getDeletedTo()) {
@@ -179,7 +179,7 @@ final class Reading {
     }
     ByteBuffer value =
         database.get(keys.event(stream, number)).orElseThrow(() -> missing(id, number));
-    return page.add(id, number, place.offset(), value);
+    return page.add(id, number, position.offset(), value);
   }
 
   private Page.Builder ids(ReadIds query, PageBuilder page) {
