@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.ring.LocalNode;
+import io.troupe.sharding.internal.ring.LocalNode;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;

@@ -3,6 +3,7 @@ package io.troupe.sharding.ring;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.PlacementReport;
 import io.troupe.protocols.ring.ShardPlanner;
+import io.troupe.sharding.internal.ring.Ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

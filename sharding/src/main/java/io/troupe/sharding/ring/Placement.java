@@ -3,12 +3,9 @@ package io.troupe.sharding.ring;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardTable;
-import io.troupe.sharding.internal.proto.ring.Move;
-import io.troupe.sharding.internal.proto.ring.RingState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,23 +49,6 @@ public record Placement(
       Set<Integer> moved,
       boolean isCurrent) {
     this(table, moves, members, keepers, drained, moved, isCurrent, List.of());
-  }
-
-  /** Returns what a state that has a table says. */
-  static Placement of(RingState state, boolean isCurrent) {
-    return new Placement(
-        Ring.table(state.getFounding(), state.getTable()),
-        state.getMovesList().stream()
-            .collect(Collectors.toMap(Move::getShard, move -> Ring.nodes(move.getRow()))),
-        state.getMembersList().stream().map(Ring::member).toList(),
-        Ring.keepers(state),
-        state.getDrainedList().stream().map(NodeId::new).toList(),
-        IntStream.range(0, state.getTable().getRowsCount())
-            .filter(shard -> state.getTable().getRows(shard).getMoved())
-            .boxed()
-            .collect(Collectors.toSet()),
-        isCurrent,
-        state.getRefilledList().stream().map(NodeId::new).toList());
   }
 
   /** Returns the nodes of a shard, the preferred leader first. */

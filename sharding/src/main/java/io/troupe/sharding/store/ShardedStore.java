@@ -9,9 +9,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
 
 /** Shows the health and the placement of shards. Thread-safe. */
 public final class ShardedStore implements Extension {
+  private static final ExtensionId<ShardedStore> ID =
+      new ExtensionId<>() {
+        @Override
+        public ShardedStore createExtension(ActorSystem<?> system) {
+          return new ShardedStore(StoreNode.get(system));
+        }
+      };
+
   private final StoreNode node;
 
   private ShardedStore(StoreNode node) {
@@ -20,7 +29,7 @@ public final class ShardedStore implements Extension {
 
   /** Returns the store of {@code system}, and starts it if need be. */
   public static ShardedStore get(ActorSystem<?> system) {
-    return new ShardedStore(StoreNode.get(system));
+    return ID.apply(system);
   }
 
   /** Returns this node. */
@@ -30,7 +39,7 @@ public final class ShardedStore implements Extension {
 
   /** Returns the way to drain and admit nodes, once it is known which node has which shard. */
   public CompletionStage<RingNode> ring() {
-    return node.ring();
+    return node.ring().thenApply(ring -> new RingNode(ring::drain, ring::admit));
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */

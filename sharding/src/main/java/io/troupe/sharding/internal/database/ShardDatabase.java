@@ -14,7 +14,7 @@ import io.troupe.sharding.internal.machine.Transfer;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.ring.RefillTurn;
+import io.troupe.sharding.internal.ring.RefillTurn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

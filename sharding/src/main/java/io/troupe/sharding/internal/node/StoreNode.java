@@ -30,11 +30,11 @@ import io.troupe.sharding.internal.placement.RefillActor;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.ring.LocalNode;
+import io.troupe.sharding.internal.ring.RefillTurn;
+import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.ring.Health;
-import io.troupe.sharding.ring.LocalNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.ring.RefillTurn;
-import io.troupe.sharding.ring.RingNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class StoreNode implements Extension {
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
 
-  private final CompletableFuture<RingNode> ringNode = new CompletableFuture<>();
+  private final CompletableFuture<RingClient> ringNode = new CompletableFuture<>();
   private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
 
   /** Whether a replica here lacks its state, as last seen. */
@@ -116,10 +116,10 @@ public final class StoreNode implements Extension {
             surroundings,
             Troupe.get(system).directory("shards"),
             settings,
-            RingNode.knowsOtherReplicas(Troupe.get(system)),
+            RingClient.knowsOtherReplicas(Troupe.get(system)),
             this::refillTurn);
     Adapter.toClassic(system).registerOnTermination(database::close);
-    RingNode.start(system, self, this::onPlacement);
+    RingClient.start(system, self, this::onPlacement);
   }
 
   /**
@@ -172,7 +172,7 @@ public final class StoreNode implements Extension {
    * Returns this node's part in the ring group, by which nodes are drained and admitted, once it is
    * known which node has which shard.
    */
-  public CompletionStage<RingNode> ring() {
+  public CompletionStage<RingClient> ring() {
     return ringNode;
   }
 
@@ -191,7 +191,7 @@ public final class StoreNode implements Extension {
         .with(self.node(), isRefilled || database.isRefilled(), database.problems());
   }
 
-  private void onPlacement(RingNode ring, Placement now) {
+  private void onPlacement(RingClient ring, Placement now) {
     newest.set(now);
     database.setReplicated(now.isReplicated());
     ringNode.complete(ring);
@@ -203,7 +203,7 @@ public final class StoreNode implements Extension {
   }
 
   /** Starts the replicas of this node, and makes a way to all other shards. */
-  private ActorRef<PlacementActor.Event> begin(RingNode ring, Placement first) {
+  private ActorRef<PlacementActor.Event> begin(RingClient ring, Placement first) {
     List<Shard> all = new ArrayList<>();
     List<PlacementActor.Part> parts = new ArrayList<>();
     List<ReplicaLink> links = new ArrayList<>();
@@ -256,7 +256,7 @@ public final class StoreNode implements Extension {
     return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
   }
 
-  private void watchDatabase(RingNode ring, List<Shard> all) {
+  private void watchDatabase(RingClient ring, List<Shard> all) {
     Consumer<Boolean> onLook =
         isRefilledNow -> {
           isRefilled = isRefilledNow;
@@ -314,7 +314,8 @@ public final class StoreNode implements Extension {
             new ProtobufCodec<>(Query.parser()),
             new ProtobufCodec<>(Reply.parser()));
     Config section =
-        settings.section(isFirst ? RingNode.votersOf(nodes) : RingNode.joining(nodes, self.node()));
+        settings.section(
+            isFirst ? RingClient.votersOf(nodes) : RingClient.joining(nodes, self.node()));
     Troupe troupe = Troupe.get(system);
     return hasReplica ? troupe.start(description, section) : troupe.call(description, section);
   }

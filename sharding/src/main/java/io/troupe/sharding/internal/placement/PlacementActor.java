@@ -8,9 +8,9 @@ import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RoleKind;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.ring.RingNode;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
 
   private final NodeId self;
   private final Troupe troupe;
-  private final RingNode ring;
+  private final RingClient ring;
   private final StoreSettings settings;
   private final List<Shard> shards;
   private final Part[] parts;
@@ -90,7 +90,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   public record Setup(
       NodeId self,
       Troupe troupe,
-      RingNode ring,
+      RingClient ring,
       StoreSettings settings,
       List<Shard> shards,
       List<Part> parts,
@@ -152,13 +152,13 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
           shard,
           new Part(true, List.of()),
           troupe.startReplica(
-              shards.get(shard).group().id(), settings.section(RingNode.joining(nodes, self))));
+              shards.get(shard).group().id(), settings.section(RingClient.joining(nodes, self))));
     } else if (!leads(shard) && (part.hasReplica() || !part.called().equals(nodes))) {
       change(
           shard,
           new Part(false, nodes),
           troupe.deleteReplica(
-              shards.get(shard).group().id(), settings.section(RingNode.votersOf(nodes))));
+              shards.get(shard).group().id(), settings.section(RingClient.votersOf(nodes))));
     }
   }
 

@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +14,8 @@ import io.troupe.sharding.internal.proto.ring.Proposal;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ring.Placement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +97,7 @@ class PlanningTest {
   }
 
   private long replicasLeft(int shard) {
-    return Placement.of(state(), true).nodesOf(shard).stream().filter(this::isReachable).count();
+    return Ring.placement(state(), true).nodesOf(shard).stream().filter(this::isReachable).count();
   }
 
   /** Returns the moves of the shards that have a majority, and whose new nodes are there. */
@@ -108,12 +110,12 @@ class PlanningTest {
 
   private Set<NodeId> coming(Move move) {
     Set<NodeId> coming = new HashSet<>(Ring.nodes(move.getRow()));
-    coming.removeAll(Placement.of(state(), true).nodesOf(move.getShard()));
+    coming.removeAll(Ring.placement(state(), true).nodesOf(move.getShard()));
     return coming;
   }
 
   private int heldBy(String node) {
-    return Placement.of(state(), true).heldBy(new NodeId(node));
+    return Ring.placement(state(), true).heldBy(new NodeId(node));
   }
 
   private void lose(String node) {
@@ -136,7 +138,7 @@ class PlanningTest {
   }
 
   private Set<String> holders() {
-    return Placement.of(state(), true).table().replicas().stream()
+    return Ring.placement(state(), true).table().replicas().stream()
         .flatMap(List::stream)
         .map(NodeId::value)
         .collect(Collectors.toSet());
@@ -145,7 +147,7 @@ class PlanningTest {
   @Test
   void a_node_that_comes_costs_no_more_copies_than_it_must() {
     found("a", "b", "c");
-    ShardTable before = Placement.of(state(), true).table();
+    ShardTable before = Ring.placement(state(), true).table();
     int least =
         new ShardPlanner(before.keys(), 3)
             .next(members("a", "b", "c", "d"), before).moves().stream().mapToInt(move -> 1).sum();
@@ -225,7 +227,7 @@ class PlanningTest {
   }
 
   private Health health() {
-    return Health.of(Placement.of(state(), true), this::isReachable);
+    return Health.of(Ring.placement(state(), true), this::isReachable);
   }
 
   @Test
@@ -398,7 +400,7 @@ class PlanningTest {
       RingState end = cluster.state();
       Set<String> members =
           end.getMembersList().stream().map(it -> it.getNode()).collect(Collectors.toSet());
-      Placement placement = Placement.of(end, true);
+      Placement placement = Ring.placement(end, true);
       assertThat(IntStream.range(0, SHARDS).mapToObj(placement::nodesOf))
           .as("seed " + seed)
           .allMatch(row -> row.size() == Math.min(3, members.size()))

@@ -1,6 +1,7 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Placement;
 import java.util.List;
 
 /**

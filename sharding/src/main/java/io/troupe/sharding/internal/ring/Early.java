@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.Troupe;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import io.troupe.protocols.ring.ShardTable;
 import io.troupe.sharding.internal.proto.ring.Refill;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Placement;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
@@ -125,7 +125,7 @@ final class Planning {
 
   /** Shards with a replica on a node that is no member any more go first. */
   private Optional<RingCommand> moves(int movesAtOnce) {
-    List<List<NodeId>> rows = new ArrayList<>(Placement.of(state, true).table().replicas());
+    List<List<NodeId>> rows = new ArrayList<>(Ring.placement(state, true).table().replicas());
     Set<Integer> moving = new HashSet<>();
     for (Move move : state.getMovesList()) {
       rows.set(move.getShard(), Ring.nodes(move.getRow()));

@@ -1,5 +1,5 @@
 /** Tests of who holds which shard. */
 @NullMarked
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import org.jspecify.annotations.NullMarked;

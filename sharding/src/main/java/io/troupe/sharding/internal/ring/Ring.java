@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
@@ -8,15 +8,19 @@ import io.troupe.protocols.ring.ShardTable;
 import io.troupe.protocols.ring.TokenHash;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Member;
+import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Row;
 import io.troupe.sharding.internal.proto.ring.Table;
+import io.troupe.sharding.ring.Placement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Between the records of the ring group and what tables are planned from. */
-final class Ring {
+public final class Ring {
   private Ring() {}
 
   /** Returns what a node with these settings proposes to found. */
@@ -80,12 +84,29 @@ final class Ring {
   }
 
   /** Returns whether more than half of the nodes are there. */
-  static boolean hasMajority(List<NodeId> nodes, Predicate<NodeId> isThere) {
+  public static boolean hasMajority(List<NodeId> nodes, Predicate<NodeId> isThere) {
     return nodes.stream().filter(isThere).count() > nodes.size() / 2;
   }
 
   static KeySpace keys(Founding founding) {
     return new KeySpace(TokenHash.valueOf(founding.getHash()), founding.getShards());
+  }
+
+  /** Returns what a state that has a table says. */
+  static Placement placement(RingState state, boolean isCurrent) {
+    return new Placement(
+        table(state.getFounding(), state.getTable()),
+        state.getMovesList().stream()
+            .collect(Collectors.toMap(Move::getShard, move -> nodes(move.getRow()))),
+        state.getMembersList().stream().map(Ring::member).toList(),
+        keepers(state),
+        state.getDrainedList().stream().map(NodeId::new).toList(),
+        IntStream.range(0, state.getTable().getRowsCount())
+            .filter(shard -> state.getTable().getRows(shard).getMoved())
+            .boxed()
+            .collect(Collectors.toSet()),
+        isCurrent,
+        state.getRefilledList().stream().map(NodeId::new).toList());
   }
 
   /** Returns a table as a record. */

@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;

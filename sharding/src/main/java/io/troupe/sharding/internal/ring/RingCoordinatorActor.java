@@ -1,4 +1,4 @@
-package io.troupe.sharding.ring;
+package io.troupe.sharding.internal.ring;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
@@ -342,8 +342,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     isChangingPart = true;
     CompletionStage<Done> change =
         shallKeep
-            ? setup.troupe().startReplica(setup.ring().id(), RingNode.joining(others, setup.self()))
-            : setup.troupe().deleteReplica(setup.ring().id(), RingNode.votersOf(others));
+            ? setup
+                .troupe()
+                .startReplica(setup.ring().id(), RingClient.joining(others, setup.self()))
+            : setup.troupe().deleteReplica(setup.ring().id(), RingClient.votersOf(others));
     getContext()
         .pipeToSelf(
             change,
