@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
 import com.typesafe.config.Config;
+import io.troupe.sharding.internal.entity.routing.AskLimit;
 import java.time.Duration;
 
 /**

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.sharding.internal.entity.routing.Asks;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorRefProvider;

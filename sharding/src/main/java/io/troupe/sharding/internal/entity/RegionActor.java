@@ -5,14 +5,21 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.entity.HostActor.Undelivered;
-import io.troupe.sharding.internal.entity.Hosts.HandOver;
-import io.troupe.sharding.internal.entity.Hosts.HandOverTimeout;
-import io.troupe.sharding.internal.entity.Hosts.HostGone;
-import io.troupe.sharding.internal.entity.RegionMessage.FindHost;
-import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
-import io.troupe.sharding.internal.entity.RegionMessage.Returned;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.hosting.HostActor.Undelivered;
+import io.troupe.sharding.internal.entity.hosting.Hosts;
+import io.troupe.sharding.internal.entity.hosting.Hosts.HandOver;
+import io.troupe.sharding.internal.entity.hosting.Hosts.HandOverTimeout;
+import io.troupe.sharding.internal.entity.hosting.Hosts.HostGone;
+import io.troupe.sharding.internal.entity.hosting.Lifetimes;
+import io.troupe.sharding.internal.entity.routing.Backlog;
+import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.HeldMessages;
+import io.troupe.sharding.internal.entity.routing.RegionMessage;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.routing.Route;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
 import java.time.Duration;
@@ -48,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * @param <M> the entities' messages
  * @param <E> the envelopes in which they come
  */
-final class RegionActor<M, E> extends AbstractBehavior<Object> {
+public final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private static final Logger LOG = LoggerFactory.getLogger(RegionActor.class);
 
   /** The time between two attempts to find a host for held messages. */
@@ -84,7 +91,7 @@ final class RegionActor<M, E> extends AbstractBehavior<Object> {
       StoreNode store,
       RegionTransport doors,
       EntitySettings settings) {
-    String type() {
+    public String type() {
       return entity.typeKey().name();
     }
   }

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.entity.hosting.Lifetimes;
+import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

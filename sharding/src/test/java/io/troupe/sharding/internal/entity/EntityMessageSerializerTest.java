@@ -3,10 +3,12 @@ package io.troupe.sharding.internal.entity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.entity.RegionMessage.FindHost;
-import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
-import io.troupe.sharding.internal.entity.RegionMessage.Origin;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.RegionMessage;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;

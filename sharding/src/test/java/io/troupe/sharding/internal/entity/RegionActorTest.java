@@ -1,8 +1,9 @@
 package io.troupe.sharding.internal.entity;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.internal.entity.RegionMessage.Origin;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.node.StoreNode;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.sharding.AskRefusedException;
 import io.troupe.sharding.internal.client.Activity;
@@ -17,7 +17,7 @@ import scala.runtime.BoxedUnit;
  * Sends the asks of this node to one type of entity, or refuses them in an overload. Asks with very
  * different timeouts have an {@link AskLimit} each, as they ask for different things. Thread-safe.
  */
-final class Asks {
+public final class Asks {
   private static final Logger LOG = LoggerFactory.getLogger(Asks.class);
 
   private final String type;
@@ -29,7 +29,7 @@ final class Asks {
   /** By the number of binary digits of the timeout. */
   private final Map<Integer, AskLimit> limits = new ConcurrentHashMap<>();
 
-  Asks(String type, boolean mayRefuse, LongSupplier clock, Activity activity) {
+  public Asks(String type, boolean mayRefuse, LongSupplier clock, Activity activity) {
     this.type = type;
     this.mayRefuse = mayRefuse;
     this.clock = clock;
@@ -43,7 +43,7 @@ final class Asks {
   /**
    * Returns what {@code ask} returns, or fails with {@link AskRefusedException} without calling it.
    */
-  <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
+  public <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
     if (!mayRefuse || timeoutNanos <= 0) {
       return ask.get();
     }

@@ -1,21 +1,21 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /** Messages that wait for a place to go to, in the order of their numbers. Belongs to a region. */
-final class HeldMessages {
+public final class HeldMessages {
   private final PriorityQueue<EntityMessage> held =
       new PriorityQueue<>(Comparator.comparingLong(EntityMessage::number));
   private final Backlog backlog;
 
-  HeldMessages(Backlog backlog) {
+  public HeldMessages(Backlog backlog) {
     this.backlog = backlog;
   }
 
   /** Holds a message, or drops it if the region has no room. */
-  void add(EntityMessage message) {
+  public void add(EntityMessage message) {
     if (backlog.admit()) {
       held.add(message);
     }
@@ -25,12 +25,12 @@ final class HeldMessages {
     return held.size();
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return held.isEmpty();
   }
 
   /** Gives the oldest messages to {@code next}, which must not add any. */
-  void drainTo(int most, Consumer<EntityMessage> next) {
+  public void drainTo(int most, Consumer<EntityMessage> next) {
     for (int i = 0; i < most && !held.isEmpty(); i++) {
       backlog.release();
       next.accept(held.remove());
@@ -38,7 +38,7 @@ final class HeldMessages {
   }
 
   /** Drops the messages that have waited too long. */
-  void expire(String why) {
+  public void expire(String why) {
     while (!held.isEmpty() && backlog.hasExpired(held.element().sinceNanos())) {
       held.remove();
       backlog.release();

@@ -1,12 +1,12 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
-import static io.troupe.sharding.internal.entity.RegionMessage.NO_HOST;
+import static io.troupe.sharding.internal.entity.routing.RegionMessage.NO_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
-import io.troupe.sharding.internal.entity.RegionMessage.Origin;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.sharding.internal.client.HostedEntities;
 import org.apache.pekko.actor.typed.Behavior;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
 import java.util.ArrayDeque;
 import java.util.function.Consumer;

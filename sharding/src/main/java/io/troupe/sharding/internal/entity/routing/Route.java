@@ -1,11 +1,11 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.entity.RegionMessage.FindHost;
-import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
-import io.troupe.sharding.internal.entity.RegionMessage.Origin;
-import io.troupe.sharding.internal.entity.RegionMessage.Returned;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * node is silent, the route goes on without it. A message that it returns later is dropped if a
  * newer one has gone to the same entity.
  */
-final class Route {
+public final class Route {
   /** A node that is reachable counts as silent after so many retries. */
   static final int MOST_RETRIES = 100;
 
@@ -41,7 +41,7 @@ final class Route {
    * @param post sends to the region on a node, and does not call the route
    * @param questions gives numbers that no life of this node has used
    */
-  record Setup(
+  public record Setup(
       String type,
       NodeId self,
       BiConsumer<NodeId, RegionMessage> post,
@@ -81,14 +81,14 @@ final class Route {
   private long newestSentNanos = Long.MIN_VALUE;
   private String whyHeld = NO_LEADER;
 
-  Route(Setup setup, int shard) {
+  public Route(Setup setup, int shard) {
     this.setup = setup;
     this.shard = shard;
     this.held = new HeldMessages(setup.backlog());
   }
 
   /** Sends a message, or holds it. */
-  void send(EntityMessage message) {
+  public void send(EntityMessage message) {
     forgetSilentLeader();
     if (host != null && takesMessages(host) && held.isEmpty()) {
       post(host, message);
@@ -98,23 +98,23 @@ final class Route {
     }
   }
 
-  boolean holdsMessages() {
+  public boolean holdsMessages() {
     return !held.isEmpty();
   }
 
   /** Returns whether the route holds messages or waits for the node of its last host. */
-  boolean isBusy() {
+  public boolean isBusy() {
     return holdsMessages() || (host != null && question != null);
   }
 
   /** Keeps the route busy until the messages that it has sent have arrived or come back. */
-  void checkHost() {
+  public void checkHost() {
     if (host != null && hasSentSinceQuestion) {
       ask(host.node());
     }
   }
 
-  void leaderIs(Optional<NodeId> now) {
+  public void leaderIs(Optional<NodeId> now) {
     knownLeader = now.orElse(null);
     namedLeader = null;
     hasSentSinceQuestion |= question != null; // its answer will not count
@@ -123,7 +123,7 @@ final class Route {
     advance();
   }
 
-  void onReturned(Returned returned) {
+  public void onReturned(Returned returned) {
     EntityMessage message = returned.message();
     if (host != null && host.origin().equals(returned.origin())) {
       hasHostLeft = true;
@@ -145,7 +145,7 @@ final class Route {
         || silent.newest().getOrDefault(late.message().entityId(), 0L) > late.message().number();
   }
 
-  void onHostFound(HostFound found) {
+  public void onHostFound(HostFound found) {
     if (question == null || !question.origin().equals(found.origin())) {
       return;
     }
@@ -198,7 +198,7 @@ final class Route {
   }
 
   /** Repeats the open question. Call it at intervals while the route is busy. */
-  void retry() {
+  public void retry() {
     if (question != null) {
       retries++;
       setup.post().accept(question.node(), new FindHost(question.origin()));

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 /**
  * A message on its way to an entity.
@@ -7,4 +7,4 @@ package io.troupe.sharding.internal.entity;
  * @param sinceNanos the clock of that region's node when it came; it may be held for a time from
  *     then
  */
-record EntityMessage(String entityId, Object content, long number, long sinceNanos) {}
+public record EntityMessage(String entityId, Object content, long number, long sinceNanos) {}

@@ -1,14 +1,16 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.actors.Leadership;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.entity.HostActor.Undelivered;
-import io.troupe.sharding.internal.entity.RegionMessage.HostFound;
-import io.troupe.sharding.internal.entity.RegionMessage.Origin;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.RegionActor;
+import io.troupe.sharding.internal.entity.hosting.HostActor.Undelivered;
+import io.troupe.sharding.internal.entity.routing.RegionMessage;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,19 +32,19 @@ import org.jspecify.annotations.Nullable;
  * Runs a {@link HostActor} for each shard that this node leads, for one type of entity. A message
  * for a host that has left goes back to its route. Belongs to the region.
  */
-final class Hosts {
+public final class Hosts {
   /**
    * A shard waits so long for its entities to finish before another node leads it. If its node
    * stops, what they have not finished then is lost. Less than a phase of the coordinated shutdown.
    */
   private static final Duration FINISH = Duration.ofSeconds(4);
 
-  record HostGone(int shard) {}
+  public record HostGone(int shard) {}
 
   /** This node is about to have another one lead a shard. */
-  record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished) {}
+  public record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished) {}
 
-  record HandOverTimeout(int shard, boolean mayRefuse) {}
+  public record HandOverTimeout(int shard, boolean mayRefuse) {}
 
   /** The host of one shard. */
   private static final class Place {
@@ -79,7 +81,7 @@ final class Hosts {
   /**
    * @param post sends to the region on a node
    */
-  Hosts(
+  public Hosts(
       ActorContext<Object> context,
       TimerScheduler<Object> timers,
       RegionActor.Setup<?, ?> setup,
@@ -93,7 +95,7 @@ final class Hosts {
   }
 
   /** Returns who leads a shard, as far as this node knows. */
-  Leadership leadership(int shard) {
+  public Leadership leadership(int shard) {
     return place(shard).leadership;
   }
 
@@ -102,7 +104,7 @@ final class Hosts {
   }
 
   /** Gives no answer while a host that leaves may have messages. The route asks again. */
-  void onFindHost(Origin origin) {
+  public void onFindHost(Origin origin) {
     Place place = place(origin.shard());
     if (!place.isMoving) {
       startHost(origin.shard(), place);
@@ -111,7 +113,7 @@ final class Hosts {
     }
   }
 
-  void onLeader(int shard, Leadership now) {
+  public void onLeader(int shard, Leadership now) {
     Place place = place(shard);
     boolean isNewTerm = now.term() != place.leadership.term();
     place.leadership = now;
@@ -123,7 +125,7 @@ final class Hosts {
     startRemembered(shard, place);
   }
 
-  void onToHost(ToHost sent) {
+  public void onToHost(ToHost sent) {
     Place place = place(sent.origin().shard());
     if (place.host != null && place.hostId == sent.host()) {
       place.host.tell(new HostActor.Deliver(sent));
@@ -205,7 +207,7 @@ final class Hosts {
   }
 
   /** Takes no messages from now on, unless this node goes on leading. */
-  void onHandOver(HandOver handOver) {
+  public void onHandOver(HandOver handOver) {
     Place place = place(handOver.shard());
     place.finished();
     place.handOver = handOver.finished();
@@ -219,7 +221,7 @@ final class Hosts {
   }
 
   /** Entities that are still at work keep this node leading, if there is a choice. */
-  void onHandOverTimeout(HandOverTimeout timeout) {
+  public void onHandOverTimeout(HandOverTimeout timeout) {
     Place place = place(timeout.shard());
     if (timeout.mayRefuse()) {
       if (place.handOver != null) {
@@ -233,7 +235,7 @@ final class Hosts {
     }
   }
 
-  void onUndelivered(Undelivered undelivered) {
+  public void onUndelivered(Undelivered undelivered) {
     Place place = place(undelivered.shard());
     undelivered.messages().forEach(this::giveBack);
     endMove(place);
@@ -245,7 +247,7 @@ final class Hosts {
     place.late.clear();
   }
 
-  void onHostGone(HostGone gone) {
+  public void onHostGone(HostGone gone) {
     Place place = place(gone.shard());
     if (place.isLeaving) {
       finishHandOver(gone.shard(), place);

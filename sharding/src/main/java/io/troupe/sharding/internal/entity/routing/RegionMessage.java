@@ -1,10 +1,10 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 
 /** The messages between a {@link Route} and the region that hosts its shard's entities. */
-sealed interface RegionMessage {
+public sealed interface RegionMessage {
   /** Stands for the id of a host if there is none. */
   long NO_HOST = 0;
 
@@ -35,7 +35,7 @@ sealed interface RegionMessage {
 
   /** A message that only this host may deliver. */
   record ToHost(Origin origin, long host, EntityMessage message) implements RegionMessage {
-    Returned returned() {
+    public Returned returned() {
       return new Returned(origin, message);
     }
   }

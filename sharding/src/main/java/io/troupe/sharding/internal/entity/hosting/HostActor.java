@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,7 +7,8 @@ import io.troupe.actors.LeaderConfirmation;
 import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.HostedEntities;
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.EntitySettings;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <M> the entities' messages
  */
-final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
+public final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   private static final Logger LOG = LoggerFactory.getLogger(HostActor.class);
 
   /** The pause before the quorum is asked again, where it was too busy. */
@@ -68,7 +69,7 @@ final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
   record Leave(ActorRef<Object> region) implements Command {}
 
   /** The messages that a host gives back when it leaves. */
-  record Undelivered(int shard, List<ToHost> messages) {}
+  public record Undelivered(int shard, List<ToHost> messages) {}
 
   /** So many entities may be awake here. */
   record Limit(int most) implements Command {}

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.proto.store.Command;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -18,13 +18,13 @@ import scala.jdk.javaapi.OptionConverters;
  * @param restartBackoff the pause before a remembered entity that has stopped is started again
  * @param all the settings that these come from
  */
-record Lifetimes(
+public record Lifetimes(
     Duration idleTimeout,
     int mostAwake,
     boolean areRemembered,
     Duration restartBackoff,
     ClusterShardingSettings all) {
-  static Lifetimes of(Entity<?, ?> entity, ActorSystem<?> system) {
+  public static Lifetimes of(Entity<?, ?> entity, ActorSystem<?> system) {
     ClusterShardingSettings settings =
         entity.settings().orElseGet(() -> ClusterShardingSettings.create(system));
     Option<Object> limit = settings.passivationStrategySettings().activeEntityLimit();

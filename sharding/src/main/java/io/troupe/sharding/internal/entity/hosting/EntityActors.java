@@ -1,6 +1,6 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.hosting;
 
-import io.troupe.sharding.internal.entity.RegionMessage.ToHost;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

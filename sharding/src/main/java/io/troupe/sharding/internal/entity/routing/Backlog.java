@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.entity.routing;
 
 import java.time.Duration;
 import java.util.Map;
@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Bounds the messages that a region holds, and reports those that it drops. Belongs to the region.
  */
-final class Backlog {
+public final class Backlog {
   private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
   private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(1);
 
@@ -25,7 +25,7 @@ final class Backlog {
   private int held;
   private long nextReportNanos = Long.MIN_VALUE;
 
-  Backlog(String type, int mostMessages, Duration longest, LongSupplier clock) {
+  public Backlog(String type, int mostMessages, Duration longest, LongSupplier clock) {
     this.type = type;
     this.mostMessages = mostMessages;
     this.longest = longest;
@@ -53,22 +53,22 @@ final class Backlog {
   }
 
   /** Counts a message as dropped. */
-  void drop(String why) {
+  public void drop(String why) {
     dropped.merge(why, 1, Integer::sum);
   }
 
   /** Returns the number of messages that are held. */
-  int size() {
+  public int size() {
     return held;
   }
 
   /** Returns whether nothing is held, and nothing is left to report. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return held == 0 && dropped.isEmpty();
   }
 
   /** Logs what was dropped, at most once a second. */
-  void report() {
+  public void report() {
     if (!dropped.isEmpty() && clock.getAsLong() >= nextReportNanos) {
       nextReportNanos = clock.getAsLong() + BETWEEN_REPORTS.toNanos();
       dropped.forEach(
