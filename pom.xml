@@ -44,6 +44,7 @@
     <module>sharding</module>
     <module>simulator</module>
     <module>app</module>
+    <module>demo</module>
     <module>compatibility</module>
   </modules>
 
@@ -280,6 +281,11 @@
       <dependency>
         <groupId>io.troupe</groupId>
         <artifactId>troupe-app</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-demo</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

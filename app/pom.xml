@@ -12,15 +12,13 @@
 
   <artifactId>troupe-app</artifactId>
   <name>Troupe :: app</name>
-  <description>A runnable node: replicated accounts and a key-value store, HTTP API, command line, demo.</description>
+  <description>A runnable node: replicated accounts and a key-value store, HTTP API, command line.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <tests.parallelism>3</tests.parallelism>
-    <!-- RealNodesTest, by far the longest, first: the others run beside it. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>
@@ -37,18 +35,6 @@
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-persistence</artifactId>
-    </dependency>
-
-    <!-- The trials run real nodes with its multijvm package; see docs/internals/design.md. -->
-    <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-testkit</artifactId>
-    </dependency>
-
-    <dependency>
-      <!-- What the pages of Raft and Paxos show is played on it. -->
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-simulator</artifactId>
     </dependency>
 
     <dependency>
@@ -108,12 +94,6 @@
     </dependency>
 
     <dependency>
-      <!-- Pages and pictures that ./troupe writes. -->
-      <groupId>com.j2html</groupId>
-      <artifactId>j2html</artifactId>
-    </dependency>
-
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -128,28 +108,11 @@
       <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
-  </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- What ./troupe runs with. -->
-            <id>launcher-classpath</id>
-            <phase>package</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/troupe.classpath</outputFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

@@ -59,6 +59,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-demo</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The contracts for authors of plugins are published, too. -->
       <groupId>io.troupe</groupId>
       <artifactId>troupe-persistence</artifactId>

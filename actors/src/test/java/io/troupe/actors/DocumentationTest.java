@@ -39,7 +39,8 @@ class DocumentationTest {
       Pattern.compile("/\\*\\*\\s+(\\* )?(What|How|Who|Whom|Whose|Why)\\b");
 
   private static final List<String> MODULES =
-      List.of("protocols", "persistence", "actors", "testkit", "simulator", "sharding", "app");
+      List.of(
+          "protocols", "persistence", "actors", "testkit", "simulator", "sharding", "app", "demo");
 
   private static final Pattern NAMED_TEST =
       Pattern.compile("`(\\w+(?:Test|Contract))(?:\\.(\\w+?)(?:_?…)?)?`");

@@ -1,9 +1,12 @@
 package io.troupe.app.cli;
 
+import io.troupe.app.console.CommandFailure;
+import io.troupe.app.console.ExitCode;
+import io.troupe.app.console.Ink;
+import io.troupe.app.console.Launcher;
+import io.troupe.app.console.Screen;
+import io.troupe.app.console.Table;
 import io.troupe.app.http.GroupView;
-import io.troupe.app.show.Ink;
-import io.troupe.app.show.Screen;
-import io.troupe.app.show.Table;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
@@ -284,7 +287,7 @@ final class GroupCommand {
     }
     return new TreeMap<>(group.fed())
         .entrySet().stream()
-            .map(it -> " " + it.getKey() + JournalWork.bar(it.getValue(), 100))
+            .map(it -> " " + it.getKey() + Screen.bar(it.getValue(), 100))
             .collect(Collectors.joining());
   }
 

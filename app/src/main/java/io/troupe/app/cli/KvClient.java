@@ -3,6 +3,8 @@ package io.troupe.app.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.app.console.CommandFailure;
+import io.troupe.app.console.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

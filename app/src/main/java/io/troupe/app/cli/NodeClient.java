@@ -2,6 +2,8 @@ package io.troupe.app.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.app.console.CommandFailure;
+import io.troupe.app.console.ExitCode;
 import io.troupe.app.http.GroupView;
 import io.troupe.app.http.ShardsView;
 import java.io.IOException;

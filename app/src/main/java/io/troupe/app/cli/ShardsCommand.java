@@ -1,11 +1,14 @@
 package io.troupe.app.cli;
 
+import io.troupe.app.console.CommandFailure;
+import io.troupe.app.console.ExitCode;
+import io.troupe.app.console.Ink;
+import io.troupe.app.console.Launcher;
+import io.troupe.app.console.Screen;
+import io.troupe.app.console.Table;
+import io.troupe.app.console.Table.Cell;
 import io.troupe.app.http.ShardsView;
 import io.troupe.app.http.ShardsView.NodeView;
-import io.troupe.app.show.Ink;
-import io.troupe.app.show.Screen;
-import io.troupe.app.show.Table;
-import io.troupe.app.show.Table.Cell;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
@@ -106,7 +109,7 @@ final class ShardsCommand {
       screen.begin(
           () ->
               "%s: shards move to other nodes%s (Ctrl-C leaves it to them)"
-                  .formatted(node, JournalWork.bar(Math.max(0, most - left.get()), most)));
+                  .formatted(node, Screen.bar(Math.max(0, most - left.get()), most)));
       while (left.get() > 0) {
         LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         left.set(left(node));

@@ -1,6 +1,7 @@
 package io.troupe.app.cli;
 
 import com.typesafe.config.Config;
+import io.troupe.app.console.ExitCode;
 import io.troupe.app.node.AppNode;
 import io.troupe.app.node.ConfFile;
 import io.troupe.app.node.NodeStartException;

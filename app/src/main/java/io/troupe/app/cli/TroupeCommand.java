@@ -1,14 +1,20 @@
 package io.troupe.app.cli;
 
+import io.troupe.app.console.CommandFailure;
+import io.troupe.app.console.ExitCode;
+import io.troupe.app.journal.JournalCommand;
 import io.troupe.app.node.NodeStartException;
-import io.troupe.testkit.multijvm.TrialFailure;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** {@code ./troupe}: runs nodes, talks to them, and kills them. */
+/** {@code ./troupe}: runs nodes, and talks to them. */
 @Command(
     name = "troupe",
     mixinStandardHelpOptions = true,
@@ -16,7 +22,6 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND",
     description = "Accounts and a key-value store on three nodes that act as one.",
     subcommands = {
-      DemoCommand.class,
       StartNodeCommand.class,
       PutCommand.class,
       GetCommand.class,
@@ -24,11 +29,7 @@ import picocli.CommandLine.Command;
       StatusCommand.class,
       GroupCommand.class,
       ShardsCommand.class,
-      JournalCommand.class,
-      RingCommand.class,
-      PaxosCommand.class,
-      RaftCommand.class,
-      TortureCommand.class
+      JournalCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -41,7 +42,6 @@ import picocli.CommandLine.Command;
     },
     footerHeading = "%nStart here:%n",
     footer = {
-      "  ./troupe demo                       see a node die and its accounts go on, in a minute",
       "  ./troupe node conf/node-1.conf      one node; start all three, in three terminals",
       "  curl -X PUT 'http://127.0.0.1:8081/accounts/anna/deposits/1?amount=100'",
       "  curl -X PUT 'http://127.0.0.1:8082/accounts/anna/transfers/2?to=ben&amount=30'",
@@ -50,9 +50,7 @@ import picocli.CommandLine.Command;
       "  ./troupe get greeting",
       "  ./troupe status",
       "  ./troupe group status               who the members are; add, remove, replace them",
-      "  ./troupe shards status              which node holds how many shards; drain a node",
-      "  ./troupe raft propose x y           watch a group agree, message by message",
-      "  ./troupe ring a b c d --join e      see what moves when a node joins"
+      "  ./troupe shards status              which node holds how many shards; drain a node"
     })
 public final class TroupeCommand {
   private final InputStream valuesIn;
@@ -83,8 +81,21 @@ public final class TroupeCommand {
     return new TroupeCommand().execute(out, err, arguments);
   }
 
+  /** Returns this command with all its subcommands, including the {@link ExtraCommands}. */
+  public CommandLine commandLine() {
+    CommandLine command = new CommandLine(this);
+    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+    List<String> examples = new ArrayList<>(List.of(usage.footer()));
+    for (ExtraCommands extra : ServiceLoader.load(ExtraCommands.class)) {
+      extra.commands().forEach(command::addSubcommand);
+      examples.addAll(0, extra.examples());
+    }
+    usage.footer(examples.toArray(String[]::new));
+    return command;
+  }
+
   int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    return new CommandLine(this)
+    return commandLine()
         .setOut(out)
         .setErr(err)
         .setUsageHelpWidth(100)
@@ -101,9 +112,6 @@ public final class TroupeCommand {
     } else if (failure instanceof NodeStartException) {
       err.println("troupe: " + failure.getMessage());
       return ExitCode.USAGE;
-    } else if (failure instanceof TrialFailure) {
-      err.println("troupe: " + failure.getMessage());
-      return ExitCode.FAILED;
     }
     throw failure;
   }

@@ -1,4 +1,4 @@
-/** The commands of {@code ./troupe}. */
+/** The command {@code ./troupe}, and its commands that run a node or talk to one. */
 @NullMarked
 package io.troupe.app.cli;
 

@@ -2,6 +2,7 @@ package io.troupe.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.app.console.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
@@ -13,10 +14,7 @@ class TroupeCommandTest {
   private final StringWriter err = new StringWriter();
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "node", "demo", "journal", "ring", "raft", "put", "get", "delete", "status", "torture"
-      })
+  @ValueSource(strings = {"node", "journal", "put", "get", "delete", "status", "group", "shards"})
   void every_command_explains_itself(String command) {
     assertThat(run(command, "--help")).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).contains("Usage: troupe " + command);
@@ -26,13 +24,13 @@ class TroupeCommandTest {
   void without_a_command_the_usage_says_where_to_start() {
     run();
 
-    assertThat(err.toString()).contains("./troupe demo").contains("Exit codes:");
+    assertThat(err.toString()).contains("./troupe node").contains("Exit codes:");
   }
 
   @Test
   void a_misspelt_command_is_answered_with_the_nearest() {
-    assertThat(run("rign")).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("rign").contains("troupe ring");
+    assertThat(run("jurnal")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("jurnal").contains("troupe journal");
   }
 
   @Test
@@ -46,12 +44,6 @@ class TroupeCommandTest {
     assertThat(run("node", "conf/node-9.conf")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).startsWith("troupe: conf/node-9.conf: no such file");
     assertThat(err.toString().lines()).hasSize(1);
-  }
-
-  @Test
-  void torture_without_kills_is_refused() {
-    assertThat(run("torture", "--kills", "0")).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("--kills 0");
   }
 
   private int run(String... arguments) {

@@ -17,7 +17,7 @@ final class Commands {
 
   static Listing today() {
     Map<String, Set<String>> commands = new TreeMap<>();
-    add("troupe", new CommandLine(new TroupeCommand()), commands);
+    add("troupe", new TroupeCommand().commandLine(), commands);
     return new Listing(commands);
   }
 

@@ -1,0 +1,144 @@
+package io.troupe.demo.propose;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.actors.internal.wire.CarriedOutcome;
+import io.troupe.actors.internal.wire.ClientReply;
+import io.troupe.actors.internal.wire.ClientRequest;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.actors.internal.wire.RaftItem;
+import io.troupe.demo.recording.MessageText;
+import io.troupe.demo.recording.MessageText.Weight;
+import io.troupe.demo.recording.RecordedEvent.RoleLevel;
+import io.troupe.demo.recording.RecordedEvent.Tone;
+import io.troupe.protocols.Frame;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LogEvent;
+import io.troupe.protocols.raft.Output;
+import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RoleKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Records what the replicas of a Raft group send and do. */
+final class RaftRecorder extends EventRecorder {
+  private final Map<NodeId, KnownReplica> replicas = new TreeMap<>();
+  private final Runnable onProposal;
+
+  /**
+   * @param onProposal is called whenever a leader has put a value into its log
+   */
+  RaftRecorder(Runnable onProposal) {
+    this.onProposal = onProposal;
+  }
+
+  KnownReplica replica(NodeId node) {
+    return replicas.computeIfAbsent(node, any -> new KnownReplica());
+  }
+
+  /** Returns the leader of the largest term among some nodes. */
+  Optional<NodeId> leader(Predicate<NodeId> among) {
+    return replicas.keySet().stream()
+        .filter(among)
+        .filter(node -> replica(node).role() == RoleKind.LEADER)
+        .max(Comparator.comparingLong(node -> replica(node).term()));
+  }
+
+  @Override
+  MessageText text(NodeId from, NodeId to, Item item) {
+    if (item instanceof RaftItem raft) {
+      return raft.message().accept(new RaftMessageText(to, replica(from), replica(to)));
+    } else if (item instanceof ClientRequest request) {
+      String text =
+          "you lead: write \"" + new String(request.command().sharedArray(), UTF_8) + "\"";
+      return MessageText.of(request, text, text, Tone.PLAIN, Weight.NEWS);
+    } else if (item instanceof ClientReply reply) {
+      boolean good = reply.outcome() instanceof CarriedOutcome.Committed;
+      String text =
+          reply
+              .outcome()
+              .match(
+                  committed -> "committed as entry " + committed.index(),
+                  rejected -> "rejected: " + rejected.text(),
+                  unknown -> "unknown: " + unknown.text());
+      return MessageText.of(reply, text, text, good ? Tone.GOOD : Tone.BAD, Weight.NEWS);
+    }
+    throw new IllegalStateException("a Raft group does not send this: " + item);
+  }
+
+  @Override
+  public void stepped(NodeId node, RaftInput input, List<Output> outputs) {
+    for (Output output : outputs) {
+      if (output instanceof Output.Persist persist) {
+        persist.events().forEach(event -> persist(node, event));
+      } else if (output instanceof Output.Apply apply) {
+        apply.frames().forEach(frame -> apply(node, frame));
+      } else if (output instanceof Output.RoleChanged change) {
+        changeRole(node, change);
+      } else if (output instanceof Output.ProposalAppended) {
+        onProposal.run();
+      }
+    }
+  }
+
+  private void persist(NodeId node, LogEvent event) {
+    replica(node).persist(event);
+    if (event instanceof LogEvent.VoteCast vote) {
+      boolean itself = vote.candidate().equals(node);
+      acted(
+          node,
+          Tone.PLAIN,
+          "votes for " + (itself ? "itself" : vote.candidate()) + " in term " + vote.term(),
+          itself ? "" : "the first to ask in this term, with a log as long as its own or longer");
+    } else if (event instanceof LogEvent.FrameAppended appended) {
+      acted(node, Tone.PLAIN, "persists " + RaftMessageText.of(appended.frame()), "");
+    } else if (event instanceof LogEvent.SuffixTruncated truncated) {
+      acted(
+          node,
+          Tone.BAD,
+          "drops its entries from " + truncated.fromIndex() + " on",
+          "the leader has others there; they were never committed");
+    }
+  }
+
+  private void apply(NodeId node, Frame frame) {
+    KnownReplica replica = replica(node);
+    replica.apply(frame);
+    String why =
+        replica.role() == RoleKind.LEADER
+            ? "a majority has it"
+            : replica.leader().map(leader -> leader + " says that a majority has it").orElse("");
+    acted(node, Tone.GOOD, "commits " + RaftMessageText.of(frame), why);
+  }
+
+  private void changeRole(NodeId node, Output.RoleChanged change) {
+    KnownReplica replica = replica(node);
+    boolean led = replica.role() == RoleKind.LEADER;
+    boolean newTerm = replica.isNewTerm(change);
+    replica.changeRole(change);
+    switch (change.role()) {
+      case LEADER ->
+          roleChanged(node, RoleLevel.LEADS, "leads term " + change.term(), change.why());
+      case CANDIDATE ->
+          roleChanged(
+              node,
+              RoleLevel.TRIES,
+              newTerm ? "stands in term " + change.term() : "asks for pre-votes",
+              change.why());
+      case FOLLOWER ->
+          roleChanged(
+              node,
+              RoleLevel.FOLLOWS,
+              led
+                  ? "steps down, in term " + change.term()
+                  : change.leader().map(leader -> "follows " + leader).orElse("waits")
+                      + " in term "
+                      + change.term(),
+              change.why());
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.troupe.demo.trial;
+
+import io.troupe.demo.trial.NodeApi.Result;
+import io.troupe.testkit.multijvm.TrialFailure;
+import io.troupe.testkit.multijvm.Waiting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Customers, one connection each, that make one transfer after another between random accounts. Who
+ * gets no answer asks the next node for the same transfer, until there is one.
+ */
+final class Customers implements AutoCloseable {
+  private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration ASK_AGAIN = Duration.ofMillis(20);
+  private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
+  private static final int AMOUNT_MAX = 10;
+
+  private final LocalCluster cluster;
+  private final List<String> accounts;
+  private final Duration pause;
+  private final List<Thread> threads = new ArrayList<>();
+  private final Queue<MoneyTransfer> acknowledged = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger started = new AtomicInteger();
+  private final AtomicInteger finished = new AtomicInteger();
+  private final AtomicLong longestWaitNanos = new AtomicLong();
+  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+  private volatile boolean isOpen = true;
+  private volatile boolean isAbandoned;
+
+  private Customers(LocalCluster cluster, List<String> accounts, Duration pause) {
+    this.cluster = cluster;
+    this.accounts = accounts;
+    this.pause = pause;
+  }
+
+  /** Lets that many customers begin, who pause after each transfer. */
+  static Customers start(LocalCluster cluster, List<String> accounts, int count, Duration pause) {
+    Customers customers = new Customers(cluster, accounts, pause);
+    for (int i = 0; i < count; i++) {
+      int first = i;
+      Thread thread = new Thread(() -> customers.run(first), "customer-" + i);
+      thread.setDaemon(true);
+      customers.threads.add(thread);
+      thread.start();
+    }
+    return customers;
+  }
+
+  private void run(int first) {
+    int turn = first;
+    try {
+      while (isOpen) {
+        turn = make(next(), turn);
+        Waiting.pause(pause.toNanos());
+      }
+    } catch (RuntimeException e) {
+      failure.compareAndSet(null, e);
+    }
+  }
+
+  private MoneyTransfer next() {
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    int from = random.nextInt(accounts.size());
+    int to = (from + random.nextInt(1, accounts.size())) % accounts.size();
+    return new MoneyTransfer(
+        "t" + started.incrementAndGet(),
+        accounts.get(from),
+        accounts.get(to),
+        random.nextInt(1, AMOUNT_MAX + 1));
+  }
+
+  /** Returns the number of the node that answered. */
+  private int make(MoneyTransfer transfer, int first) {
+    long beganNanos = System.nanoTime();
+    for (int turn = first; !isAbandoned; turn++) {
+      NodeProcess node = cluster.node(turn);
+      Result result = cluster.api().put(transfer.at(node.url()), ANSWER_TIMEOUT).join();
+      long waitedNanos = System.nanoTime() - beganNanos;
+      longestWaitNanos.accumulateAndGet(waitedNanos, Math::max);
+      if (result != Result.UNKNOWN) {
+        if (result == Result.DONE) {
+          acknowledged.add(transfer);
+        }
+        finished.incrementAndGet();
+        return turn;
+      } else if (waitedNanos > OUTAGE_MAX.toNanos()) {
+        throw new TrialFailure("nobody answered " + transfer + " within " + OUTAGE_MAX);
+      }
+      Waiting.pause(ASK_AGAIN.toNanos());
+    }
+    return first;
+  }
+
+  /** Returns how many transfers were acknowledged so far. */
+  int acknowledgedCount() {
+    return acknowledged.size();
+  }
+
+  /** Returns how many transfers have had no answer yet. */
+  int waitingCount() {
+    return started.get() - finished.get();
+  }
+
+  /** Returns the longest time from the first request for a transfer to its answer, or to now. */
+  Duration longestWait() {
+    return Duration.ofNanos(longestWaitNanos.get());
+  }
+
+  /** Waits until that many more transfers are acknowledged. */
+  void awaitAcknowledged(int more) {
+    int goal = acknowledged.size() + more;
+    Waiting.until(
+        "acknowledged transfers",
+        OUTAGE_MAX,
+        () -> acknowledged.size() >= goal ? Optional.of(goal) : Optional.empty());
+  }
+
+  /**
+   * Lets every customer get the answer to what it has asked for, and returns all acknowledged
+   * transfers.
+   *
+   * @throws TrialFailure if one got none, or one that makes no sense
+   */
+  List<MoneyTransfer> finish() {
+    isOpen = false;
+    for (Thread thread : threads) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    @Nullable Throwable failed = failure.get();
+    if (failed != null) {
+      throw new TrialFailure("a transfer failed: " + failed.getMessage(), failed);
+    }
+    return List.copyOf(acknowledged);
+  }
+
+  /** Sends the customers away, whatever they wait for. */
+  @Override
+  public void close() {
+    isOpen = false;
+    isAbandoned = true;
+  }
+}
