@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
 import io.troupe.actors.Outcome.Unknown;
-import io.troupe.actors.internal.group.replica.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

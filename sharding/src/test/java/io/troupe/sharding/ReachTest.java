@@ -6,7 +6,7 @@ import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Group;
-import io.troupe.actors.internal.group.replica.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Command;
 import io.troupe.sharding.Account.Deposit;

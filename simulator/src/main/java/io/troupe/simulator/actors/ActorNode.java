@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import com.typesafe.config.Config;
 import io.troupe.actors.Group;
 import io.troupe.actors.Troupe;
-import io.troupe.actors.internal.group.replica.GroupHandle;
+import io.troupe.actors.internal.group.client.GroupHandle;
 import io.troupe.actors.spi.SurroundingsSetup;
 import io.troupe.persistence.Directories;
 import io.troupe.protocols.NodeId;

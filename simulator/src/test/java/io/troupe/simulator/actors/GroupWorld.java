@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
 import io.troupe.actors.Troupe;
-import io.troupe.actors.internal.group.replica.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.FaultPlan;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedBugsTest {
   static Stream<Arguments> inActors() {
     return Stream.of(
-        arguments(new OmittedCall("KeeperActor", "onTerminated", "startSingleTimer"), 2),
+        arguments(new OmittedCall("SupervisorActor", "onTerminated", "startSingleTimer"), 2),
         arguments(new OmittedCall("GroupHandle$1", "start", "started"), 2),
         arguments(new OmittedCall("Replica", "tickBy", "set"), 1),
         arguments(new OmittedCall("Replica", "tick", "expire"), 4),

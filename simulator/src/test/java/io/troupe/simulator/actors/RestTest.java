@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Outcome;
-import io.troupe.actors.internal.group.replica.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.time.Duration;

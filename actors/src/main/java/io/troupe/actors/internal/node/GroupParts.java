@@ -4,19 +4,19 @@ import com.typesafe.config.Config;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.JournalPlugin;
-import io.troupe.actors.internal.common.KeeperCommand;
-import io.troupe.actors.internal.group.replica.Deadlines;
-import io.troupe.actors.internal.group.replica.GuestActor;
-import io.troupe.actors.internal.group.replica.JournalQueue;
-import io.troupe.actors.internal.group.replica.LeadershipUsers;
-import io.troupe.actors.internal.group.replica.LogBudget;
-import io.troupe.actors.internal.group.replica.LogMemory;
-import io.troupe.actors.internal.group.replica.Refills;
+import io.troupe.actors.internal.common.SupervisorCommand;
+import io.troupe.actors.internal.group.Deadlines;
+import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.client.GuestActor;
+import io.troupe.actors.internal.group.client.LeadershipUsers;
+import io.troupe.actors.internal.group.log.JournalQueue;
+import io.troupe.actors.internal.group.log.LogBudget;
+import io.troupe.actors.internal.group.log.LogMemory;
 import io.troupe.actors.internal.group.replica.ReplicaActor;
-import io.troupe.actors.internal.group.replica.ReplicaCommand;
 import io.troupe.actors.internal.group.replica.ReplicaEraser;
-import io.troupe.actors.internal.group.replica.ReplicaSettings;
-import io.troupe.actors.internal.group.replica.Stagger;
+import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
@@ -45,7 +45,9 @@ final class GroupParts {
   /** The actor that a keeper starts for a group, and starts again after a failure. */
   interface Part {
     Behavior<ReplicaCommand> behavior(
-        LeadershipUsers users, ActorRef<GatewayCommand> gateway, ActorRef<KeeperCommand> keeper);
+        LeadershipUsers users,
+        ActorRef<GatewayCommand> gateway,
+        ActorRef<SupervisorCommand> keeper);
   }
 
   private final TroupeSettings settings;
@@ -54,14 +56,14 @@ final class GroupParts {
   private final JournalQueue journalQueue;
   private final ByteBudget snapshotBudget;
   private final Deadlines deadlines;
-  private final Stagger stagger;
-  private final Refills refills = new Refills();
+  private final ElectionStagger stagger;
+  private final CatchUpPermits refills = new CatchUpPermits();
   private final LogMemory logMemory =
       new LogMemory(Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS);
 
   GroupParts(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
     this.deadlines = new Deadlines(scheduler, surroundings::nanoTime);
-    this.stagger = new Stagger(surroundings.nanoTime());
+    this.stagger = new ElectionStagger(surroundings.nanoTime());
     this.settings = settings;
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();

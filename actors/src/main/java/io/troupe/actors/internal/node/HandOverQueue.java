@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.common.TroupeDispatcher;
-import io.troupe.actors.internal.group.replica.GroupHandle;
+import io.troupe.actors.internal.group.client.GroupHandle;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.common.DeadLetterActor;
-import io.troupe.actors.internal.common.KeeperActor;
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorActor;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.replica.ReplicaEraser;
 import io.troupe.actors.internal.transport.GatewayActor;
@@ -32,7 +32,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private final ActorRef<GatewayCommand> gateway;
-  private final ActorRef<KeeperCommand> keeper;
+  private final ActorRef<SupervisorCommand> keeper;
   private boolean isDuplicate;
 
   private NodeActor(ActorContext<NodeCommand> context, GatewayPlan plan) {
@@ -46,7 +46,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
             .unsafeUpcast();
     this.keeper =
         context.spawn(
-            KeeperActor.create(setup.self(), setup.surroundings()::nanoTime),
+            SupervisorActor.create(setup.self(), setup.surroundings()::nanoTime),
             "keeper",
             TroupeDispatcher.SELECTOR);
     String path = self.path().toStringWithoutAddress() + "/";
@@ -91,13 +91,13 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
 
   private Behavior<NodeCommand> onStart(NodeCommand.Start start) {
     keeper.tell(
-        new KeeperCommand.Start(start.id().toString(), start.plan().parts(gateway, keeper)));
+        new SupervisorCommand.Start(start.id().toString(), start.plan().parts(gateway, keeper)));
     return this;
   }
 
   private Behavior<NodeCommand> onEnd(NodeCommand.End end) {
     gateway.tell(new GatewayCommand.Forget(end.id()));
-    keeper.tell(new KeeperCommand.End(end.id().toString(), end.done()));
+    keeper.tell(new SupervisorCommand.End(end.id().toString(), end.done()));
     return this;
   }
 
@@ -122,7 +122,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
             + " its own name, that of its ActorSystems";
     LOG.error(what);
     isDuplicate = true;
-    keeper.tell(new KeeperCommand.Stop(what));
+    keeper.tell(new SupervisorCommand.Stop(what));
     return this;
   }
 }

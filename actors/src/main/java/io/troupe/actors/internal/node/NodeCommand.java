@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.node;
 
-import io.troupe.actors.internal.common.KeeperActor;
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorActor;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.group.replica.ReplicaEraser;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.Addressee;
@@ -17,7 +17,8 @@ sealed interface NodeCommand {
 
   /** Makes the actors of such a part, given those that they talk to. */
   interface Plan {
-    List<KeeperActor.Part> parts(ActorRef<GatewayCommand> gateway, ActorRef<KeeperCommand> keeper);
+    List<SupervisorActor.Child> parts(
+        ActorRef<GatewayCommand> gateway, ActorRef<SupervisorCommand> keeper);
   }
 
   /**

@@ -14,7 +14,7 @@ import io.troupe.actors.internal.common.Awaited;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.JournalPlugin;
-import io.troupe.actors.internal.common.KeeperActor;
+import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.paxos.AcceptorActor;
 import io.troupe.actors.internal.paxos.LearnerActor;
@@ -118,7 +118,7 @@ final class PaxosStart {
     private final QuorumSystem quorums;
     private final JournalPlugin plugin;
     private final Callers<Awaited, O> callers;
-    private final List<KeeperActor.Part> parts = new ArrayList<>();
+    private final List<SupervisorActor.Child> parts = new ArrayList<>();
 
     private Start(Addressee id, Callers.Outcomes<O> outcomes) {
       this.id = id;

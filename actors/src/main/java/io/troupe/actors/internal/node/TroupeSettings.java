@@ -10,7 +10,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.internal.group.replica.ReplicaSettings;
+import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.paxos.PaxosSettings;
 import io.troupe.actors.internal.paxos.QuorumChoice;
 import io.troupe.actors.internal.transport.NodeLevel;

@@ -1,6 +1,6 @@
 package io.troupe.actors.internal.paxos;
 
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.paxos.Learner;
 import io.troupe.protocols.paxos.PaxosEvent;
@@ -58,7 +58,7 @@ public final class LearnerActor extends SynodRole {
     } catch (RuntimeException | Error broken) {
       RoleContext context = setup.context();
       context.mail().close(PaxosRole.LEARNER);
-      context.keeper().tell(new KeeperCommand.Failed(self, "the learner broke", broken, true));
+      context.keeper().tell(new SupervisorCommand.Failed(self, "the learner broke", broken, true));
       return Behaviors.stopped();
     }
   }

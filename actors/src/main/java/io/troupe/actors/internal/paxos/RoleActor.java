@@ -2,7 +2,7 @@ package io.troupe.actors.internal.paxos;
 
 import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.JournallingActor;
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.protocols.paxos.PaxosRole;
 import java.util.List;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The event-sourced actor that a role with a memory lives in. It reads the memory back, lends the
- * role journal and clock, and stops, with one {@link KeeperCommand.Failed}, when either the journal
- * or the role cannot go on.
+ * role journal and clock, and stops, with one {@link SupervisorCommand.Failed}, when either the
+ * journal or the role cannot go on.
  *
  * @param <M> the memory
  * @param <E> the events that it is the fold of
@@ -179,7 +179,7 @@ final class RoleActor<M, E> {
     protected void fail(String what, Throwable cause, boolean isFinal) {
       context
           .keeper()
-          .tell(new KeeperCommand.Failed(Adapter.toTyped(getSelf()), what, cause, isFinal));
+          .tell(new SupervisorCommand.Failed(Adapter.toTyped(getSelf()), what, cause, isFinal));
     }
 
     private Role role() {

@@ -1,6 +1,6 @@
 package io.troupe.actors.internal.paxos;
 
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -18,7 +18,7 @@ public record RoleContext(
     NodeId self,
     Surroundings surroundings,
     RoleMail mail,
-    ActorRef<KeeperCommand> keeper) {
+    ActorRef<SupervisorCommand> keeper) {
   /** Returns a number for the life of an acceptor, larger than that of any earlier one. */
   long newLife(Standing remembered) {
     return Math.max(remembered.log() / 2 + 1, surroundings.currentTimeMillis());

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.paxos;
 
 import io.troupe.actors.internal.common.Awaited;
 import io.troupe.actors.internal.common.Callers;
-import io.troupe.actors.internal.common.KeeperActor;
+import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.protocols.paxos.PaxosRole;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -18,7 +18,7 @@ public record RolePart(
     PaxosRole role,
     Callers<Awaited, ?> callers,
     BiFunction<ActorContext<?>, String, ActorRef<Object>> start)
-    implements KeeperActor.Part {
+    implements SupervisorActor.Child {
   @Override
   public String name() {
     return role.toString();

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.SystemClock;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.RegisterItem;
@@ -44,7 +44,7 @@ class RegisterRolesTest {
   private static final Ballot LOW = new Ballot(3, PEER, 1);
   private static final Ballot HIGH = new Ballot(5, PEER, 1);
 
-  private final TestProbe<KeeperCommand> keeper = KIT.kit().createTestProbe();
+  private final TestProbe<SupervisorCommand> keeper = KIT.kit().createTestProbe();
   private final TestProbe<GatewayCommand> gateway = KIT.kit().createTestProbe();
   private final RegisterSetup setup =
       new RegisterSetup(
@@ -83,7 +83,7 @@ class RegisterRolesTest {
 
     acceptor.tell(received(new RegisterMessage.Prepare(KEY, HIGH)));
 
-    KeeperCommand.Failed failed = keeper.expectMessageClass(KeeperCommand.Failed.class);
+    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.actor()).isEqualTo(acceptor);
     assertThat(failed.what()).contains("the journal could not write event 1 of r-acceptor");
     keeper.expectTerminated(acceptor);

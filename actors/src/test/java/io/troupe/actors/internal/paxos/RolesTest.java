@@ -2,7 +2,7 @@ package io.troupe.actors.internal.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.SystemClock;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.PaxosItem;
@@ -41,7 +41,7 @@ class RolesTest {
   private static final Ballot LOW = new Ballot(3, PEER, 1);
   private static final Ballot HIGH = new Ballot(5, PEER, 1);
 
-  private final TestProbe<KeeperCommand> keeper = KIT.kit().createTestProbe();
+  private final TestProbe<SupervisorCommand> keeper = KIT.kit().createTestProbe();
   private final TestProbe<GatewayCommand> gateway = KIT.kit().createTestProbe();
   private final SynodSetup setup =
       new SynodSetup(
@@ -105,7 +105,7 @@ class RolesTest {
 
     acceptor.tell(received(new PaxosMessage.Prepare(HIGH)));
 
-    KeeperCommand.Failed failed = keeper.expectMessageClass(KeeperCommand.Failed.class);
+    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.actor()).isEqualTo(acceptor);
     assertThat(failed.what()).contains("the journal could not write event 1 of acceptor");
     assertThat(failed.cause()).hasMessageContaining("told to");
@@ -123,7 +123,7 @@ class RolesTest {
     proposer.tell(
         new ProposerActor.Propose(bytes("12A"), new Caller(caller.getRef()), System.nanoTime()));
 
-    KeeperCommand.Failed failed = keeper.expectMessageClass(KeeperCommand.Failed.class);
+    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.what()).contains("the journal could not write event 1 of proposer");
     assertThat(caller.receiveMessage()).isEqualTo("unknown: the proposer stopped");
     keeper.expectTerminated(proposer);
@@ -139,7 +139,7 @@ class RolesTest {
 
     acceptor.tell(received(new PaxosMessage.Accept(new Proposal<>(LOW, bytes("12B")))));
 
-    KeeperCommand.Failed failed = keeper.expectMessageClass(KeeperCommand.Failed.class);
+    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.isFinal()).isTrue();
     assertThat(failed.cause()).hasMessageContaining("two values under one ballot");
     keeper.expectTerminated(acceptor);

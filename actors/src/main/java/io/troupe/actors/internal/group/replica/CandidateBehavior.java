@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.client.Request;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.group.client.Request;
 import io.troupe.actors.spi.FrameCommands;
 import io.troupe.protocols.Bytes;
 import java.nio.ByteBuffer;

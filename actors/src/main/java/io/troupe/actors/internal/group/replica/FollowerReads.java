@@ -1,6 +1,9 @@
 package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;

@@ -1,6 +1,8 @@
 package io.troupe.actors.internal.group.replica;
 
-import io.troupe.actors.internal.group.replica.ReplicaCommand.HandOverRound;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaCommand.HandOverRound;
+import io.troupe.actors.internal.group.client.LeadershipUsers;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;

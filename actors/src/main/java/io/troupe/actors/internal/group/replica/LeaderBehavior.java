@@ -2,6 +2,11 @@ package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.actors.spi.FrameCommands;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;

@@ -1,6 +1,9 @@
 package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;

@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.protocols.Frame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,7 +5,23 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.common.BrokenReplicaException;
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
+import io.troupe.actors.internal.group.Deadlines;
+import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.client.ForwardedRequests;
+import io.troupe.actors.internal.group.client.Forwarding;
+import io.troupe.actors.internal.group.client.LeadershipUsers;
+import io.troupe.actors.internal.group.client.RemoteReply;
+import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.internal.group.log.LogBudget;
+import io.troupe.actors.internal.group.log.LogCommand;
+import io.troupe.actors.internal.group.log.LogOverflow;
+import io.troupe.actors.internal.group.machine.MachineBacklog;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.internal.group.snapshot.LazySnapshotActor;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.actors.internal.wire.RaftItem;
@@ -33,7 +49,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * The state that the behaviors of one replica share: the protocol, and the carrying out of its
  * outputs. Belongs to the replica actor.
  */
-final class Replica {
+public final class Replica {
   /** Election timeouts between two offers of leadership to the preferred leader. */
   private static final int OFFER_TIMEOUTS = 10;
 
@@ -57,11 +73,11 @@ final class Replica {
       MachineBacklog backlog,
       LazySnapshotActor snapshots,
       Deadlines.Alarm alarm,
-      Stagger stagger,
+      ElectionStagger stagger,
       LeadershipUsers users,
-      Refills refills,
+      CatchUpPermits refills,
       ActorRef<ReplicaCommand> replica,
-      ActorRef<KeeperCommand> keeper,
+      ActorRef<SupervisorCommand> keeper,
       Path brokenMark) {}
 
   final Setup setup;
@@ -86,7 +102,7 @@ final class Replica {
 
   private final Map<NodeId, Integer> fed = new HashMap<>();
 
-  /** The time by which the protocol's next tick is held back: see {@link Stagger}. */
+  /** The time by which the protocol's next tick is held back: see {@link ElectionStagger}. */
   private long delayNanos;
 
   private boolean isAlarmSet;

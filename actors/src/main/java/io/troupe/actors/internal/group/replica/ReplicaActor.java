@@ -5,8 +5,28 @@ import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.BrokenReplicaException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.JournalPlugin;
-import io.troupe.actors.internal.common.KeeperCommand;
+import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.Deadlines;
+import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.client.Forwarding;
+import io.troupe.actors.internal.group.client.GroupRecipient;
+import io.troupe.actors.internal.group.client.LeadershipUsers;
+import io.troupe.actors.internal.group.log.JournalQueue;
+import io.troupe.actors.internal.group.log.LogActor;
+import io.troupe.actors.internal.group.log.LogBudget;
+import io.troupe.actors.internal.group.log.LogCommand;
+import io.troupe.actors.internal.group.log.LogMemory;
+import io.troupe.actors.internal.group.log.LogOverflow;
+import io.troupe.actors.internal.group.machine.MachineActor;
+import io.troupe.actors.internal.group.machine.MachineBacklog;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.internal.group.snapshot.LazySnapshotActor;
+import io.troupe.actors.internal.group.snapshot.SnapshotActor;
+import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.upgrade.LogWithoutMembers;
 import io.troupe.actors.internal.wire.Addressee;
@@ -46,16 +66,16 @@ public final class ReplicaActor {
       Path snapshotDirectory,
       Surroundings surroundings,
       LeadershipUsers users,
-      Refills refills,
+      CatchUpPermits refills,
       LogMemory logMemory,
       LogBudget logBudget,
       JournalQueue journalQueue,
       ByteBudget snapshotBudget,
       Deadlines deadlines,
-      Stagger stagger,
+      ElectionStagger stagger,
       Promises promises,
       ActorRef<GatewayCommand> gateway,
-      ActorRef<KeeperCommand> keeper) {
+      ActorRef<SupervisorCommand> keeper) {
     /** The file that says that this replica is broken. */
     private Path brokenMark() {
       return snapshotDirectory.resolveSibling(group.id() + ".broken");
@@ -239,7 +259,7 @@ public final class ReplicaActor {
         .gateway()
         .tell(
             new GatewayCommand.Register(
-                Addressee.group(setup.group().id()), new ReplicaMail(self, setup.gateway())));
+                Addressee.group(setup.group().id()), new GroupRecipient(self, setup.gateway())));
     String persistenceId = persistenceId(setup.group().id(), setup.self());
     LogOverflow overflow =
         new LogOverflow(

@@ -1,6 +1,10 @@
 package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.Leadership;
+import io.troupe.actors.internal.group.log.LogCommand;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
@@ -51,7 +55,9 @@ final class ReplicaOutputs implements Output.Handler {
   /** Whether the last members that this replica knows have it with a log that it had before. */
   private boolean hasOtherLog;
 
-  /** Whether this replica gets its state anew, and has a place for it: see {@link Refills}. */
+  /**
+   * Whether this replica gets its state anew, and has a place for it: see {@link CatchUpPermits}.
+   */
   private boolean isRefilled;
 
   private boolean isRestoring;

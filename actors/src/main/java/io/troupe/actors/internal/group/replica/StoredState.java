@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.LogPosition;
 import java.util.List;

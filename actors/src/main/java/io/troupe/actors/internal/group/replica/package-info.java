@@ -1,8 +1,6 @@
 /**
- * A group on one node (internal): the replica in its role, its log, state machine and snapshots,
- * and the way of a client's request. Start at {@link
- * io.troupe.actors.internal.group.replica.GroupHandle} for a request, at {@link
- * io.troupe.actors.internal.group.replica.ReplicaActor} for a replica's life.
+ * The actor that drives one Raft replica (internal), and connects it with clients, log, state
+ * machine and snapshots. Start at {@link io.troupe.actors.internal.group.replica.ReplicaActor}.
  */
 @NullMarked
 package io.troupe.actors.internal.group.replica;

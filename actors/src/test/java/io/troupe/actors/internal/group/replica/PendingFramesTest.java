@@ -2,6 +2,9 @@ package io.troupe.actors.internal.group.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.internal.group.client.MembersReply;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;

@@ -1,0 +1,160 @@
+package io.troupe.actors.internal.common;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContext;
+
+/**
+ * Keeps the dispatcher of consensus going while state machines block its threads. If a thread is
+ * found in the same call twice in a row, and tasks are waiting, an extra thread runs these tasks
+ * until the call has returned. A quick call only counts itself, whereas {@link
+ * ForkJoinPool#managedBlock} would wake a thread for each one. Thread-safe.
+ */
+public final class BlockedThreads implements Extension {
+  /** The time between two looks at the threads. Others wait twice as long at most. */
+  private static final Duration INTERVAL = Duration.ofMillis(20);
+
+  /** An idle extra thread checks so often whether it is still needed. */
+  private static final long IDLE_MILLIS = 100;
+
+  private static final int MAX_EXTRA_THREADS = 256;
+
+  private static final ExtensionId<BlockedThreads> ID =
+      new ExtensionId<>() {
+        @Override
+        public BlockedThreads createExtension(ActorSystem<?> system) {
+          return start(system);
+        }
+      };
+
+  private final boolean isWatching;
+  private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
+  private final Semaphore extraThreads = new Semaphore(MAX_EXTRA_THREADS);
+
+  @SuppressWarnings("ThreadLocalUsage") // one for each ActorSystem, which owns the threads
+  private final ThreadLocal<Watched> current = ThreadLocal.withInitial(this::watchThisThread);
+
+  private BlockedThreads(boolean isWatching) {
+    this.isWatching = isWatching;
+  }
+
+  public static BlockedThreads get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  private static BlockedThreads start(ActorSystem<?> system) {
+    String executor = system.settings().config().getString(TroupeDispatcher.ID + ".executor");
+    BlockedThreads threads = new BlockedThreads(executor.equals("fork-join-executor"));
+    if (threads.isWatching) {
+      // On the scheduler's own thread: no dispatcher is certain to have a free one.
+      system
+          .scheduler()
+          .scheduleWithFixedDelay(
+              INTERVAL, INTERVAL, threads::look, ExecutionContext.parasitic$.MODULE$);
+    }
+    return threads;
+  }
+
+  /** Returns what {@code code} returns, which may block. */
+  public <T> T run(Supplier<T> code) {
+    if (!isWatching) {
+      return code.get();
+    }
+    Watched thread = current.get();
+    thread.step();
+    try {
+      return code.get();
+    } finally {
+      thread.step();
+    }
+  }
+
+  private Watched watchThisThread() {
+    Thread thread = Thread.currentThread();
+    Watched made =
+        new Watched(thread, thread instanceof Extra extra ? extra.pool : ForkJoinTask.getPool());
+    watched.add(made);
+    return made;
+  }
+
+  private void look() {
+    watched.removeIf(each -> !each.thread.isAlive());
+    for (Watched each : watched) {
+      long steps = each.steps.get();
+      boolean isBlocked = steps % 2 == 1 && steps == each.stepsAtLastLook;
+      each.stepsAtLastLook = steps;
+      ForkJoinPool pool = each.pool;
+      if (isBlocked
+          && !each.hasExtra
+          && pool != null
+          && (pool.hasQueuedSubmissions() || pool.getQueuedTaskCount() > 0)
+          && extraThreads.tryAcquire()) {
+        each.hasExtra = true;
+        new Extra(each, pool, steps).start();
+      }
+    }
+  }
+
+  /** A thread that has run a state machine. */
+  private static final class Watched {
+    private final Thread thread;
+    private final @Nullable ForkJoinPool pool;
+
+    /** Counts the beginnings and ends of calls, so it is odd during one. */
+    private final AtomicLong steps = new AtomicLong();
+
+    private volatile long stepsAtLastLook;
+    private volatile boolean hasExtra;
+
+    private Watched(Thread thread, @Nullable ForkJoinPool pool) {
+      this.thread = thread;
+      this.pool = pool;
+    }
+
+    private void step() {
+      steps.setRelease(steps.getPlain() + 1);
+    }
+  }
+
+  /** Runs the tasks of a pool in the place of a thread that is blocked. */
+  private final class Extra extends Thread {
+    private final Watched blocked;
+    private final ForkJoinPool pool;
+    private final long steps;
+
+    private Extra(Watched blocked, ForkJoinPool pool, long steps) {
+      super(TroupeDispatcher.ID + "-extra");
+      this.blocked = blocked;
+      this.pool = pool;
+      this.steps = steps;
+      setDaemon(true);
+      setContextClassLoader(blocked.thread.getContextClassLoader());
+      setUncaughtExceptionHandler(pool.getUncaughtExceptionHandler());
+    }
+
+    @Override
+    public void run() {
+      try {
+        boolean isPoolIdle = false;
+        while (blocked.steps.get() == steps && !isPoolIdle) {
+          // Who waits for a ForkJoinPool runs its tasks meanwhile.
+          isPoolIdle = pool.awaitQuiescence(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+      } finally {
+        blocked.hasExtra = false;
+        extraThreads.release();
+      }
+    }
+  }
+}

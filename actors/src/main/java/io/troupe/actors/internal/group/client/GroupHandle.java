@@ -1,0 +1,342 @@
+package io.troupe.actors.internal.group.client;
+
+import io.troupe.actors.Group;
+import io.troupe.actors.GroupStatus;
+import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.LeaderUser;
+import io.troupe.actors.Leadership;
+import io.troupe.actors.Outcome;
+import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.SupervisorActor;
+import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.Bytes;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A group as its users see it. Encodes on the caller's thread, admits or refuses, and tells the
+ * replica: no other actor, no ask. Thread-safe.
+ */
+public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUsers {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupHandle.class);
+
+  private final ReplicatedGroup<C, Q, R> group;
+  private final Callers<ReplicaCommand, Outcome<R>> callers;
+  private final Surroundings surroundings;
+  private final List<Consumer<Leadership>> leaderWatchers = new ArrayList<>();
+  private final List<LeaderUser> toFinish = new ArrayList<>();
+  private final AtomicLong changes = new AtomicLong();
+  private volatile Leadership leadership = new Leadership(0, Optional.empty());
+
+  public GroupHandle(
+      ReplicatedGroup<C, Q, R> group,
+      ReplicaSettings settings,
+      ByteBudget budget,
+      Surroundings surroundings) {
+    this.group = group;
+    this.surroundings = surroundings;
+    this.callers =
+        new Callers<>(
+            "group " + group.id(),
+            settings.callers(),
+            budget,
+            new Outcomes<>(),
+            surroundings::nanoTime);
+  }
+
+  /** Returns what the group consists of. */
+  public ReplicatedGroup<C, Q, R> description() {
+    return group;
+  }
+
+  @Override
+  public GroupId id() {
+    return group.id();
+  }
+
+  @Override
+  public CompletionStage<Outcome<R>> write(C command) {
+    CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
+    write(command, result::complete);
+    return result;
+  }
+
+  @Override
+  public <T> void write(
+      C command, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt) {
+    write(command, outcome -> replyTo.tell(adapt.apply(outcome)));
+  }
+
+  @Override
+  public CompletionStage<Outcome<R>> read(Q query) {
+    CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
+    read(query, 0, result::complete);
+    return result;
+  }
+
+  @Override
+  public CompletionStage<Outcome<R>> read(Q query, Duration maxAge) {
+    CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
+    read(query, maxAge.toNanos(), result::complete);
+    return result;
+  }
+
+  @Override
+  public <T> void read(
+      Q query, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt) {
+    read(query, 0, outcome -> replyTo.tell(adapt.apply(outcome)));
+  }
+
+  @Override
+  public CompletionStage<Outcome<R>> readLocal(Q query) {
+    CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
+    admit(Bytes.EMPTY, result::complete, reply -> new ReplicaCommand.LocalRead(query, reply));
+    return result;
+  }
+
+  @Override
+  public CompletionStage<GroupStatus> status() {
+    CompletableFuture<GroupStatus> result = new CompletableFuture<>();
+    callers.tell(new ReplicaCommand.GetStatus(result));
+    return result;
+  }
+
+  @Override
+  public void watchLeader(Consumer<Leadership> watcher) {
+    synchronized (leaderWatchers) {
+      leaderWatchers.add(watcher);
+      tell(watcher, leadership);
+    }
+  }
+
+  @Override
+  public void leaderChanged(Leadership now) {
+    synchronized (leaderWatchers) {
+      leadership = now;
+      changes.incrementAndGet();
+      leaderWatchers.forEach(watcher -> tell(watcher, now));
+    }
+  }
+
+  /** Tells one watcher. An exception from it harms neither the other watchers nor the replica. */
+  private void tell(Consumer<Leadership> watcher, Leadership now) {
+    try {
+      watcher.accept(now);
+    } catch (OutOfMemoryError memory) {
+      throw memory;
+    } catch (RuntimeException | Error thrown) {
+      LOG.error("group {}: a watcher of leaders could not take {}", id(), now, thrown);
+    }
+  }
+
+  @Override
+  public CompletionStage<LeaderConfirmation> confirmLeader(long term) {
+    CompletableFuture<LeaderConfirmation> result = new CompletableFuture<>();
+    callers.tell(new ReplicaCommand.ConfirmLeader(term, result));
+    return result;
+  }
+
+  @Override
+  public void beforeHandOver(LeaderUser user) {
+    synchronized (leaderWatchers) {
+      toFinish.add(user);
+      changes.incrementAndGet();
+    }
+  }
+
+  @Override
+  public long changes() {
+    return changes.get();
+  }
+
+  @Override
+  public CompletionStage<Void> finish(boolean mayRefuse) {
+    synchronized (leaderWatchers) {
+      return CompletableFuture.allOf(
+          toFinish.stream()
+              .map(user -> finish(user, mayRefuse))
+              .toArray(CompletableFuture<?>[]::new));
+    }
+  }
+
+  private CompletableFuture<Done> finish(LeaderUser user, boolean mayRefuse) {
+    try {
+      return user.finish(mayRefuse).toCompletableFuture();
+    } catch (RuntimeException thrown) {
+      LOG.error("group {}: something could not finish before a hand-over", id(), thrown);
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+  }
+
+  @Override
+  public void transferLeadership(Optional<NodeId> target) {
+    handOver(target);
+  }
+
+  /** Returns who leads, as far as is known here. */
+  public Optional<NodeId> leader() {
+    return leadership.leader();
+  }
+
+  public CompletionStage<Done> handOver(Optional<NodeId> target) {
+    CompletableFuture<Done> done = new CompletableFuture<>();
+    callers.tell(new ReplicaCommand.HandOver(target, done));
+    return done;
+  }
+
+  /**
+   * Has this node's replica, if there is one, answer nobody any more. Fails with a {@link
+   * io.troupe.actors.MembersChangeException}, and changes nothing, if the replica may be a member.
+   *
+   * @param nodes that have the group now, as far as is known
+   */
+  public CompletionStage<Done> retire(List<NodeId> nodes) {
+    CompletableFuture<Done> done = new CompletableFuture<>();
+    callers.tell(new ReplicaCommand.Retire(nodes, done));
+    return done;
+  }
+
+  @Override
+  public void offerLeadership(NodeId target) {
+    callers.tell(new ReplicaCommand.OfferLeadership(target));
+  }
+
+  @Override
+  public CompletionStage<Members> changeMembers(Collection<NodeId> voters) {
+    return change(Members.of(voters).voters(), Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Members> renewMember(NodeId lost) {
+    return change(List.of(), Optional.of(lost));
+  }
+
+  @Override
+  public CompletionStage<Done> destroy() {
+    return change(List.of(), Optional.empty()).thenApply(ended -> Done.getInstance());
+  }
+
+  @Override
+  public CompletionStage<Members> goOnAlone() {
+    CompletableFuture<Members> result = new CompletableFuture<>();
+    ReplyTo reply = new MembersReply(id(), result);
+    callers.tell(new ReplicaCommand.GoOnAlone(reply, surroundings.nanoTime()));
+    return result;
+  }
+
+  private CompletionStage<Members> change(List<NodeId> voters, Optional<NodeId> renewed) {
+    CompletableFuture<Members> result = new CompletableFuture<>();
+    ReplyTo reply = new MembersReply(id(), result);
+    callers.tell(new Request.Change(voters, renewed, reply, surroundings.nanoTime()));
+    return result;
+  }
+
+  @Override
+  public CompletionStage<Void> failure() {
+    return callers.failure();
+  }
+
+  /**
+   * Returns the replica, or what stands in for it, as its keeper needs it.
+   *
+   * @param behavior of each life
+   */
+  public SupervisorActor.Child part(Behavior<ReplicaCommand> behavior) {
+    return new SupervisorActor.Child() {
+      @Override
+      public String name() {
+        return "replica";
+      }
+
+      @Override
+      public ActorRef<?> start(ActorContext<?> keeper, String actorName) {
+        ActorRef<ReplicaCommand> started =
+            keeper.spawn(behavior, actorName, TroupeDispatcher.SELECTOR);
+        callers.started(started);
+        return started;
+      }
+
+      @Override
+      public void stopped() {
+        callers.stopped();
+        noLeader();
+      }
+
+      @Override
+      public void failed(String what, Throwable cause) {
+        stopped();
+        callers.failed(what, cause);
+      }
+    };
+  }
+
+  /** This node's part in the group has stopped, and another one begins at once. */
+  public void replaced() {
+    callers.replaced();
+    noLeader();
+  }
+
+  private void noLeader() {
+    synchronized (leaderWatchers) {
+      leaderChanged(new Leadership(leadership.term(), Optional.empty()));
+    }
+  }
+
+  public Callers<?, ?> callers() {
+    return callers;
+  }
+
+  private void write(C command, Consumer<Outcome<R>> done) {
+    Bytes encoded = Bytes.wrap(group.commands().encode(command));
+    admit(encoded, done, reply -> new Request.Write(encoded, reply, surroundings.nanoTime()));
+  }
+
+  private void read(Q query, long maxAgeNanos, Consumer<Outcome<R>> done) {
+    admit(
+        Bytes.EMPTY,
+        done,
+        reply -> new Request.Read(query, reply, surroundings.nanoTime(), maxAgeNanos));
+  }
+
+  private void admit(
+      Bytes command, Consumer<Outcome<R>> done, Function<ReplyTo, ReplicaCommand> request) {
+    callers
+        .admit(command, done)
+        .map(caller -> new LocalReply<>(group.id(), group.replies(), caller))
+        .ifPresent(reply -> callers.tell(request.apply(reply)));
+  }
+
+  private record Outcomes<R>() implements Callers.Outcomes<Outcome<R>> {
+    @Override
+    public Outcome<R> rejected(Outcome.Reason reason, String message) {
+      return new Outcome.Rejected<>(reason, message);
+    }
+
+    @Override
+    public Outcome<R> unknown(String message) {
+      return new Outcome.Unknown<>(message);
+    }
+  }
+}

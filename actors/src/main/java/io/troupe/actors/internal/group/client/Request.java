@@ -1,0 +1,106 @@
+package io.troupe.actors.internal.group.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.protocols.Bytes;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.RaftInput;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A request of a client, on its way to the leader. */
+public sealed interface Request extends ReplicaCommand {
+  ReplyTo replyTo();
+
+  /** Returns when it was asked, in nanoseconds of the node's monotonic clock. */
+  long askedNanos();
+
+  /** Returns the bytes that the request counts for in every queue. */
+  int sizeBytes();
+
+  /** It is in no log and never will be. */
+  @Override
+  default void giveUp(String why) {
+    replyTo().rejected(Reason.STOPPED, why, Optional.empty());
+  }
+
+  /** Have a command committed; {@code command} is encoded. */
+  record Write(Bytes command, ReplyTo replyTo, long askedNanos) implements Request {
+    @Override
+    public int sizeBytes() {
+      return command.size();
+    }
+  }
+
+  /**
+   * Have the members of the group changed. The reply is the members at the first stage of the
+   * change, encoded, once that is committed.
+   *
+   * @param renewed see {@link RaftInput.ChangeMembers}
+   */
+  record Change(List<NodeId> voters, Optional<NodeId> renewed, ReplyTo replyTo, long askedNanos)
+      implements Request {
+    public Change {
+      voters = List.copyOf(voters);
+    }
+
+    /**
+     * Reads what {@link #encoded} wrote.
+     *
+     * @throws IllegalArgumentException if it is something else
+     */
+    static Change decode(Bytes change, ReplyTo replyTo, long askedNanos) {
+      String[] words = US_ASCII.decode(change.asReadOnlyBuffer()).toString().split(" ", -1);
+      if (words.length != 2) {
+        throw new IllegalArgumentException(words.length + " words instead of 2");
+      }
+      List<NodeId> voters = nodes(words[0]);
+      return new Change(voters, nodes(words[1]).stream().findFirst(), replyTo, askedNanos);
+    }
+
+    private static List<NodeId> nodes(String names) {
+      return names.isEmpty()
+          ? List.of()
+          : Stream.of(names.split(",", -1)).map(NodeId::new).toList();
+    }
+
+    Bytes encoded() {
+      String names = voters.stream().map(NodeId::value).collect(Collectors.joining(","));
+      String text = names + " " + renewed.map(NodeId::value).orElse("");
+      return Bytes.wrap(text.getBytes(US_ASCII));
+    }
+
+    @Override
+    public int sizeBytes() {
+      return 0;
+    }
+  }
+
+  /**
+   * Say how far the group has committed, and who its members are; the reply is the members,
+   * encoded, or empty while they change. A state that holds everything up to its index answers
+   * reads that were asked before.
+   */
+  record ReadIndex(ReplyTo replyTo, long askedNanos) implements Request {
+    @Override
+    public int sizeBytes() {
+      return 0;
+    }
+  }
+
+  /**
+   * Answer a query linearizably; {@code query} is decoded.
+   *
+   * @param maxAgeNanos for how long before {@code askedNanos} writes may be missing
+   */
+  record Read(Object query, ReplyTo replyTo, long askedNanos, long maxAgeNanos) implements Request {
+    @Override
+    public int sizeBytes() {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.troupe.actors.internal.group.log;
+
+import io.troupe.actors.internal.common.JournalPlugin;
+import io.troupe.actors.internal.common.JournallingActor;
+import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.upgrade.LogWithoutMembers;
+import io.troupe.protocols.Frame;
+import io.troupe.protocols.raft.LogEvent;
+import io.troupe.protocols.raft.LogEvent.FrameAppended;
+import io.troupe.protocols.raft.LogEvent.LogCompacted;
+import io.troupe.protocols.raft.LogEvent.SnapshotInstalled;
+import io.troupe.protocols.raft.LogEvent.SuffixTruncated;
+import io.troupe.protocols.raft.PersistentState;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.persistence.RecoveryCompleted;
+
+/**
+ * The durable log of a group: an event-sourced actor whose events are {@link LogEvent}s.
+ *
+ * <p>After a compaction it deletes the events before the first frame that is kept.
+ */
+public final class LogActor {
+  private final String persistenceId;
+  private final JournalPlugin plugin;
+  private final JournalQueue queue;
+  private final LogOverflow overflow;
+  private final LogWithoutMembers upgrade;
+  private final ActorRef<ReplicaCommand> replica;
+
+  private LogActor(
+      String persistenceId,
+      JournalPlugin plugin,
+      JournalQueue queue,
+      LogOverflow overflow,
+      LogWithoutMembers upgrade,
+      ActorRef<ReplicaCommand> replica) {
+    this.persistenceId = persistenceId;
+    this.plugin = plugin;
+    this.queue = queue;
+    this.overflow = overflow;
+    this.upgrade = upgrade;
+    this.replica = replica;
+  }
+
+  /**
+   * Returns what makes the log.
+   *
+   * @param overflow takes what the memory has no room for while the log is read
+   * @param upgrade reads the events, of whichever release they are
+   */
+  public static Props props(
+      String persistenceId,
+      JournalPlugin plugin,
+      JournalQueue queue,
+      LogOverflow overflow,
+      LogWithoutMembers upgrade,
+      ActorRef<ReplicaCommand> replica) {
+    LogActor log = new LogActor(persistenceId, plugin, queue, overflow, upgrade, replica);
+    return Props.create(Persistent.class, () -> log.new Persistent())
+        .withDispatcher(TroupeDispatcher.ID);
+  }
+
+  /** Inner, because Pekko asks for its ids and configuration while it is being constructed. */
+  private final class Persistent extends JournallingActor {
+    private final ArrayDeque<Stored> frames = new ArrayDeque<>();
+    private final JournalQueue.Writer writer =
+        queue.join(() -> getSelf().tell(new Turn(), getSelf()));
+
+    /** The writes that wait for the journal; the replica bounds them. The first is in the queue. */
+    private final ArrayDeque<LogCommand.Append> held = new ArrayDeque<>();
+
+    private PersistentState recovering = new PersistentState();
+
+    @Override
+    public String persistenceId() {
+      return persistenceId;
+    }
+
+    @Override
+    protected JournalPlugin plugin() {
+      return plugin;
+    }
+
+    @Override
+    public Receive createReceiveRecover() {
+      return receiveBuilder()
+          .match(
+              LogEvent.class,
+              event -> {
+                upgrade.apply(event, recovering);
+                place(event, lastSequenceNr());
+                if (event instanceof FrameAppended appended) {
+                  overflow.grown(recovering.log(), appended.frame().sizeBytes(), Runnable::run);
+                }
+              })
+          .match(
+              RecoveryCompleted.class,
+              done -> {
+                replica.tell(new ReplicaCommand.LogRecovered(recovering));
+                recovering = new PersistentState(); // it is the replica's now
+              })
+          .build();
+    }
+
+    @Override
+    protected void onMessage(Object message) {
+      if (message instanceof Turn) {
+        append(held.remove());
+        appendHeld();
+      } else {
+        held.add((LogCommand.Append) message);
+        if (held.size() == 1) {
+          appendHeld();
+        }
+      }
+    }
+
+    private void appendHeld() {
+      while (!held.isEmpty() && writer.begin(bytesOf(held.element()))) {
+        append(held.remove());
+      }
+    }
+
+    @Override
+    public void postStop() throws Exception {
+      writer.leave();
+      super.postStop();
+    }
+
+    private void append(LogCommand.Append command) {
+      List<LogEvent> events = command.events();
+      LogEvent last = events.get(events.size() - 1);
+      persistAllAsync(
+          events,
+          event -> {
+            place(event, lastSequenceNr());
+            if (event == last) {
+              writer.end(bytesOf(command));
+              replica.tell(new ReplicaCommand.LogPersisted(command.write()));
+            }
+          });
+    }
+
+    /** Keeps count of where the frames lie in the journal, to know what a compaction frees. */
+    private void place(LogEvent event, long sequenceNr) {
+      if (event instanceof FrameAppended appended) {
+        Frame frame = appended.frame();
+        frames.add(new Stored(frame.firstIndex(), frame.lastIndex(), sequenceNr));
+      } else if (event instanceof SuffixTruncated truncated) {
+        while (!frames.isEmpty() && frames.getLast().firstIndex >= truncated.fromIndex()) {
+          frames.removeLast();
+        }
+      } else if (event instanceof LogCompacted compacted) {
+        while (!frames.isEmpty() && frames.element().lastIndex <= compacted.start().index()) {
+          frames.remove();
+        }
+        free(frames.isEmpty() ? sequenceNr : frames.element().sequenceNr);
+      } else if (event instanceof SnapshotInstalled) {
+        frames.clear();
+        free(sequenceNr);
+      }
+    }
+
+    /** Deletes the events before {@code first}, which nobody needs any more. */
+    private void free(long first) {
+      if (recoveryFinished()) {
+        deleteEventsBefore(first);
+      }
+    }
+
+    @Override
+    protected void fail(String what, Throwable cause, boolean isFinal) {
+      replica.tell(new ReplicaCommand.Failed(what, cause, isFinal));
+    }
+  }
+
+  private static long bytesOf(LogCommand.Append command) {
+    long bytes = 0;
+    for (LogEvent event : command.events()) {
+      bytes += JournalQueue.EVENT_BYTES;
+      bytes += event instanceof FrameAppended appended ? appended.frame().sizeBytes() : 0;
+    }
+    return bytes;
+  }
+
+  /** The journal has room for the first write that waits. */
+  private record Turn() {}
+
+  private record Stored(long firstIndex, long lastIndex, long sequenceNr) {}
+}

@@ -1,0 +1,347 @@
+package io.troupe.actors.internal.group.snapshot;
+
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.log.LogOverflow;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.persistence.CorruptFileException;
+import io.troupe.persistence.DurableFile;
+import io.troupe.persistence.DurableFileWriter;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.LogPosition;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Output;
+import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.SnapshotFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a group's snapshot files: writes and reads them, sends them to followers chunk by chunk and
+ * receives the leader's. Blocks on files, so it runs on {@code troupe.io-dispatcher}.
+ */
+public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotActor.class);
+
+  /** A snapshot of which nothing was sent for so long is not needed any more. */
+  private static final Duration IDLE = Duration.ofSeconds(30);
+
+  /**
+   * The setup of a snapshot actor.
+   *
+   * @param chunkBytes of a snapshot in one message
+   * @param windowBytes of a snapshot on their way to one follower
+   * @param budget for all snapshots that this node sends
+   * @param overflow what is in it is forgotten when the log is compacted
+   */
+  public record Setup(
+      GroupId group,
+      Path directory,
+      int chunkBytes,
+      long windowBytes,
+      ByteBudget budget,
+      LogOverflow overflow,
+      ActorRef<ReplicaCommand> replica) {}
+
+  private final Setup setup;
+  private final SnapshotFiles files;
+  private final Map<NodeId, OutgoingSnapshot> outgoing = new HashMap<>();
+  private @Nullable IncomingSnapshot incoming;
+  private @Nullable ActorRef<MachineCommand> machineOnDisk;
+  private final Map<LogPosition, FrozenSnapshot> frozen = new HashMap<>();
+  private boolean isFreezing;
+  private boolean isWatching;
+
+  private SnapshotActor(ActorContext<SnapshotCommand> context, Setup setup) {
+    super(context);
+    this.setup = setup;
+    this.files = new SnapshotFiles(setup.directory());
+  }
+
+  /** Makes the actor for a directory that is prepared. */
+  public static Behavior<SnapshotCommand> create(Setup setup) {
+    return Behaviors.setup(context -> new SnapshotActor(context, setup));
+  }
+
+  /** Makes an actor that prepares the directory, tells the replica, and stops. */
+  public static Behavior<Void> prepare(Setup setup) {
+    return Behaviors.setup(
+        context -> {
+          try {
+            SnapshotFiles files = new SnapshotFiles(setup.directory());
+            files.prepare();
+            setup
+                .replica()
+                .tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes(), files.positions()));
+          } catch (IOException | RuntimeException failed) {
+            String what = setup.directory() + " cannot be used for snapshots";
+            setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
+          }
+          return Behaviors.stopped();
+        });
+  }
+
+  @Override
+  public Receive<SnapshotCommand> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(SnapshotCommand.Save.class, this::onSave)
+        .onMessage(SnapshotCommand.OnDisk.class, this::onOnDisk)
+        .onMessage(SnapshotCommand.Frozen.class, this::onFrozen)
+        .onMessage(SnapshotCommand.CloseIdle.class, idle -> onCloseIdle())
+        .onMessage(SnapshotCommand.SendChunk.class, this::onSendChunk)
+        .onMessage(SnapshotCommand.StoreChunk.class, this::onStoreChunk)
+        .onMessage(SnapshotCommand.Restore.class, this::onRestore)
+        .onMessage(SnapshotCommand.Prune.class, this::onPrune)
+        .onSignal(PostStop.class, signal -> onStop())
+        .build();
+  }
+
+  private Behavior<SnapshotCommand> onSave(SnapshotCommand.Save command) {
+    LogPosition position = command.position();
+    try {
+      long bytes = files.write(position, command.writer()::writeTo);
+      tell(new RaftInput.SnapshotTaken(position, bytes));
+    } catch (OutOfMemoryError memory) {
+      throw memory;
+    } catch (IOException | RuntimeException | Error failed) {
+      LOG.error(
+          "group {}: the snapshot at {} could not be written to {}; the log grows until one can",
+          setup.group(),
+          position,
+          files.path(position),
+          failed);
+      tell(new RaftInput.SnapshotFailed());
+    }
+    return this;
+  }
+
+  private Behavior<SnapshotCommand> onOnDisk(SnapshotCommand.OnDisk command) {
+    machineOnDisk = command.machine();
+    return this;
+  }
+
+  /** The leader asks for the first chunk again before long, and finds the state. */
+  private Behavior<SnapshotCommand> onFrozen(SnapshotCommand.Frozen command) {
+    isFreezing = false;
+    try {
+      frozen.put(command.position(), new FrozenSnapshot(command.position(), command.state()));
+      watch();
+    } catch (OutOfMemoryError memory) {
+      throw memory;
+    } catch (IOException | RuntimeException | Error failed) {
+      LOG.error(
+          "group {}: the state cannot be read, and so not be sent to another replica",
+          setup.group(),
+          failed);
+      command.state().close();
+    }
+    return this;
+  }
+
+  /** Closes what was not sent since the last time, and looks again as long as anything is open. */
+  private Behavior<SnapshotCommand> onCloseIdle() {
+    List<Closeable> idle = new ArrayList<>();
+    outgoing.values().removeIf(sent -> sent.isIdle() && idle.add(sent));
+    frozen.values().removeIf(state -> state.isIdle() && idle.add(state));
+    idle.forEach(this::close);
+    isWatching = false;
+    watch();
+    return this;
+  }
+
+  private void watch() {
+    if (!isWatching && !(outgoing.isEmpty() && frozen.isEmpty())) {
+      isWatching = true;
+      getContext().scheduleOnce(IDLE, getContext().getSelf(), new SnapshotCommand.CloseIdle());
+    }
+  }
+
+  private void onMissing(Output.SendSnapshotChunk wanted) {
+    if (machineOnDisk == null) {
+      tell(new RaftInput.SnapshotUnavailable(wanted.to(), wanted.position()));
+    } else if (!isFreezing) {
+      isFreezing = true;
+      machineOnDisk.tell(new MachineCommand.Freeze(wanted.position()));
+    }
+  }
+
+  private Behavior<SnapshotCommand> onSendChunk(SnapshotCommand.SendChunk command) {
+    Output.SendSnapshotChunk wanted = command.chunk();
+    try {
+      outgoing(wanted)
+          .send(
+              wanted,
+              setup.chunkBytes(),
+              setup.windowBytes(),
+              chunk -> setup.replica().tell(new ReplicaCommand.ChunkRead(wanted.to(), chunk)));
+    } catch (NoSuchFileException gone) {
+      onMissing(wanted);
+    } catch (IOException failed) {
+      LOG.error(
+          "group {}: the snapshot at {} cannot be read for {}; another is taken once more has been"
+              + " committed",
+          setup.group(),
+          wanted.position(),
+          wanted.to(),
+          failed);
+      tell(new RaftInput.SnapshotUnavailable(wanted.to(), wanted.position()));
+    }
+    return this;
+  }
+
+  private Behavior<SnapshotCommand> onStoreChunk(SnapshotCommand.StoreChunk command) {
+    SnapshotFile file = command.chunk().file();
+    try {
+      boolean complete = files.exists(file.position()) || keep(command.chunk());
+      long kept = complete ? file.lengthBytes() : keptOf(file);
+      tell(new RaftInput.SnapshotChunkStored(file, kept, complete));
+    } catch (CorruptFileException altered) {
+      LOG.error(
+          "group {}: the leader's snapshot at {} was altered on its way and is asked for again: {}",
+          setup.group(),
+          file.position(),
+          altered.getMessage());
+      endIncoming();
+      tell(new RaftInput.SnapshotChunkStored(file, 0, false));
+    } catch (IOException failed) {
+      LOG.error(
+          "group {}: the leader's snapshot at {} could not be written to {}",
+          setup.group(),
+          file.position(),
+          files.path(file.position()),
+          failed);
+      endIncoming();
+    }
+    return this;
+  }
+
+  private Behavior<SnapshotCommand> onRestore(SnapshotCommand.Restore command) {
+    LogPosition position = command.position();
+    DurableFile opened;
+    try {
+      opened = files.open(position);
+    } catch (CorruptFileException | NoSuchFileException lasting) {
+      if (machineOnDisk == null) {
+        command.replyTo().tell(new MachineCommand.RestoreFailed(position, lasting));
+      } else {
+        askAgain(files.path(position), lasting);
+      }
+      return this;
+    } catch (IOException failed) {
+      String what = files.path(position) + " cannot be read now";
+      setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
+      return this;
+    }
+    try (DurableFile file = opened) {
+      command.machine().restore(files.machineState(file, position));
+      command.replyTo().tell(new MachineCommand.Restored(position));
+    } catch (OutOfMemoryError memory) {
+      throw memory;
+    } catch (IOException | RuntimeException | Error failed) {
+      command.replyTo().tell(new MachineCommand.RestoreFailed(position, failed));
+    }
+    return this;
+  }
+
+  /** The snapshot of a state on disk came from a leader: the next start asks for another. */
+  private void askAgain(Path snapshot, IOException damage) {
+    try {
+      DurableFile.delete(snapshot);
+    } catch (IOException failed) {
+      damage.addSuppressed(failed);
+    }
+    setup.replica().tell(new ReplicaCommand.Failed(snapshot + " is damaged", damage, false));
+  }
+
+  private Behavior<SnapshotCommand> onPrune(SnapshotCommand.Prune command) {
+    try {
+      setup.overflow().forgetUpTo(command.start());
+      files.deleteBefore(command.snapshot());
+    } catch (IOException failed) {
+      LOG.warn(
+          "group {}: an old snapshot could not be deleted: {}", setup.group(), failed.toString());
+    }
+    return this;
+  }
+
+  private Behavior<SnapshotCommand> onStop() {
+    outgoing.values().forEach(this::close);
+    frozen.values().forEach(this::close);
+    endIncoming();
+    return this;
+  }
+
+  private OutgoingSnapshot outgoing(Output.SendSnapshotChunk wanted) throws IOException {
+    OutgoingSnapshot open = outgoing.get(wanted.to());
+    if (open == null || !open.serves(wanted)) {
+      if (open != null) {
+        outgoing.remove(wanted.to());
+        close(open);
+      }
+      open = new OutgoingSnapshot(wanted.position(), source(wanted.position()), setup.budget());
+      outgoing.put(wanted.to(), open);
+      watch();
+    }
+    return open;
+  }
+
+  private SnapshotSource source(LogPosition position) throws IOException {
+    Optional<FrozenSnapshot> state = Optional.ofNullable(frozen.get(position));
+    return state.isPresent() ? state.get().newSource() : SnapshotSource.of(files.open(position));
+  }
+
+  /** Returns whether the leader's snapshot is complete now. */
+  private boolean keep(Output.StoreSnapshotChunk chunk) throws IOException {
+    if (chunk.offset() == 0 && keptOf(chunk.file()) == 0) {
+      endIncoming();
+      DurableFileWriter writer = files.create(chunk.file().position());
+      incoming = new IncomingSnapshot(chunk.file(), writer);
+    }
+    boolean complete = incoming != null && incoming.keep(chunk);
+    if (complete) {
+      endIncoming();
+    }
+    return complete;
+  }
+
+  private long keptOf(SnapshotFile file) {
+    return incoming == null ? 0 : incoming.keptOf(file);
+  }
+
+  private void endIncoming() {
+    if (incoming != null) {
+      close(incoming);
+      incoming = null;
+    }
+  }
+
+  private void close(Closeable file) {
+    try {
+      file.close();
+    } catch (IOException failed) {
+      LOG.warn("group {}: {}", setup.group(), failed.toString());
+    }
+  }
+
+  private void tell(RaftInput input) {
+    setup.replica().tell(new ReplicaCommand.Happened(input));
+  }
+}

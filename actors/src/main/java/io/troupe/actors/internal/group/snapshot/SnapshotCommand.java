@@ -1,0 +1,54 @@
+package io.troupe.actors.internal.group.snapshot;
+
+import io.troupe.actors.FrozenState;
+import io.troupe.actors.SnapshotWriter;
+import io.troupe.actors.StateMachine;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.protocols.LogPosition;
+import io.troupe.protocols.raft.Output;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.LoggerFactory;
+
+/** The messages to the keeper of a group's snapshot files. The replica passes them on. */
+public sealed interface SnapshotCommand extends ReplicaCommand {
+  /** Write a snapshot of the state after {@code position}. */
+  record Save(LogPosition position, SnapshotWriter writer) implements SnapshotCommand {}
+
+  /** The state is on disk: {@code machine} freezes it when another replica needs it. */
+  record OnDisk(ActorRef<MachineCommand> machine) implements SnapshotCommand {}
+
+  /** A state on disk, to be sent as the snapshot at {@code position}. */
+  record Frozen(LogPosition position, FrozenState state) implements SnapshotCommand {
+    @Override
+    public void giveUp(String why) {
+      try {
+        state.close();
+      } catch (RuntimeException failed) {
+        LoggerFactory.getLogger(Frozen.class).warn("a frozen state could not be closed", failed);
+      }
+    }
+  }
+
+  /** Time has passed: let go of snapshots that are not sent any more. */
+  record CloseIdle() implements SnapshotCommand {}
+
+  /** Send a chunk to a follower. */
+  record SendChunk(Output.SendSnapshotChunk chunk) implements SnapshotCommand {}
+
+  /** Keep a chunk that the leader sent. */
+  record StoreChunk(Output.StoreSnapshotChunk chunk) implements SnapshotCommand {}
+
+  /** Have {@code machine} read the snapshot at {@code position}. */
+  record Restore(
+      LogPosition position, StateMachine<?, ?, ?> machine, ActorRef<MachineCommand> replyTo)
+      implements SnapshotCommand {}
+
+  /**
+   * Deletes what the journal does not refer to any more.
+   *
+   * @param snapshot the index of the snapshot that it refers to
+   * @param start the index after which the log begins
+   */
+  record Prune(long snapshot, long start) implements SnapshotCommand {}
+}

@@ -1,0 +1,75 @@
+package io.troupe.actors.internal.group.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.protocols.LogPosition;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.Output.SendSnapshotChunk;
+import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The snapshots that a node sends share a budget, here of 16 chunks. */
+class OutgoingSnapshotTest {
+  private static final NodeId PEER = new NodeId("peer");
+  private static final LogPosition POSITION = new LogPosition(5, 2);
+  private static final int CHUNK_BYTES = 64;
+  private static final int WINDOW_BYTES = 50 * CHUNK_BYTES;
+
+  private final ByteBudget budget = new ByteBudget(16 * CHUNK_BYTES);
+
+  @Test
+  void transfers_stay_within_the_budget_and_each_has_a_chunk_beside_it() throws IOException {
+    List<Integer> chunks = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      chunks.add(send(begin(), 0));
+    }
+
+    assertThat(chunks).containsExactly(9, 5, 3, 2, 1, 1);
+  }
+
+  @Test
+  void a_transfer_that_came_late_gets_its_share_as_the_first_goes_on() throws IOException {
+    OutgoingSnapshot first = begin();
+    OutgoingSnapshot second = begin();
+    int ofFirst = send(first, 0);
+    int ofSecond = send(second, 0);
+
+    assertThat(List.of(send(first, ofFirst), send(second, ofSecond))).containsExactly(7, 6);
+  }
+
+  @Test
+  void chunks_that_may_be_lost_count_until_the_transfer_ends() throws IOException {
+    OutgoingSnapshot slow = begin();
+    send(slow, 0);
+    assertThat(send(slow, 0)).isOne();
+    try (OutgoingSnapshot beside = begin()) {
+      assertThat(send(beside, 0)).isEqualTo(5);
+    }
+
+    slow.close();
+
+    assertThat(send(begin(), 0)).isEqualTo(9);
+  }
+
+  private OutgoingSnapshot begin() throws IOException {
+    FrozenSnapshot state =
+        new FrozenSnapshot(POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]));
+    return new OutgoingSnapshot(POSITION, state.newSource(), budget);
+  }
+
+  /** Returns how many chunks are sent to a follower that holds so many. */
+  private static int send(OutgoingSnapshot transfer, long heldChunks) throws IOException {
+    List<InstallSnapshot> sent = new ArrayList<>();
+    SendSnapshotChunk wanted =
+        new SendSnapshotChunk(
+            PEER, 2, POSITION, Members.of(List.of(PEER)), heldChunks * CHUNK_BYTES, 0);
+    transfer.send(wanted, CHUNK_BYTES, WINDOW_BYTES, sent::add);
+    return sent.size();
+  }
+}

@@ -1,0 +1,233 @@
+package io.troupe.actors.internal.group.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.log.LogMemory;
+import io.troupe.actors.internal.group.log.LogOverflow;
+import io.troupe.persistence.DurableFile;
+import io.troupe.protocols.Bytes;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.LogPosition;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.Output;
+import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RaftInput.SnapshotChunkStored;
+import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SnapshotActorTest {
+  private static final NodeId PEER = new NodeId("peer");
+  private static final LogPosition POSITION = new LogPosition(5, 2);
+  private static final Members MEMBERS = Members.of(List.of(PEER));
+  private static final int CHUNK_BYTES = 64;
+
+  private final ByteBudget budget = new ByteBudget(8 * CHUNK_BYTES);
+  private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
+  private final TestProbe<ReplicaCommand> replica = kit.createTestProbe(ReplicaCommand.class);
+
+  @TempDir Path directory;
+
+  @AfterEach
+  void shutDown() {
+    kit.shutdownTestKit();
+  }
+
+  @Test
+  void a_chunk_of_the_snapshot_is_sent() {
+    ActorRef<SnapshotCommand> snapshots = withSnapshot();
+
+    snapshots.tell(wanted());
+
+    ReplicaCommand.ChunkRead read = replica.expectMessageClass(ReplicaCommand.ChunkRead.class);
+    assertThat(read.to()).isEqualTo(PEER);
+    assertThat(read.message().file().position()).isEqualTo(POSITION);
+  }
+
+  @Test
+  void several_chunks_are_under_way_and_only_one_after_a_loss() {
+    ActorRef<SnapshotCommand> snapshots = spawn("", 3 * CHUNK_BYTES);
+    save(snapshots, "state".repeat(100));
+
+    assertThat(offsetsSent(snapshots, 0, 3)).containsExactly(0L, 64L, 128L);
+    assertThat(offsetsSent(snapshots, 64, 1)).containsExactly(192L);
+    assertThat(offsetsSent(snapshots, 64, 1)).containsExactly(64L);
+    assertThat(offsetsSent(snapshots, 128, 3)).containsExactly(128L, 192L, 256L);
+    replica.expectNoMessage(Duration.ZERO);
+  }
+
+  private List<Long> offsetsSent(ActorRef<SnapshotCommand> snapshots, long held, int chunks) {
+    snapshots.tell(
+        new SnapshotCommand.SendChunk(
+            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, held, 0)));
+    return Stream.generate(() -> replica.expectMessageClass(ReplicaCommand.ChunkRead.class))
+        .limit(chunks)
+        .map(read -> read.message().offset())
+        .toList();
+  }
+
+  @Test
+  void a_snapshot_that_was_damaged_is_unavailable_as_one_that_is_gone() throws IOException {
+    ActorRef<SnapshotCommand> snapshots = withSnapshot();
+    damage("");
+
+    snapshots.tell(wanted());
+
+    replica.expectMessage(
+        new ReplicaCommand.Happened(new RaftInput.SnapshotUnavailable(PEER, POSITION)));
+  }
+
+  @Test
+  void r37_a_leader_with_other_bytes_of_an_equal_state_begins_the_transfer_anew()
+      throws IOException {
+    ActorRef<SnapshotCommand> first = withSnapshot("first", "abc".repeat(50));
+    ActorRef<SnapshotCommand> second = withSnapshot("second", "cba".repeat(50));
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    store(follower, read(first, 0));
+
+    receive(follower, second);
+
+    assertThat(snapshotIn("follower")).isEqualTo(snapshotIn("second"));
+  }
+
+  @Test
+  void r37_a_leader_whose_file_is_shorter_than_what_the_last_one_sent_is_heard()
+      throws IOException {
+    ActorRef<SnapshotCommand> first = withSnapshot("first", "abc".repeat(50));
+    ActorRef<SnapshotCommand> second = withSnapshot("second", "cba");
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    store(follower, read(first, 0));
+
+    receive(follower, second);
+
+    assertThat(snapshotIn("follower")).isEqualTo(snapshotIn("second"));
+  }
+
+  @Test
+  void r37_late_chunks_of_another_file_change_nothing() throws IOException {
+    ActorRef<SnapshotCommand> first = withSnapshot("first", "abc".repeat(50));
+    ActorRef<SnapshotCommand> second = withSnapshot("second", "cba".repeat(50));
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    store(follower, read(second, 0));
+
+    SnapshotChunkStored late = store(follower, read(first, CHUNK_BYTES));
+    SnapshotChunkStored repeated = store(follower, read(second, 0));
+
+    assertThat(late.nextOffset()).isZero();
+    assertThat(repeated.nextOffset()).isEqualTo(CHUNK_BYTES);
+  }
+
+  @Test
+  void a_file_that_is_damaged_while_it_is_sent_is_refused_and_then_unavailable()
+      throws IOException {
+    ActorRef<SnapshotCommand> leader = withSnapshot("leader", "a state");
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    InstallSnapshot whole = read(leader, 0);
+    damage("leader");
+
+    InstallSnapshot altered =
+        new InstallSnapshot(2, whole.file(), 0, Bytes.wrap(new byte[whole.chunk().size()]), 0);
+    SnapshotChunkStored refused = store(follower, altered);
+    leader.tell(wanted());
+
+    assertThat(refused).isEqualTo(new SnapshotChunkStored(whole.file(), 0, false));
+    replica.expectMessage(
+        new ReplicaCommand.Happened(new RaftInput.SnapshotUnavailable(PEER, POSITION)));
+  }
+
+  private void damage(String node) throws IOException {
+    byte[] bytes = Files.readAllBytes(fileOf(node));
+    bytes[3] ^= 1;
+    Files.write(fileOf(node), bytes);
+  }
+
+  private ActorRef<SnapshotCommand> withSnapshot() {
+    return withSnapshot("", "the state".repeat(10));
+  }
+
+  private ActorRef<SnapshotCommand> withSnapshot(String node, String state) {
+    ActorRef<SnapshotCommand> snapshots = spawn(node);
+    save(snapshots, state);
+    return snapshots;
+  }
+
+  private void save(ActorRef<SnapshotCommand> snapshots, String state) {
+    snapshots.tell(new SnapshotCommand.Save(POSITION, out -> out.write(state.getBytes(UTF_8))));
+    ReplicaCommand.Happened taken = replica.expectMessageClass(ReplicaCommand.Happened.class);
+    assertThat(taken.input())
+        .isInstanceOfSatisfying(
+            RaftInput.SnapshotTaken.class,
+            snapshot -> assertThat(snapshot.position()).isEqualTo(POSITION));
+  }
+
+  private ActorRef<SnapshotCommand> spawn(String node) {
+    return spawn(node, 1);
+  }
+
+  private ActorRef<SnapshotCommand> spawn(String node, long windowBytes) {
+    SnapshotActor.Setup setup =
+        new SnapshotActor.Setup(
+            new GroupId("ledger"),
+            directory.resolve(node),
+            CHUNK_BYTES,
+            windowBytes,
+            budget,
+            new LogOverflow(
+                new GroupId("ledger"), directory.resolve(node), new LogMemory(Long.MAX_VALUE), 1),
+            replica.getRef());
+    kit.spawn(SnapshotActor.prepare(setup));
+    replica.expectMessageClass(ReplicaCommand.SnapshotsOpened.class);
+    return kit.spawn(SnapshotActor.create(setup));
+  }
+
+  private String snapshotIn(String node) throws IOException {
+    return new String(DurableFile.readAll(fileOf(node)), ISO_8859_1);
+  }
+
+  private Path fileOf(String node) {
+    return new SnapshotFiles(directory.resolve(node)).path(POSITION);
+  }
+
+  /** Has {@code from} send its snapshot as a leader does: from where the follower says. */
+  private void receive(ActorRef<SnapshotCommand> follower, ActorRef<SnapshotCommand> from) {
+    SnapshotChunkStored stored = store(follower, read(from, 0));
+    while (!stored.complete()) {
+      stored = store(follower, read(from, stored.nextOffset()));
+    }
+  }
+
+  private InstallSnapshot read(ActorRef<SnapshotCommand> leader, long offset) {
+    leader.tell(
+        new SnapshotCommand.SendChunk(
+            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, offset, 0)));
+    return replica.expectMessageClass(ReplicaCommand.ChunkRead.class).message();
+  }
+
+  private SnapshotChunkStored store(ActorRef<SnapshotCommand> follower, InstallSnapshot chunk) {
+    follower.tell(
+        new SnapshotCommand.StoreChunk(
+            new Output.StoreSnapshotChunk(chunk.file(), chunk.offset(), chunk.chunk())));
+    return (SnapshotChunkStored) replica.expectMessageClass(ReplicaCommand.Happened.class).input();
+  }
+
+  private static SnapshotCommand wanted() {
+    return new SnapshotCommand.SendChunk(
+        new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, 0, 0));
+  }
+}
