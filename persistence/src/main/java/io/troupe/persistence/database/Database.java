@@ -310,10 +310,11 @@ public final class Database implements AutoCloseable {
     } catch (JournalException e) {
       throw e;
     } catch (RuntimeException e) {
-      if (EngineErrors.isOfDisk(e)) {
+      String culprit = culprit();
+      if (culprit.isEmpty() && EngineErrors.isOfDisk(e)) {
         throw new JournalException.Unavailable(path + " cannot be read now (" + e + ")", e);
       }
-      throw JournalDamage.in(path, "cannot be read (" + e + ")" + culprit());
+      throw JournalDamage.in(path, "cannot be read (" + e + ")" + culprit);
     }
   }
 

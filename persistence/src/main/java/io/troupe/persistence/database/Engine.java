@@ -17,7 +17,8 @@ enum Engine {
   NATIVE {
     @Override
     Leveldb open(Path directory, DatabaseOptions options) throws IOException {
-      return NativeLeveldb.open(directory, options);
+      return new VerifiedIndexes(
+          NativeLeveldb.open(directory, options), directory, System::nanoTime);
     }
   },
 

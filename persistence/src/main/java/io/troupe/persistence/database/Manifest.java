@@ -87,13 +87,20 @@ public final class Manifest {
    *
    * @param firstKey as it stands in the table, with the number that LevelDB gave to its write. So
    *     no two tables begin with the same
+   * @param lastKey likewise
    */
-  public record Table(long bytes, ByteBuffer firstKey) {
-    /** Returns whether its first key lies in a range. LevelDB appends eight bytes to each key. */
+  public record Table(int level, long bytes, ByteBuffer firstKey, ByteBuffer lastKey) {
+    /** Returns whether its first key lies in a range. */
     boolean beginsBetween(byte[] from, byte[] to) {
-      byte[] key = new byte[firstKey.remaining() - Long.BYTES];
-      firstKey.get(0, key);
+      byte[] key = asWritten(firstKey);
       return Arrays.compareUnsigned(from, key) <= 0 && Arrays.compareUnsigned(key, to) <= 0;
+    }
+
+    /** Returns a key without the eight bytes that LevelDB appends to it. */
+    static byte[] asWritten(ByteBuffer stored) {
+      byte[] key = new byte[stored.remaining() - Long.BYTES];
+      stored.get(0, key);
+      return key;
     }
   }
 
@@ -166,10 +173,12 @@ public final class Manifest {
           tables.remove(Varints.get(in));
         }
         case 7 -> { // new table
-          Varints.get(in);
+          int level = (int) Varints.get(in);
           long number = Varints.get(in);
-          tables.put(number, new Table(Varints.get(in), ByteBuffer.wrap(Varints.getSized(in))));
-          skipBytes(in); // last key
+          long bytes = Varints.get(in);
+          ByteBuffer firstKey = ByteBuffer.wrap(Varints.getSized(in));
+          tables.put(
+              number, new Table(level, bytes, firstKey, ByteBuffer.wrap(Varints.getSized(in))));
         }
         case 9 -> previousLogNumber = Varints.get(in);
         default -> throw new IllegalArgumentException("unknown tag " + tag);

@@ -1,0 +1,198 @@
+package io.troupe.persistence.database;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.engine.Leveldb;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies the indexes of the tables that native LevelDB reads. LevelDB uses an index straight from
+ * the mapped file, without its checksum. If the disk has altered it, keys read as absent or old, or
+ * the process crashes.
+ *
+ * <p>An index is trusted for {@link #TRUSTED_FOR} after it was verified, and a new table until the
+ * tables are listed again. Both are in the page cache for that long, where the disk cannot alter
+ * them.
+ *
+ * <p>Threads: any.
+ */
+final class VerifiedIndexes implements Leveldb {
+  private static final Logger LOG = LoggerFactory.getLogger(VerifiedIndexes.class);
+
+  static final Duration TRUSTED_FOR = Duration.ofMillis(100);
+
+  /** The bounds of the pause between two listings of the tables. */
+  static final Duration MIN_LISTING_PAUSE = Duration.ofSeconds(1);
+
+  private static final Duration MAX_LISTING_PAUSE = Duration.ofSeconds(10);
+
+  /**
+   * A manifest grows while the database is open. The pause grows too, so that reading it takes this
+   * share of the time.
+   */
+  private static final int LISTING_PERCENT = 1;
+
+  private final Leveldb db;
+  private final Path directory;
+  private final LongSupplier clock;
+
+  /** The time at which each table was verified last; emptied by each listing. */
+  private final Map<Path, Long> verifiedNanos = new ConcurrentHashMap<>();
+
+  private final ReentrantLock listing = new ReentrantLock();
+  private volatile TablesByKey tables = TablesByKey.NONE;
+  private volatile long nextListingNanos;
+
+  VerifiedIndexes(Leveldb db, Path directory, LongSupplier clock) {
+    this.db = db;
+    this.directory = directory;
+    this.clock = clock;
+    this.nextListingNanos = clock.getAsLong();
+  }
+
+  @Override
+  public byte @Nullable [] get(byte[] key) {
+    tables().forEachWith(key, this::verify);
+    return db.get(key);
+  }
+
+  @Override
+  public Entries entries() {
+    TablesByKey now = tables();
+    return new VerifiedEntries(db.entries(), now);
+  }
+
+  /** Verifies the tables of all keys that it has passed, before it returns an entry. */
+  private final class VerifiedEntries implements Entries {
+    private final Entries entries;
+    private final TablesByKey atCreation;
+    private byte[] position = {};
+
+    /** No further table is met before this key; null if none is. */
+    private byte @Nullable [] nextTable = {};
+
+    private long checkedNanos;
+
+    VerifiedEntries(Entries entries, TablesByKey atCreation) {
+      this.entries = entries;
+      this.atCreation = atCreation;
+    }
+
+    @Override
+    public void seek(byte[] key) {
+      position = key;
+      verifyUpTo(key);
+      entries.seek(key);
+    }
+
+    @Override
+    public Map.@Nullable Entry<byte[], byte[]> next() {
+      Map.Entry<byte[], byte[]> entry = entries.next();
+      if (entry == null) {
+        atCreation.forEachBetween(position, null, VerifiedIndexes.this::verify);
+        return null;
+      }
+      byte[] key = entry.getKey();
+      boolean meetsTable = nextTable != null && Arrays.compareUnsigned(nextTable, key) <= 0;
+      if (meetsTable || !isRecent(checkedNanos)) {
+        verifyUpTo(key);
+      }
+      position = key;
+      return entry;
+    }
+
+    private void verifyUpTo(byte[] key) {
+      checkedNanos = clock.getAsLong();
+      nextTable = atCreation.forEachBetween(position, key, VerifiedIndexes.this::verify);
+    }
+
+    @Override
+    public void close() {
+      entries.close();
+    }
+  }
+
+  private void verify(TablesByKey.Table table) {
+    Long last = verifiedNanos.get(table.file());
+    if (last != null && isRecent(last)) {
+      return;
+    }
+    long now = clock.getAsLong();
+    try {
+      if (!TableFile.hasIntactIndex(table.file(), table.bytes())) {
+        throw JournalDamage.of(table.file(), "is damaged");
+      }
+    } catch (NoSuchFileException merged) {
+      LOG.trace("LevelDB has merged {} into other tables", table.file());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    verifiedNanos.put(table.file(), now);
+  }
+
+  private boolean isRecent(long nanos) {
+    return clock.getAsLong() - nanos < TRUSTED_FOR.toNanos();
+  }
+
+  /** Others wait for a listing, as the tables that it finds may have been written long ago. */
+  private TablesByKey tables() {
+    if (clock.getAsLong() - nextListingNanos >= 0) {
+      listing.lock();
+      try {
+        long begin = clock.getAsLong();
+        if (begin - nextListingNanos >= 0) {
+          list();
+          long pause = (clock.getAsLong() - begin) * 100 / LISTING_PERCENT;
+          nextListingNanos =
+              begin
+                  + Math.max(
+                      MIN_LISTING_PAUSE.toNanos(), Math.min(pause, MAX_LISTING_PAUSE.toNanos()));
+        }
+      } finally {
+        listing.unlock();
+      }
+    }
+    return tables;
+  }
+
+  private void list() {
+    try {
+      tables = TablesByKey.of(directory);
+      verifiedNanos.clear();
+    } catch (IOException | JournalException failed) { // LevelDB may be writing the manifest
+      LOG.debug("The tables in {} could not be listed", directory, failed);
+    }
+  }
+
+  @Override
+  public void write(Consumer<Batch> changes) {
+    db.write(changes);
+  }
+
+  @Override
+  public void compact(byte[] from, byte[] to) {
+    db.compact(from, to);
+  }
+
+  @Override
+  public int newTables() {
+    return db.newTables();
+  }
+
+  @Override
+  public void close() {
+    db.close();
+  }
+}
