@@ -1,6 +1,6 @@
 package io.troupe.actors.internal.group.machine;
 
-import io.troupe.actors.internal.common.BlockedThreads;
+import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.protocols.GroupId;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -1,6 +1,7 @@
-package io.troupe.actors.internal.common;
+package io.troupe.actors.spi;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 
 /**
- * Keeps the dispatcher of consensus going while state machines block its threads. If a thread is
- * found in the same call twice in a row, and tasks are waiting, an extra thread runs these tasks
- * until the call has returned. A quick call only counts itself, whereas {@link
- * ForkJoinPool#managedBlock} would wake a thread for each one. Thread-safe.
+ * Keeps a fork-join dispatcher going while state machines or serializers block its threads. If a
+ * thread is found in the same call twice in a row, and tasks are waiting, an extra thread runs
+ * these tasks until the call has returned. A quick call only counts itself, whereas {@link
+ * ForkJoinPool#managedBlock} would wake a thread for each one. Applications do not need this class.
+ * Thread-safe.
  */
 public final class BlockedThreads implements Extension {
   /** The time between two looks at the threads. Others wait twice as long at most. */
@@ -28,7 +30,10 @@ public final class BlockedThreads implements Extension {
   /** An idle extra thread checks so often whether it is still needed. */
   private static final long IDLE_MILLIS = 100;
 
+  /** For each dispatcher, so that the calls on one cannot use up the threads of another. */
   private static final int MAX_EXTRA_THREADS = 256;
+
+  private static final String EXTRA = "-extra";
 
   private static final ExtensionId<BlockedThreads> ID =
       new ExtensionId<>() {
@@ -40,7 +45,7 @@ public final class BlockedThreads implements Extension {
 
   private final boolean isWatching;
   private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
-  private final Semaphore extraThreads = new Semaphore(MAX_EXTRA_THREADS);
+  private final Map<ForkJoinPool, Semaphore> extraThreads = new ConcurrentHashMap<>();
 
   @SuppressWarnings("ThreadLocalUsage") // one for each ActorSystem, which owns the threads
   private final ThreadLocal<Watched> current = ThreadLocal.withInitial(this::watchThisThread);
@@ -49,12 +54,13 @@ public final class BlockedThreads implements Extension {
     this.isWatching = isWatching;
   }
 
+  /** Returns the extension of {@code system}. */
   public static BlockedThreads get(ActorSystem<?> system) {
     return ID.apply(system);
   }
 
   private static BlockedThreads start(ActorSystem<?> system) {
-    String executor = system.settings().config().getString(TroupeDispatcher.ID + ".executor");
+    String executor = system.settings().config().getString("troupe.dispatcher.executor");
     BlockedThreads threads = new BlockedThreads(executor.equals("fork-join-executor"));
     if (threads.isWatching) {
       // On the scheduler's own thread: no dispatcher is certain to have a free one.
@@ -72,6 +78,9 @@ public final class BlockedThreads implements Extension {
       return code.get();
     }
     Watched thread = current.get();
+    if (thread.isInCall()) {
+      return code.get();
+    }
     thread.step();
     try {
       return code.get();
@@ -99,14 +108,18 @@ public final class BlockedThreads implements Extension {
           && !each.hasExtra
           && pool != null
           && (pool.hasQueuedSubmissions() || pool.getQueuedTaskCount() > 0)
-          && extraThreads.tryAcquire()) {
+          && extraThreadsOf(pool).tryAcquire()) {
         each.hasExtra = true;
         new Extra(each, pool, steps).start();
       }
     }
   }
 
-  /** A thread that has run a state machine. */
+  private Semaphore extraThreadsOf(ForkJoinPool pool) {
+    return extraThreads.computeIfAbsent(pool, any -> new Semaphore(MAX_EXTRA_THREADS));
+  }
+
+  /** A thread that has run code that may block. */
   private static final class Watched {
     private final Thread thread;
     private final @Nullable ForkJoinPool pool;
@@ -122,6 +135,10 @@ public final class BlockedThreads implements Extension {
       this.pool = pool;
     }
 
+    private boolean isInCall() {
+      return steps.getPlain() % 2 == 1;
+    }
+
     private void step() {
       steps.setRelease(steps.getPlain() + 1);
     }
@@ -134,7 +151,7 @@ public final class BlockedThreads implements Extension {
     private final long steps;
 
     private Extra(Watched blocked, ForkJoinPool pool, long steps) {
-      super(TroupeDispatcher.ID + "-extra");
+      super(blocked.thread.getName().replace(EXTRA, "") + EXTRA);
       this.blocked = blocked;
       this.pool = pool;
       this.steps = steps;
@@ -153,7 +170,7 @@ public final class BlockedThreads implements Extension {
         }
       } finally {
         blocked.hasExtra = false;
-        extraThreads.release();
+        extraThreadsOf(pool).release();
       }
     }
   }
