@@ -83,8 +83,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- The packages of one module that its Javadoc leaves out. -->
-    <javadoc.internalPackages></javadoc.internalPackages>
+    <!-- The files of one module that its Javadoc leaves out: patterns, separated by commas. -->
+    <javadoc.internalSources></javadoc.internalSources>
     <!-- Extra Error Prone flags of one module, e.g. to exclude generated sources. -->
     <errorprone.extra></errorprone.extra>
     <!--
@@ -670,7 +670,7 @@
               <quiet>true</quiet>
               <!-- Links to other modules would be made of the home page, which need not have them. -->
               <detectOfflineLinks>false</detectOfflineLinks>
-              <excludePackageNames>${javadoc.internalPackages}</excludePackageNames>
+              <sourceFileExcludes>${javadoc.internalSources}</sourceFileExcludes>
             </configuration>
             <executions>
               <execution>

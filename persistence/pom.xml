@@ -15,7 +15,11 @@
   <description>A LevelDB journal with group commit and a crash-durable snapshot store for Pekko Persistence.</description>
 
   <properties>
-    <javadoc.internalPackages>io.troupe.persistence.commit:io.troupe.persistence.database:io.troupe.persistence.store</javadoc.internalPackages>
+    <javadoc.internalSources>
+      **/commit/**,**/database/**,**/snapshot/**,**/store/**,**/upgrade/**,
+      **/ChunkStream.java,**/Directories.java,**/ScratchFile.java,**/Varints.java,
+      **/Envelopes.java,**/Leases.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,**/Settings.java
+    </javadoc.internalSources>
     <!-- Tests of what a disk forgets watch all files that their JVM changes. -->
     <tests.concurrent>false</tests.concurrent>
     <surefire.forks>2</surefire.forks>

@@ -14,6 +14,14 @@
   <name>Troupe :: protocols</name>
   <description>The consensus protocols as pure, deterministic state machines. JDK only.</description>
 
+  <properties>
+    <javadoc.internalSources>
+      **/paxos/**,**/support/**,**/Frame.java,**/LogPosition.java,**/Outbox.java,
+      **/raft/Raft*,**/LogEvent.java,**/Output.java,**/PersistentState.java,**/Refusal.java,
+      **/SnapshotFile.java,**/Vote.java
+    </javadoc.internalSources>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- Its MurmurHash3 is what ours is held against. -->

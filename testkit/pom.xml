@@ -14,6 +14,10 @@
   <name>Troupe :: testkit</name>
   <description>For tests of what is built on Troupe: a linearizability checker, a certifier for state machines, real processes with faults.</description>
 
+  <properties>
+    <javadoc.internalSources>**/DiskAgent.java</javadoc.internalSources>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.troupe</groupId>

@@ -3,8 +3,10 @@ package io.troupe.persistence;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /** An input stream over bytes that are got chunk by chunk. */
+@InternalApi
 public abstract class ChunkStream extends InputStream {
   private ByteBuffer chunk = ByteBuffer.allocate(0);
 

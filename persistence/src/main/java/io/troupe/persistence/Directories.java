@@ -9,11 +9,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Makes the entries of directories durable. An fsync of a file covers its bytes only. Its name is
  * an entry of the directory, which needs an fsync of its own.
  */
+@InternalApi
 public final class Directories {
   private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Holds on disk what only this process needs and memory has no room for. The file has no name, so
@@ -15,6 +16,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Threads: one may append; any may read what was appended.
  */
+@InternalApi
 public final class ScratchFile implements AutoCloseable {
   private static final AtomicLong FILES = new AtomicLong();
 

@@ -2,8 +2,10 @@ package io.troupe.persistence;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Numbers as LevelDB writes them: 7 bits a byte, the lowest first, each but the last with a 1. */
+@InternalApi
 public final class Varints {
   /** The most bytes that a number takes. */
   public static final int BYTES_MOST = 10;

@@ -21,6 +21,7 @@ import java.util.List;
  * @param <M> the messages
  * @param <O> the outputs of the role
  */
+@InternalApi
 public final class Outbox<E, M, O> {
   /**
    * The number of messages that are held for a stalled disk. Beyond it the oldest are dropped, as

@@ -4,7 +4,9 @@
  * under virtual time, over a network that loses messages by a seed, step by step. Start with {@link
  * io.troupe.actors.spi.Surroundings}.
  */
+@InternalApi
 @NullMarked
 package io.troupe.actors.spi;
 
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -10,7 +10,9 @@
  * <p>Nothing here knows what the written keys and values mean. Layouts: {@code
  * docs/internals/formats.md}.
  */
+@InternalApi
 @NullMarked
 package io.troupe.persistence.commit;
 
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -10,7 +10,9 @@
  * <p>Start with {@link io.troupe.persistence.database.StateDatabase}, which is what other modules
  * use. Nothing here knows of events.
  */
+@InternalApi
 @NullMarked
 package io.troupe.persistence.database;
 
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package io.troupe.persistence.plugin;
 
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.EventAdapter;
@@ -13,6 +14,7 @@ import org.apache.pekko.persistence.query.Sequence;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Turns stored events into what queries give, with the event adapters of a journal. */
+@InternalApi
 public final class Envelopes {
   private final EventAdapters adapters;
 

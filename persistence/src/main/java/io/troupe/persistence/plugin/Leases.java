@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> settings, compared by {@code equals}
  * @param <V> what is shared
  */
+@InternalApi
 public final class Leases<S, V extends Leases.Shared> {
   private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
   private static final long REOPEN_NANOS = Duration.ofSeconds(1).toNanos();

@@ -2,6 +2,7 @@ package io.troupe.persistence.plugin;
 
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serialization$;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -12,6 +13,7 @@ import org.apache.pekko.serialization.Serializers;
  * Turns objects into bytes and back, with the actor system's serializers. It throws what they
  * throw.
  */
+@InternalApi
 public final class ObjectCodec {
   private final ExtendedActorSystem system;
   private final Serialization serialization;

@@ -7,11 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Has the requests of each persistence id follow one another, as those that wait at the same time
  * may take effect in any order. Thread-safe.
  */
+@InternalApi
 public final class Pending {
   private final Map<String, CompletableFuture<Done>> last = new ConcurrentHashMap<>();
   private final Executor executor;

@@ -6,8 +6,10 @@ import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Reads the settings of a plugin. Every error names the full key, the value and the fix. */
+@InternalApi
 public final class Settings {
   private static final Set<String> FREE_FORM =
       Set.of("event-adapters", "event-adapter-bindings", "snapshot-adapters");

@@ -5,7 +5,9 @@
  * <p>No public API: it is used through configuration. Start with {@link
  * io.troupe.persistence.snapshot.DurableSnapshotStore}.
  */
+@InternalApi
 @NullMarked
 package io.troupe.persistence.snapshot;
 
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.NullMarked;

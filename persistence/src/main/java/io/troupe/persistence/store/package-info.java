@@ -9,7 +9,9 @@
  *
  * <p>Layouts: {@code docs/internals/formats.md}.
  */
+@InternalApi
 @NullMarked
 package io.troupe.persistence.store;
 
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.NullMarked;

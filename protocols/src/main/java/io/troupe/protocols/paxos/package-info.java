@@ -13,7 +13,9 @@
  * <p>The register for many keys that is built from the same parts is in {@link
  * io.troupe.protocols.paxos.register}.
  */
+@InternalApi
 @NullMarked
 package io.troupe.protocols.paxos;
 
+import io.troupe.protocols.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Frame;
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 
@@ -8,6 +9,7 @@ import io.troupe.protocols.NodeId;
  * An event that a replica persists. Its durable state is the fold of these events, in order, by
  * {@link PersistentState#apply}; recovery and normal work change it in no other way.
  */
+@InternalApi
 public sealed interface LogEvent {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);

@@ -2,6 +2,7 @@ package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.Outbox;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * One thing that the shell of a replica must do, in the order given. Whatever an output promises is
  * already durable when the replica emits it: see {@link Outbox}.
  */
+@InternalApi
 public sealed interface Output {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);

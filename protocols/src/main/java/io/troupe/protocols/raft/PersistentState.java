@@ -1,5 +1,6 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
 import io.troupe.protocols.raft.LogEvent.LogCompacted;
 import io.troupe.protocols.raft.LogEvent.SnapshotInstalled;
@@ -14,6 +15,7 @@ import io.troupe.protocols.raft.Vote.VotedFor;
  * currentTerm}, {@code votedFor} and the log. It is the fold of the replica's {@link LogEvent}s.
  * Give the journal's events to {@link #apply} to recover it. Not thread-safe.
  */
+@InternalApi
 public final class PersistentState {
   private final RaftLog log = new RaftLog();
   private final Fold fold = new Fold();

@@ -1,5 +1,7 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
+
 /**
  * Stands beside every message between replicas, and says who speaks. A node whose disk was lost
  * begins another log, and nothing that it promised before binds it any more: so its answers do not
@@ -10,6 +12,7 @@ package io.troupe.protocols.raft;
  * @param log the sender's log, named by the incarnation in which it was begun
  * @param incarnation the sender's life
  */
+@InternalApi
 public record RaftHeader(long group, long log, long incarnation) {
   public RaftHeader {
     if (group < 0 || log < 0 || incarnation < 0) {

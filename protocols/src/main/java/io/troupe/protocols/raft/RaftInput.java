@@ -1,12 +1,14 @@
 package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Bytes;
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import java.util.List;
 import java.util.Optional;
 
 /** One thing that can happen to a replica. */
+@InternalApi
 public sealed interface RaftInput {
   /** Calls the one matching method of {@code handler}. */
   void accept(Handler handler);

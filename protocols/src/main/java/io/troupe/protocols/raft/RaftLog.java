@@ -1,6 +1,7 @@
 package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Frame;
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * everything up to {@code snapshot} is committed. Look-ups are binary searches. Not thread-safe: it
  * belongs to one replica.
  */
+@InternalApi
 public final class RaftLog {
   private final ArrayList<Frame> frames = new ArrayList<>();
 

@@ -2,6 +2,7 @@ package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
  * A message between replicas of a group. Messages may be lost, duplicated, reordered and delayed
  * without bound.
  */
+@InternalApi
 public sealed interface RaftMessage {
   /** Returns the sender's current term when it made the message. */
   long term();

@@ -1,6 +1,7 @@
 package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Frame;
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
@@ -31,6 +32,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>Not thread-safe. A method that throws leaves the replica unusable: an invariant is broken.
  */
+@InternalApi
 public final class RaftReplica {
   private final RaftContext context;
   private final Map<NodeId, Long> incarnations = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import java.time.Duration;
 
 /**
@@ -23,6 +24,7 @@ import java.time.Duration;
  * @param maxLogBytes bytes of frames held in all, before proposals are refused; at least {@code
  *     retainedBytes + snapshotAfterBytes}
  */
+@InternalApi
 public record RaftSettings(
     long heartbeatIntervalNanos,
     long electionTimeoutNanos,

@@ -1,9 +1,11 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 
 /** The reason why a proposal or a read was not taken. A refused proposal never reaches any log. */
+@InternalApi
 public sealed interface Refusal {
   /** This replica does not lead. {@code leader} is the latest leader that it knows. */
   record NotLeader(Optional<NodeId> leader) implements Refusal {}

@@ -1,5 +1,6 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 
 /**
@@ -12,6 +13,7 @@ import io.troupe.protocols.LogPosition;
  * @param lengthBytes length of the whole file
  * @param checksum of the whole file; CRC-32C in production
  */
+@InternalApi
 public record SnapshotFile(LogPosition position, Members members, long lengthBytes, int checksum) {
   public SnapshotFile {
     if (lengthBytes < 0) {

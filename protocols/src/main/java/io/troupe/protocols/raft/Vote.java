@@ -1,8 +1,10 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.NodeId;
 
 /** The vote of a node in its current term: {@code votedFor} (Figure 2). */
+@InternalApi
 public sealed interface Vote {
   Vote NOT_VOTED = new NotVoted();
 

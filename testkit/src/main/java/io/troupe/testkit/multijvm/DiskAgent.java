@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.time.Duration;
 import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -21,6 +22,7 @@ import org.objectweb.asm.Opcodes;
  * FileChannel#force} of theirs looks first whether the test has said, by a file, that the disk is
  * broken. Internal: use {@link JvmSpec#withDiskFaults}.
  */
+@InternalApi
 public final class DiskAgent {
   /** The ways in which a disk can be broken. */
   enum Fault {

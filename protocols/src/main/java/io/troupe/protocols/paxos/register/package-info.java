@@ -8,7 +8,9 @@
  * io.troupe.protocols.paxos.register.RegisterProposer}; what acceptors do with deleted keys is in
  * {@link io.troupe.protocols.paxos.register.RegisterMemory}.
  */
+@InternalApi
 @NullMarked
 package io.troupe.protocols.paxos.register;
 
+import io.troupe.protocols.InternalApi;
 import org.jspecify.annotations.NullMarked;
