@@ -144,7 +144,7 @@ class CompatibilityTest {
               .deserialize(withoutUid.toByteArray(), WireSerializer.IDENTIFIER, "H")
               .get();
 
-      LoggingTestKit.error("node node-2 at pekko://test@127.0.0.1:1 is not heard")
+      LoggingTestKit.error("node node-2 at pekko://test@127.0.0.1:1 is ignored")
           .withMessageRegex("It runs release 468f6c9")
           .expect(
               system,

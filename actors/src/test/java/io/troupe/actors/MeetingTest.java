@@ -59,4 +59,15 @@ class MeetingTest {
           .isInstanceOf(Outcome.Committed.class);
     }
   }
+
+  @Test
+  void nodes_meet_in_untrusted_mode_without_trusted_selection_paths() {
+    String untrusted = "pekko.remote.artery.untrusted-mode = on";
+    try (TestCluster cluster = new TestCluster(directory, 2, untrusted)) {
+      cluster.writeUntilCommitted("node-1", "+a");
+
+      assertThat(TestCluster.get(cluster.group("node-2").write("+b")))
+          .isInstanceOf(Outcome.Committed.class);
+    }
+  }
 }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.DeadLetter;
+import org.apache.pekko.actor.SuppressedDeadLetter;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -40,10 +40,14 @@ class ReachTest {
   void nodes_that_were_greeted_before_they_started_stay_within_reach() {
     String soon = "pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval = 1s";
     try (Nodes nodes = new Nodes(directory, 3, soon)) {
-      List<TestProbe<DeadLetter>> greetings = new ArrayList<>();
+      List<TestProbe<SuppressedDeadLetter>> greetings = new ArrayList<>();
       for (int node = 1; node < 3; node++) {
-        TestProbe<DeadLetter> probe = TestProbe.create(DeadLetter.class, nodes.system(node));
-        nodes.system(node).eventStream().tell(new Subscribe<>(DeadLetter.class, probe.ref()));
+        TestProbe<SuppressedDeadLetter> probe =
+            TestProbe.create(SuppressedDeadLetter.class, nodes.system(node));
+        nodes
+            .system(node)
+            .eventStream()
+            .tell(new Subscribe<>(SuppressedDeadLetter.class, probe.ref()));
         greetings.add(probe);
       }
       ReplicatedSharding.get(nodes.system(0)).init(Account.entity());

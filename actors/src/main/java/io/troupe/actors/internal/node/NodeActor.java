@@ -7,6 +7,8 @@ import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.replica.ReplicaEraser;
 import io.troupe.actors.internal.transport.GatewayActor;
 import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.GatewaySetup;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -28,7 +30,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
 
   /** Makes the gateway's setup, given who is to be told of a duplicate of this node. */
   interface GatewayPlan {
-    GatewayActor.Setup setup(GatewayActor.DuplicateNode onDuplicate);
+    GatewaySetup setup(Consumer<String> onDuplicate);
   }
 
   private final ActorRef<GatewayCommand> gateway;
@@ -38,8 +40,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   private NodeActor(ActorContext<NodeCommand> context, GatewayPlan plan) {
     super(context);
     ActorRef<NodeCommand> self = context.getSelf();
-    GatewayActor.Setup setup =
-        plan.setup(address -> self.tell(new NodeCommand.DuplicateFound(address)));
+    GatewaySetup setup = plan.setup(address -> self.tell(new NodeCommand.DuplicateFound(address)));
     this.gateway =
         context
             .spawn(GatewayActor.create(setup), "gateway", TroupeDispatcher.SELECTOR)

@@ -4,7 +4,12 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.pekko.SerializationCheck;
+import io.troupe.actors.internal.transport.ArteryReconnection;
 import io.troupe.actors.internal.transport.GatewayActor;
+import io.troupe.actors.internal.transport.GatewaySettings;
+import io.troupe.actors.internal.transport.GatewaySetup;
+import io.troupe.actors.internal.transport.Identity;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.NodeLevel;
 import io.troupe.actors.internal.transport.direct.DirectPort;
@@ -35,12 +40,6 @@ import org.slf4j.LoggerFactory;
 final class NodeStart {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
   private static final String INCARNATION = "incarnation";
-  private static final String ARTERY = "pekko.remote.artery.advanced.";
-  private static final String RECONNECTION = ARTERY + "outbound-restart-backoff";
-  private static final String ATTEMPTS = ARTERY + "outbound-max-restarts";
-
-  /** With fewer in 5 s, and a shorter pause between them than Pekko's, Artery ends the system. */
-  private static final int MIN_ATTEMPTS = 1_000;
 
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
@@ -76,7 +75,11 @@ final class NodeStart {
       boolean isGuest,
       ByteBudget requests,
       Consumer<Callers<?, ?>> careFor) {
-    warnOfReconnection();
+    SerializationCheck.exemptTroupe(system);
+    if (surroundings.address().hasGlobalScope()) {
+      Duration electionTimeout = Duration.ofNanos(settings.replica().raft().electionTimeoutNanos());
+      ArteryReconnection.problem(system.settings().config(), electionTimeout).ifPresent(LOG::warn);
+    }
     DataDirectory directory = openDataDirectory(self, dataDir);
     // Before the system counts as terminated: whoever waits for that may start the node anew.
     onEnd(system, directory::close);
@@ -100,18 +103,15 @@ final class NodeStart {
         new SupportTable(GatewayActor.SUPPORT.toNanos(), incarnation, surroundings.nanoTime());
     NodeActor.GatewayPlan gateway =
         onDuplicate ->
-            new GatewayActor.Setup(
-                system.name(),
-                self,
-                directory.id(),
-                isGuest,
-                incarnation,
+            new GatewaySetup(
+                new Identity(system.name(), self, directory.id(), isGuest, incarnation),
+                new GatewaySettings(
+                    settings.contactPoints(),
+                    settings.seekInterval(),
+                    settings.maxEnvelopeBytes(),
+                    settings.watchConnections()),
                 surroundings,
                 port,
-                settings.contactPoints(),
-                settings.seekInterval(),
-                settings.maxEnvelopeBytes(),
-                settings.watchConnections(),
                 support,
                 met,
                 level,
@@ -133,33 +133,6 @@ final class NodeStart {
     } catch (TroupeConfigurationException wrong) {
       directory.close();
       throw wrong;
-    }
-  }
-
-  private void warnOfReconnection() {
-    Duration backoff = system.settings().config().getDuration(RECONNECTION);
-    Duration patience = Duration.ofNanos(settings.replica().raft().electionTimeoutNanos());
-    int attempts = system.settings().config().getInt(ATTEMPTS);
-    if (!surroundings.address().hasGlobalScope()) {
-      return;
-    }
-    if (backoff.toMillis() < 1_000 && attempts < MIN_ATTEMPTS) {
-      LOG.warn(
-          "{} = {} is too few for {} = {} ms: Artery will end this ActorSystem when another node is"
-              + " away for some seconds. Set it to 1000000 in application.conf",
-          ATTEMPTS,
-          attempts,
-          RECONNECTION,
-          backoff.toMillis());
-    }
-    if (backoff.compareTo(patience) >= 0) {
-      LOG.warn(
-          "{} = {} ms, but followers wait {} ms for their leader: groups elect another whenever"
-              + " connections are reset. Set it to 100 ms in application.conf, and {} to 1000000",
-          RECONNECTION,
-          backoff.toMillis(),
-          patience.toMillis(),
-          ATTEMPTS);
     }
   }
 

@@ -9,10 +9,16 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Tells the other nodes again and again that this one lives. It has neither the gateway's mailbox
- * nor its threads: a node that is only busy must not seem dead.
+ * Sends the node's heartbeats. It shares neither the gateway's mailbox nor its threads: a node that
+ * is only busy must not seem dead.
  */
 final class BeatActor {
+  /** The time between two heartbeats. */
+  static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /** A longer time between two checks of the peers means that this node itself has paused. */
+  static final Duration STALL = INTERVAL.multipliedBy(3);
+
   /** The dispatcher of Pekko's own heartbeats. */
   static final DispatcherSelector DISPATCHER =
       DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
@@ -22,23 +28,20 @@ final class BeatActor {
   private BeatActor() {}
 
   /**
-   * @param peers those who are told; others may change them meanwhile
+   * @param peers get the heartbeats; the gateway changes them concurrently
    * @param gateway is woken only if the support of one of them has changed
    */
   static Behavior<?> create(
-      Collection<Outbound> peers,
-      Duration interval,
-      Surroundings surroundings,
-      ActorRef<Object> gateway) {
+      Collection<Peer> peers, Surroundings surroundings, ActorRef<Object> gateway) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(new Beat(), interval);
+          timers.startTimerWithFixedDelay(new Beat(), INTERVAL);
           return Behaviors.receiveMessage(
               beat -> {
                 long now = surroundings.nanoTime();
                 peers.forEach(peer -> peer.beat(now));
-                if (peers.stream().anyMatch(peer -> peer.needsLook(now))) {
-                  gateway.tell(new GatewayCommand.Look());
+                if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
+                  gateway.tell(new GatewayCommand.CheckSupport());
                 }
                 return Behaviors.same();
               });

@@ -5,9 +5,13 @@ import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.protocols.NodeId;
+import org.apache.pekko.actor.DeadLetterSuppression;
 
-/** The messages to a gateway from its own node; others send {@link Envelope} and {@link Hello}. */
-public sealed interface GatewayCommand {
+/**
+ * The messages to a gateway from its own node; others send {@link Envelope} and {@link Hello}. They
+ * are not logged as dead letters, as the gateway only stops with its node.
+ */
+public sealed interface GatewayCommand extends DeadLetterSuppression {
   /** Send an item to a node; losing it is allowed. */
   record Send(NodeId to, Item item) implements GatewayCommand {}
 
@@ -20,10 +24,10 @@ public sealed interface GatewayCommand {
   /** Send what was collected. */
   record Flush() implements GatewayCommand {}
 
-  /** Look whether this node and others support each other. */
-  record Look() implements GatewayCommand {}
+  /** Check whether this node and others support each other. */
+  record CheckSupport() implements GatewayCommand {}
 
-  /** Look for nodes that are not known yet. */
+  /** Greet the nodes that are unknown or silent. */
   record Seek() implements GatewayCommand {}
 
   /** A node may run at {@code address}, e.g. {@code pekko://demo@10.0.0.1:7355}. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** The compatibility level of this node. It is stored as the format of the data directory. */
 public final class NodeLevel implements Compatibility {
-  /** The key that holds the level down. */
+  /** The key that limits the level. */
   public static final String MAX_LEVEL = "troupe.compatibility.max-level";
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -51,8 +51,8 @@ public final class NodeLevel implements Compatibility {
     this.raiseFromNanos = nanoTime.getAsLong() + delay.toNanos();
     if (maxLevel < level()) {
       LOG.warn(
-          "node {}: {} = {} comes too late: {} is at level {}, and a level never falls. Remove the"
-              + " key",
+          "node {}: {} = {} has no effect: {} is at level {} already, which cannot be lowered."
+              + " Remove the key",
           self,
           MAX_LEVEL,
           maxLevel,
@@ -66,7 +66,7 @@ public final class NodeLevel implements Compatibility {
     return directory.format();
   }
 
-  /** Returns what this node tells others. One that is held down claims to understand no more. */
+  /** Returns the levels that this node announces, limited by {@link #MAX_LEVEL}. */
   Levels levels() {
     int level = level();
     return new Levels(Math.max(level, maxLevel), level);
@@ -125,7 +125,7 @@ public final class NodeLevel implements Compatibility {
       if (!hasFailed) {
         LOG.error(
             "node {}: compatibility level {} cannot be stored in {}: {}. Nodes at that level are"
-                + " not heard until it can; check the disk",
+                + " ignored until it can; check the disk",
             self,
             level,
             directory.path(),

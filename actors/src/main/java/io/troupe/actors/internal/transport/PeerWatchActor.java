@@ -10,20 +10,19 @@ import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.io.TcpMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a connection to the port on which a peer's Artery listens, and says nothing over it. When
- * the peer's process dies, its kernel resets the connection, and this node feels it within
- * milliseconds; Artery has the same knowledge and does not share it. A peer that loses its power or
- * its network resets nothing: for that there is the election timeout.
+ * Holds an idle connection to the port of a peer's Artery. When the peer's process dies, its kernel
+ * resets the connection, and this node notices within milliseconds; Artery does not publish that. A
+ * peer that loses its power or its network resets nothing, and is found by timeouts.
  *
- * <p>Whoever stands between two nodes, say a firewall, may reset connections as well. So a
- * connection that had lasted and is gone is made again at once. The gateway is told only if that
- * fails: the port of a process that has died refuses it, which takes no longer than a message.
- * Others are tried again after a pause.
+ * <p>A firewall may reset connections as well. So an established connection that ends is made again
+ * at once, and the gateway is told only if that fails: the port of a dead process refuses it within
+ * one round trip. Other failures are retried after a pause.
  *
  * <p>A classic actor, because it must know who sent it {@link Tcp.Connected}.
  */
@@ -39,9 +38,9 @@ final class PeerWatchActor extends AbstractActorWithTimers {
   /**
    * The peer to watch.
    *
-   * @param incarnation the life of the peer that is watched
+   * @param incarnation of the peer
    * @param address of its Artery
-   * @param toLast how long a connection must have lasted to count
+   * @param minAge after which a connection counts as established
    * @param pause how long to wait after a connection that failed or ended; also how long one may
    *     take to be made
    */
@@ -49,7 +48,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
       NodeId peer,
       long incarnation,
       InetSocketAddress address,
-      Duration toLast,
+      Duration minAge,
       Duration pause,
       ActorRef<? super GatewayCommand.ConnectionReset> gateway) {}
 
@@ -108,7 +107,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
   }
 
   private void onClosed() {
-    boolean lasted = System.nanoTime() - connectedNanos >= setup.toLast.toNanos();
+    boolean lasted = System.nanoTime() - connectedNanos >= setup.minAge.toNanos();
     if (lasted) {
       triesLeft = TRIES;
     }

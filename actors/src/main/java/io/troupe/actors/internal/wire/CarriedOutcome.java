@@ -109,7 +109,7 @@ public sealed interface CarriedOutcome {
           return reason;
         }
       }
-      throw new WireFormatException("no reason of a rejection has the code " + code);
+      throw new WireFormatException("unknown reason of a rejection: " + code);
     }
   }
 

@@ -59,8 +59,7 @@ final class Fields {
           case FRAME_KIND_NO_OP -> Frame.Kind.NO_OP;
           case FRAME_KIND_MEMBERS -> Frame.Kind.MEMBERS;
           case FRAME_KIND_UNSPECIFIED, UNRECOGNIZED ->
-              throw new WireFormatException(
-                  "no kind of frame has the code " + frame.getKindValue());
+              throw new WireFormatException("unknown kind of frame: " + frame.getKindValue());
         };
     return new Frame(
         kind,

@@ -72,14 +72,15 @@ final class GatewayCodec {
 
   private static int decodeLevel(int field) {
     if (field < 0) {
-      throw new WireFormatException(Integer.toUnsignedString(field) + " is no compatibility level");
+      throw new WireFormatException(
+          Integer.toUnsignedString(field) + " is not a compatibility level");
     }
     return Math.max(field, 1);
   }
 
   private static String address(String text) {
     if (AddressFromURIString.unapply(text).isEmpty()) {
-      throw new WireFormatException("\"" + text + "\" is no address of a node");
+      throw new WireFormatException("\"" + text + "\" is not the address of a node");
     }
     return text;
   }
@@ -138,7 +139,7 @@ final class GatewayCodec {
           new RegisterItem(
               Fields.groupId(item.getRegister().getRegister()),
               RegisterMessageCodec.decode(item.getRegister().getMessage()));
-      case BODY_NOT_SET -> throw new WireFormatException("an item of no known kind");
+      case BODY_NOT_SET -> throw new WireFormatException("unknown kind of item");
     };
   }
 
@@ -160,8 +161,7 @@ final class GatewayCodec {
           case REQUEST_KIND_READ_INDEX -> ClientRequest.Kind.READ_INDEX;
           case REQUEST_KIND_CHANGE_MEMBERS -> ClientRequest.Kind.CHANGE_MEMBERS;
           case REQUEST_KIND_UNSPECIFIED, UNRECOGNIZED ->
-              throw new WireFormatException(
-                  "no kind of request has the code " + request.getKindValue());
+              throw new WireFormatException("unknown kind of request: " + request.getKindValue());
         };
     return new ClientRequest(
         request.getRequestId(),

@@ -3,16 +3,17 @@ package io.troupe.actors.internal.wire;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.pekko.actor.DeadLetterSuppression;
 
 /**
- * A gateway introduces itself to another, so that the node behind an address becomes known.
+ * A gateway introduces itself to another, so that the node behind an address becomes known. It is
+ * repeated until that node has started, so a lost one is not logged as a dead letter.
  *
  * @param system the name of the cluster that the sender belongs to
  * @param node who the sender is
  * @param directory identity of the sender's data directory: two nodes with one {@code node} and
  *     different directories are a mistake in configuration or a wiped disk
- * @param incarnation number of the sender's life; a later life of the same directory has a larger
- *     one. Not negative
+ * @param incarnation of the sender; it grows with each start on the same directory. Not negative
  * @param address of the sender, as Pekko writes it, e.g. {@code pekko://demo@10.0.0.1:7355}
  * @param wantsReply whether the receiver is to answer with its own hello
  * @param isGuest whether the sender holds nothing that others rely on: nobody need remember its
@@ -31,7 +32,8 @@ public record Hello(
     boolean isGuest,
     int uid,
     Optional<DirectAccess> direct,
-    Levels levels) {
+    Levels levels)
+    implements DeadLetterSuppression {
   public Hello {
     if (incarnation < 0) {
       throw new IllegalArgumentException("incarnation must not be negative: " + incarnation);

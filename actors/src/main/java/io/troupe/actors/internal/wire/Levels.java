@@ -14,7 +14,7 @@ public record Levels(int understood, int inUse) {
   public Levels {
     if (understood < 0 || inUse < 1) {
       throw new IllegalArgumentException(
-          "no levels: " + understood + " understood, " + inUse + " in use");
+          "invalid compatibility levels: " + understood + " understood, " + inUse + " in use");
     }
   }
 }

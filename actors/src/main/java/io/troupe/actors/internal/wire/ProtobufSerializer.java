@@ -14,11 +14,11 @@ import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.UnsafeByteOperations;
 
 /**
- * The passage between objects and protobuf for Pekko: payload bytes are copied once, from the
- * object into the array or buffer that Pekko wants, and once back; twice if they come in a buffer
- * outside the heap, which protobuf 4.36 reads through an array of its own. Stateless, so safe for
- * all threads. Decoding allocates no more than a small multiple of the input, and throws nothing
- * but {@link WireFormatException}.
+ * A Pekko serializer that writes protobuf. Payload bytes are copied once, from the object into the
+ * array or buffer that Pekko wants, and once back; twice if they come in a buffer outside the heap,
+ * which protobuf 4.36 reads through an array of its own. Stateless, so safe for all threads.
+ * Decoding allocates no more than a small multiple of the input, and throws nothing but {@link
+ * WireFormatException}.
  */
 abstract class ProtobufSerializer extends SerializerWithStringManifest
     implements ByteBufferSerializer {
@@ -64,7 +64,7 @@ abstract class ProtobufSerializer extends SerializerWithStringManifest
       message.writeTo(out);
       out.flush();
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a buffer that was large enough", impossible);
+      throw new UncheckedIOException("a message is larger than its computed size", impossible);
     }
   }
 

@@ -85,7 +85,7 @@ final class RegisterMessageCodec {
       case REFUSED -> new Refused(key, PaxosFields.decode(message.getRefused().getBallot()));
       case ERASE -> new Erase(key, PaxosFields.decode(message.getErase().getBallot()));
       case ERASED -> new Erased(key, PaxosFields.decode(message.getErased().getBallot()));
-      default -> throw new WireFormatException("a register message of no known kind");
+      default -> throw new WireFormatException("unknown kind of register message");
     };
   }
 

@@ -16,7 +16,7 @@ public record RegisterRestated(int part, boolean isLast, List<RegisterEvent> eve
   public RegisterRestated {
     events = List.copyOf(events);
     if (part < 1) {
-      throw new IllegalArgumentException("parts count from 1: " + part);
+      throw new IllegalArgumentException("the part number must be 1 or more: " + part);
     }
   }
 }

@@ -36,7 +36,7 @@ final class RestatedCodec {
       case ACCEPTED -> PaxosEventCodec.decode(event.getAccepted());
       case FLOOR_RAISED -> PaxosEventCodec.decode(event.getFloorRaised());
       case STANDING_CHANGED -> PaxosEventCodec.decode(event.getStandingChanged());
-      case BODY_NOT_SET -> throw new WireFormatException("a restated event of no known kind");
+      case BODY_NOT_SET -> throw new WireFormatException("unknown kind of restated event");
     };
   }
 
@@ -63,12 +63,12 @@ final class RestatedCodec {
 
     @Override
     public void onErased(Erased event) {
-      throw new IllegalArgumentException("nothing of what is held is " + event);
+      throw new IllegalArgumentException("an erasure cannot be restated: " + event);
     }
 
     @Override
     public void onRoundsReserved(RoundsReserved event) {
-      throw new IllegalArgumentException("an acceptor has no " + event);
+      throw new IllegalArgumentException("not an event of an acceptor: " + event);
     }
   }
 }

@@ -1,11 +1,14 @@
 package io.troupe.actors.internal.transport.direct;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.EncodedEnvelope;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
@@ -18,49 +21,58 @@ import troupe.shaded.io.netty.buffer.ByteBufOutputStream;
 import troupe.shaded.io.netty.channel.Channel;
 import troupe.shaded.io.netty.channel.ChannelFuture;
 import troupe.shaded.io.netty.channel.ChannelFutureListener;
+import troupe.shaded.io.netty.channel.EventLoopGroup;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
 
 /**
- * The way to one life of another node. Whenever the connection is lost, another one is made.
- * Delivers at most once, in order while a connection lasts. Thread-safe.
+ * The connection to one incarnation of another node. It is made again whenever it ends, and the
+ * node's host name is resolved each time. Delivers at most once, in order while a connection lasts.
+ * Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what failed shows when the channel closes
+@SuppressWarnings("FutureReturnValueIgnored") // a failure shows when the channel closes
 public final class DirectConnection {
   private static final Logger LOG = LoggerFactory.getLogger(DirectConnection.class);
+
+  /** The time between two attempts to connect. */
   private static final int PAUSE_MILLIS = 500;
 
   /** A younger connection is not replaced: what was sent on it may not have been answered yet. */
-  private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** After so many attempts in vain the operator learns of it. */
-  private static final int ATTEMPTS_IN_VAIN = 20;
+  /** The number of failed attempts in a row that is logged. */
+  private static final int FAILURES_TO_WARN = 20;
 
   private final NodeId node;
-  private final InetSocketAddress address;
-  private final long token;
+  private final String host;
+  private final DirectAccess access;
   private final Bootstrap bootstrap;
+  private final Resolver resolver;
   private final Predicate<SSLSession> isTrusted;
   private final int maxFrameBytes;
 
-  /** The connection, once the other node has been told the token. */
+  /** The connection, once the token has been sent on it. */
   private volatile @Nullable OutgoingChannel ready;
 
   private volatile boolean isClosed;
   private volatile long readyNanos;
-  private int attemptsInVain;
-  private volatile boolean isLosing;
+  private volatile boolean isDropping;
+
+  /** Belongs to Netty's thread. */
+  private int failures;
 
   DirectConnection(
       NodeId node,
-      InetSocketAddress address,
-      long token,
+      String host,
+      DirectAccess access,
       Bootstrap bootstrap,
+      Resolver resolver,
       Predicate<SSLSession> isTrusted,
       int maxFrameBytes) {
     this.node = node;
-    this.address = address;
-    this.token = token;
+    this.host = host;
+    this.access = access;
     this.bootstrap = bootstrap;
+    this.resolver = resolver;
     this.isTrusted = isTrusted;
     this.maxFrameBytes = maxFrameBytes;
   }
@@ -74,16 +86,18 @@ public final class DirectConnection {
     if (channel == null || !channel.isActive()) {
       return false;
     }
-    long tooMany = channel.bytesBeforeWritable();
-    if (tooMany == Long.MAX_VALUE) {
+    long excessBytes = channel.bytesBeforeWritable();
+    if (excessBytes == Long.MAX_VALUE) {
       return false; // it is being closed
     }
-    boolean isLost = tooMany > 0;
-    if (isLost && !isLosing) {
-      LOG.warn("node {} does not read: what is sent to it is lost until it does", node);
+    boolean isFull = excessBytes > 0;
+    if (isFull && !isDropping) {
+      LOG.warn(
+          "node {} does not read from its connection: messages to it are dropped until it does",
+          node);
     }
-    isLosing = isLost;
-    if (isLost) {
+    isDropping = isFull;
+    if (isFull) {
       return true;
     }
     EncodedEnvelope encoded = new EncodedEnvelope(envelope);
@@ -95,15 +109,15 @@ public final class DirectConnection {
     try {
       encoded.writeTo(new ByteBufOutputStream(frame));
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a buffer was full", impossible);
+      throw new UncheckedIOException("an envelope is larger than its computed size", impossible);
     }
     channel.send(frame);
     return true;
   }
 
-  /** Makes another connection, as this one seems to lead nowhere. */
-  public void renew() {
-    if (System.nanoTime() - readyNanos > YOUNG_NANOS) {
+  /** Replaces the connection, as nothing that is sent on it seems to arrive. */
+  public void reconnect() {
+    if (System.nanoTime() - readyNanos > MIN_AGE_NANOS) {
       closeReady();
     }
   }
@@ -123,26 +137,36 @@ public final class DirectConnection {
 
   void open() {
     if (!isClosed) {
-      bootstrap.connect(address).addListener((ChannelFutureListener) this::onConnected);
+      resolver.resolve(host).whenCompleteAsync(this::onResolved, loop());
+    }
+  }
+
+  private void onResolved(@Nullable InetAddress address, @Nullable Throwable failure) {
+    if (address == null) {
+      onEnded(String.valueOf(failure));
+    } else {
+      bootstrap
+          .connect(address, access.port())
+          .addListener((ChannelFutureListener) this::onConnected);
     }
   }
 
   private void onConnected(ChannelFuture attempt) {
     Channel channel = attempt.channel();
     if (!attempt.isSuccess()) {
-      onEnded(channel, attempt.cause().toString());
+      onEnded(attempt.cause().toString());
       return;
     }
-    channel.closeFuture().addListener(closed -> onEnded(channel, "the connection was closed"));
+    channel.closeFuture().addListener(closed -> onEnded("the connection was closed"));
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     if (tls == null) {
-      introduce(channel);
+      sendToken(channel);
     } else {
       tls.handshakeFuture()
           .addListener(
-              shaken -> {
-                if (shaken.isSuccess() && isTrusted.test(tls.engine().getSession())) {
-                  introduce(channel);
+              handshake -> {
+                if (handshake.isSuccess() && isTrusted.test(tls.engine().getSession())) {
+                  sendToken(channel);
                 } else {
                   channel.close();
                 }
@@ -150,16 +174,16 @@ public final class DirectConnection {
     }
   }
 
-  private void introduce(Channel channel) {
+  private void sendToken(Channel channel) {
     ByteBuf frame = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + Long.BYTES);
     channel
-        .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(token))
+        .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(access.token()))
         .addListener(
             written -> {
               if (written.isSuccess()) {
                 readyNanos = System.nanoTime();
                 ready = (OutgoingChannel) channel;
-                attemptsInVain = 0;
+                failures = 0;
               }
               if (isClosed) {
                 channel.close();
@@ -167,19 +191,27 @@ public final class DirectConnection {
             });
   }
 
-  private void onEnded(Channel channel, String why) {
+  /** A connection that had worked is made again at once: followers cannot wait for a pause. */
+  private void onEnded(String why) {
+    boolean hadWorked =
+        ready != null && System.nanoTime() - readyNanos > MILLISECONDS.toNanos(PAUSE_MILLIS);
     ready = null;
-    attemptsInVain++;
-    if (attemptsInVain == ATTEMPTS_IN_VAIN) {
+    failures++;
+    if (failures == FAILURES_TO_WARN) {
       LOG.warn(
-          "no direct connection to node {} at {}: {}. What is sent to it goes through Artery, which"
-              + " takes longer. Open that port, or choose another with troupe.gateway.direct.port",
+          "no direct connection to node {} at {}:{}: {}. Messages to it go through Artery, which is"
+              + " slower. Open that port, or choose another with troupe.gateway.direct.port",
           node,
-          address,
+          host,
+          access.port(),
           why);
     }
-    if (!isClosed && !channel.eventLoop().isShuttingDown()) {
-      channel.eventLoop().schedule(this::open, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    if (!isClosed && !loop().isShuttingDown()) {
+      loop().schedule(this::open, hadWorked ? 0 : PAUSE_MILLIS, MILLISECONDS);
     }
+  }
+
+  private EventLoopGroup loop() {
+    return bootstrap.config().group();
   }
 }

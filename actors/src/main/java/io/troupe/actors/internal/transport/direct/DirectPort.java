@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.transport.direct;
 
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.WireSerializer;
@@ -43,22 +44,24 @@ public final class DirectPort implements AutoCloseable {
   static final int LENGTH_BYTES = Integer.BYTES;
 
   /** The most bytes that may wait for one node that does not read. More is lost. */
-  private static final int MOST_WAITING_BYTES = 32 << 20;
+  private static final int MAX_WAITING_BYTES = 32 << 20;
 
   private static final int CONNECT_MILLIS = 5_000;
 
   private final DirectSettings settings;
-  private final @Nullable Security security;
+  private final @Nullable Tls tls;
   private final WireSerializer serializer;
+  private final Resolver resolver;
   private final EventLoopGroup loop =
       new NioEventLoopGroup(1, new DefaultThreadFactory("troupe-direct", /* daemon= */ true));
   private final Channel server;
   private final DirectAccess access;
   private volatile Consumer<Envelope> gateway = tooEarly -> {};
 
-  private DirectPort(DirectSettings settings, ExtendedActorSystem system) {
+  private DirectPort(DirectSettings settings, ExtendedActorSystem system, Resolver resolver) {
     this.settings = settings;
-    this.security = Security.of(system).orElse(null);
+    this.resolver = resolver;
+    this.tls = Tls.of(system).orElse(null);
     this.serializer = new WireSerializer(system);
     ChannelFuture bound =
         new ServerBootstrap()
@@ -91,7 +94,11 @@ public final class DirectPort implements AutoCloseable {
    * @throws TroupeConfigurationException if the port cannot be had
    */
   public static DirectPort open(DirectSettings settings, ActorSystem<?> system) {
-    return new DirectPort(settings, (ExtendedActorSystem) Adapter.toClassic(system));
+    return open(settings, system, Resolver.ofJvm(system.dispatchers().lookup(TroupeDispatcher.IO)));
+  }
+
+  static DirectPort open(DirectSettings settings, ActorSystem<?> system, Resolver resolver) {
+    return new DirectPort(settings, (ExtendedActorSystem) Adapter.toClassic(system), resolver);
   }
 
   /** Returns what other nodes need to know to connect. */
@@ -106,8 +113,8 @@ public final class DirectPort implements AutoCloseable {
 
   private void receiveFrom(Channel channel) {
     String host = settings.bound().getHostString();
-    if (security != null) {
-      channel.pipeline().addLast(security.listeningAt(host, settings.bound().getPort()));
+    if (tls != null) {
+      channel.pipeline().addLast(tls.server(host, settings.bound().getPort()));
     }
     channel
         .pipeline()
@@ -116,7 +123,7 @@ public final class DirectPort implements AutoCloseable {
                 LENGTH_BYTES + settings.maxFrameBytes(), 0, LENGTH_BYTES, 0, LENGTH_BYTES),
             new IncomingFrames(
                 access.token(),
-                session -> security != null && security.trustsClient(host, session),
+                session -> tls != null && tls.trustsClient(host, session),
                 bytes -> gateway.accept((Envelope) serializer.fromBinary(bytes, "E"))));
   }
 
@@ -125,17 +132,17 @@ public final class DirectPort implements AutoCloseable {
     Bootstrap bootstrap =
         new Bootstrap()
             .group(loop)
-            .channelFactory(() -> new OutgoingChannel(security != null))
+            .channelFactory(() -> new OutgoingChannel(tls != null))
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .option(
                 ChannelOption.WRITE_BUFFER_WATER_MARK,
-                new WriteBufferWaterMark(MOST_WAITING_BYTES / 2, MOST_WAITING_BYTES))
+                new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES))
             .handler(
                 initializer(
                     channel -> {
-                      if (security != null) {
-                        channel.pipeline().addLast(security.towards(host, there.port()));
+                      if (tls != null) {
+                        channel.pipeline().addLast(tls.client(host, there.port()));
                       }
                       channel.pipeline().addLast(new OutgoingEnd());
                     }));
@@ -143,10 +150,11 @@ public final class DirectPort implements AutoCloseable {
     DirectConnection connection =
         new DirectConnection(
             node,
-            new InetSocketAddress(host, there.port()),
-            there.token(),
+            host,
+            there,
             bootstrap,
-            session -> security != null && security.trustsServer(host, session),
+            resolver,
+            session -> tls != null && tls.trustsServer(host, session),
             settings.maxFrameBytes());
     connection.open();
     return connection;

@@ -3,7 +3,10 @@ package io.troupe.actors.internal.transport.direct;
 import static io.troupe.actors.internal.common.Checks.checked;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import org.apache.pekko.actor.Address;
 
@@ -35,15 +38,31 @@ public record DirectSettings(
         system.getString(SECTION + "bind-port").isEmpty()
             ? port
             : port(system, SECTION + "bind-port");
-    String boundHost = system.getString(ARTERY + "bind.hostname");
-    boolean isNamed = !boundHost.isEmpty() && !boundHost.startsWith("<");
     String client = system.getString(ARTERY + "advanced.tcp.outbound-client-hostname");
     return Optional.of(
         new DirectSettings(
             port,
-            new InetSocketAddress(isNamed ? boundHost : self.getHost().get(), boundPort),
+            new InetSocketAddress(boundHost(system, self), boundPort),
             client.isEmpty() ? Optional.empty() : Optional.of(new InetSocketAddress(client, 0)),
             Math.toIntExact(system.getBytes(ARTERY + "advanced.maximum-frame-size"))));
+  }
+
+  /** Returns the host that Artery listens on. */
+  private static String boundHost(Config system, Address self) {
+    String key = ARTERY + "bind.hostname";
+    String configured = system.getString(key);
+    try {
+      return switch (configured) {
+        case "" -> self.getHost().get();
+        case "<getHostAddress>" -> InetAddress.getLocalHost().getHostAddress();
+        case "<getHostName>" -> InetAddress.getLocalHost().getHostName();
+        default -> configured;
+      };
+    } catch (UnknownHostException unknown) {
+      throw new TroupeConfigurationException(
+          key + " = " + configured + ": this machine's name has no address. Set an address instead",
+          unknown);
+    }
   }
 
   private static int port(Config system, String key) {

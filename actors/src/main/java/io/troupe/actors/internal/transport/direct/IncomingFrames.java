@@ -18,13 +18,13 @@ import troupe.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingFrames.class);
 
-  /** A connection that has not said the token by then is closed. */
-  private static final int PATIENCE_SECONDS = 5;
+  /** A connection that has not sent the token by then is closed. */
+  private static final int TOKEN_TIMEOUT_SECONDS = 5;
 
   private final long token;
   private final Predicate<SSLSession> isTrusted;
   private final Consumer<byte[]> messages;
-  private boolean isKnown;
+  private boolean hasToken;
 
   /**
    * @param isTrusted asked once TLS is agreed
@@ -42,21 +42,23 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
         .executor()
         .schedule(
             () -> {
-              if (!isKnown) {
+              if (!hasToken) {
                 context.close();
               }
             },
-            PATIENCE_SECONDS,
+            TOKEN_TIMEOUT_SECONDS,
             TimeUnit.SECONDS);
     context.fireChannelActive();
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof SslHandshakeCompletionEvent shaken
-        && shaken.isSuccess()
+    if (event instanceof SslHandshakeCompletionEvent handshake
+        && handshake.isSuccess()
         && !isTrusted.test(context.pipeline().get(SslHandler.class).engine().getSession())) {
-      LOG.warn("{} is not trusted", context.channel().remoteAddress());
+      LOG.warn(
+          "the connection from {} is closed: its TLS certificate failed verification",
+          context.channel().remoteAddress());
       context.close();
     }
     context.fireUserEventTriggered(event);
@@ -64,18 +66,23 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-    if (isKnown) {
+    if (hasToken) {
       byte[] bytes = new byte[frame.readableBytes()];
       frame.readBytes(bytes);
       try {
         messages.accept(bytes);
       } catch (WireFormatException unreadable) {
-        LOG.error("a message from {} is dropped", context.channel().remoteAddress(), unreadable);
+        LOG.error(
+            "a message from {} cannot be read, and is dropped",
+            context.channel().remoteAddress(),
+            unreadable);
       }
     } else if (frame.readableBytes() == Long.BYTES && frame.readLong() == token) {
-      isKnown = true;
+      hasToken = true;
     } else {
-      LOG.debug("{} has not met this life of this node", context.channel().remoteAddress());
+      LOG.debug(
+          "the connection from {} is closed: it did not send this node's token",
+          context.channel().remoteAddress());
       context.close();
     }
   }

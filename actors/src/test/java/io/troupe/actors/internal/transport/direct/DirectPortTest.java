@@ -15,12 +15,18 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
@@ -47,13 +53,12 @@ class DirectPortTest {
   }
 
   private DirectPort open(int port) {
-    return DirectPort.open(
-        new DirectSettings(
-            0,
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-            Optional.empty(),
-            256 << 10),
-        kit.system());
+    return DirectPort.open(settings(port), kit.system());
+  }
+
+  private static DirectSettings settings(int port) {
+    InetSocketAddress bound = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    return new DirectSettings(0, bound, Optional.empty(), 256 << 10);
   }
 
   private static Envelope envelope(long number) {
@@ -104,6 +109,34 @@ class DirectPortTest {
           () -> {
             assertThat(connection.send(envelope(1))).isFalse();
             return true;
+          });
+    }
+  }
+
+  @Test
+  void a_node_is_reached_when_its_name_has_got_another_address() throws IOException {
+    TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
+    InetAddress oldAddress = InetAddress.getByName("127.0.0.2");
+    Queue<CompletionStage<InetAddress>> answers = new ConcurrentLinkedQueue<>();
+    answers.add(CompletableFuture.completedStage(oldAddress));
+    answers.add(CompletableFuture.failedStage(new UnknownHostException("there")));
+    Resolver names =
+        host ->
+            Objects.requireNonNullElse(
+                answers.poll(), CompletableFuture.completedStage(InetAddress.getLoopbackAddress()));
+    try (DirectPort here = DirectPort.open(settings(0), kit.system(), names);
+        DirectPort there = open(0);
+        ServerSocket old = new ServerSocket(there.access().port(), 1, oldAddress)) {
+      there.receive(probe.ref()::tell);
+      DirectConnection connection = here.connect(THERE, "there", there.access());
+
+      old.accept().close();
+
+      probe.awaitAssert(
+          Duration.ofSeconds(30),
+          () -> {
+            connection.send(envelope(1));
+            return probe.expectMessage(Duration.ofMillis(20), envelope(1));
           });
     }
   }
@@ -160,7 +193,7 @@ class DirectPortTest {
       probe.awaitAssert(
           Duration.ofSeconds(10),
           () -> {
-            connection.renew(); // does nothing while the connection is young
+            connection.reconnect(); // does nothing while the connection is young
             assertThat(connection.send(envelope(1))).isFalse();
             return true;
           });

@@ -9,23 +9,23 @@ import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
 
 /** TLS as Artery has it: the same keys, the same checks. */
-final class Security {
+final class Tls {
   private static final String PROVIDER = "pekko.remote.artery.ssl.ssl-engine-provider";
 
   private final SSLEngineProvider engines;
 
-  private Security(SSLEngineProvider engines) {
+  private Tls(SSLEngineProvider engines) {
     this.engines = engines;
   }
 
   /** Returns nothing if Artery encrypts nothing. */
-  static Optional<Security> of(ExtendedActorSystem system) {
+  static Optional<Tls> of(ExtendedActorSystem system) {
     String transport = system.settings().config().getString("pekko.remote.artery.transport");
     if (!transport.equals("tls-tcp")) {
       return Optional.empty();
     }
     return Optional.of(
-        new Security(
+        new Tls(
             system
                 .settings()
                 .setup()
@@ -42,15 +42,15 @@ final class Security {
           .getConstructor(ActorSystem.class)
           .newInstance(system);
     } catch (ReflectiveOperationException wrong) {
-      throw new IllegalStateException(PROVIDER + " = " + name + " cannot be made", wrong);
+      throw new IllegalStateException(PROVIDER + " = " + name + " cannot be instantiated", wrong);
     }
   }
 
-  SslHandler towards(String host, int port) {
+  SslHandler client(String host, int port) {
     return new SslHandler(engines.createClientSSLEngine(host, port));
   }
 
-  SslHandler listeningAt(String host, int port) {
+  SslHandler server(String host, int port) {
     return new SslHandler(engines.createServerSSLEngine(host, port));
   }
 

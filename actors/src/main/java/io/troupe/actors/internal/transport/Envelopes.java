@@ -1,0 +1,100 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.CarriedOutcome.Reason;
+import io.troupe.actors.internal.wire.CarriedOutcome.Rejected;
+import io.troupe.actors.internal.wire.ClientReply;
+import io.troupe.actors.internal.wire.ClientRequest;
+import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.protocols.NodeId;
+import java.util.Optional;
+
+/** Packs the items for each peer into envelopes, and unpacks those that arrive. */
+final class Envelopes {
+  private final GatewaySetup setup;
+  private final Peers peers;
+  private final Recipients recipients;
+  private final Runnable flushLater;
+  private boolean isFlushDue;
+
+  /**
+   * @param flushLater has {@link #flush} called after the messages that wait for the gateway
+   */
+  Envelopes(GatewaySetup setup, Peers peers, Recipients recipients, Runnable flushLater) {
+    this.setup = setup;
+    this.peers = peers;
+    this.recipients = recipients;
+    this.flushLater = flushLater;
+  }
+
+  /** Sends an item with the next flush. A request to a lost node is rejected, and stays here. */
+  void send(NodeId to, Item item) {
+    Peer peer = peers.get(to).orElse(null);
+    if (item instanceof ClientRequest request && (peer == null || peer.isLost())) {
+      deliver(to, rejection(request, Reason.NOT_LEADER, "node " + to + " cannot be reached"));
+    } else if (peer != null) {
+      peer.add(item);
+      if (!isFlushDue) {
+        isFlushDue = true;
+        flushLater.run();
+      }
+    }
+  }
+
+  void flush() {
+    isFlushDue = false;
+    peers.all().forEach(Peer::flush);
+  }
+
+  /**
+   * Takes the heartbeat of an envelope, on any thread, so that it counts however busy the gateway
+   * is. Returns whether the envelope must still go to {@link #receive}.
+   */
+  boolean receiveBeat(Envelope envelope) {
+    Optional<Peer> sender = sender(envelope);
+    sender.ifPresent(peer -> onBeat(peer, envelope));
+    return sender.isEmpty() || !envelope.items().isEmpty();
+  }
+
+  void receive(Envelope envelope) {
+    sender(envelope)
+        .ifPresent(
+            peer -> {
+              peer.heard();
+              onBeat(peer, envelope);
+              envelope.items().forEach(item -> deliver(envelope.from(), item));
+            });
+  }
+
+  /**
+   * Returns the sender, after this node has stored its compatibility level. Empty if the envelope
+   * is from another incarnation or for another node, or if the two nodes have no level in common.
+   */
+  private Optional<Peer> sender(Envelope envelope) {
+    return peers
+        .get(envelope.from())
+        .filter(
+            peer ->
+                peer.incarnation() == envelope.fromIncarnation()
+                    && envelope.to().equals(setup.self())
+                    && peer.understands(setup.level().level())
+                    && setup.level().follow(envelope.level()));
+  }
+
+  private void onBeat(Peer peer, Envelope envelope) {
+    envelope.beat().ifPresent(beat -> peer.onBeat(beat, setup.surroundings().nanoTime()));
+  }
+
+  /** An item without a recipient is dropped, unless a client waits for the answer. */
+  private void deliver(NodeId from, Item item) {
+    if (!recipients.deliver(from, item) && item instanceof ClientRequest request) {
+      String why = request.addressee() + " does not run on this node";
+      send(from, rejection(request, Reason.STOPPING, why));
+    }
+  }
+
+  private static ClientReply rejection(ClientRequest request, Reason reason, String why) {
+    return new ClientReply(
+        request.requestId(), request.group(), new Rejected(reason, why, Optional.empty()));
+  }
+}

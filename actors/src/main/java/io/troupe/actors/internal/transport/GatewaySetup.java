@@ -1,0 +1,39 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.SupportTable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The parts that a gateway works with.
+ *
+ * @param surroundings the clock, and the links to other nodes through Artery
+ * @param direct the port for direct connections, which are preferred to Artery
+ * @param support between this node and others
+ * @param met the other nodes; the gateway writes it, others read it
+ * @param level this node's compatibility level
+ * @param onDuplicate gets the address of an older node that has this node's id
+ */
+public record GatewaySetup(
+    Identity identity,
+    GatewaySettings settings,
+    Surroundings surroundings,
+    Optional<DirectPort> direct,
+    SupportTable support,
+    Map<NodeId, MetNode> met,
+    NodeLevel level,
+    Consumer<String> onDuplicate) {
+  /** Returns this node's id. */
+  public NodeId self() {
+    return identity.node();
+  }
+
+  /** Returns this node's address, as other nodes reach it. */
+  String address() {
+    return surroundings.address().toString();
+  }
+}

@@ -1,0 +1,155 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.OtherVersion;
+import io.troupe.protocols.NodeId;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the node behind each address, and decides whether it is accepted as a peer. */
+final class Handshake {
+  private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
+
+  /** The number of addresses that are remembered as reported; further ones are not logged. */
+  private static final int MAX_REPORTED = 1_000;
+
+  private final GatewaySetup setup;
+  private final Peers peers;
+  private final Greeter greeter;
+
+  /** The addresses that were greeted and have not answered yet. */
+  private final Set<String> unanswered = new HashSet<>();
+
+  /** The addresses of nodes whose rejection was logged. */
+  private final Set<String> reported = new HashSet<>();
+
+  /** The ids that were logged as used by two nodes. */
+  private final Set<NodeId> duplicates = new HashSet<>();
+
+  Handshake(GatewaySetup setup, Peers peers, Greeter greeter) {
+    this.setup = setup;
+    this.peers = peers;
+    this.greeter = greeter;
+  }
+
+  /** Greets an address, unless its node is known. */
+  void discover(String address) {
+    boolean isKnown = peers.all().stream().anyMatch(peer -> peer.address().equals(address));
+    if (!isKnown && !address.equals(setup.address())) {
+      unanswered.add(address);
+      greeter.greet(address, true);
+    }
+  }
+
+  /** Greets the addresses that have not answered yet. */
+  void retry() {
+    unanswered.forEach(address -> greeter.greet(address, true));
+  }
+
+  void onHello(Hello hello) {
+    if (!hello.system().equals(setup.identity().cluster())) {
+      if (isFirstReport(hello.address())) {
+        LOG.warn("ignoring {}: it belongs to cluster {}", hello.address(), hello.system());
+      }
+      return;
+    }
+    Optional<String> mismatch = setup.level().mismatch(hello.levels());
+    if (mismatch.isPresent()) {
+      onOtherLevel(hello, mismatch.get());
+      return;
+    }
+    unanswered.remove(hello.address());
+    reported.remove(hello.address());
+    if (hello.node().equals(setup.self())) {
+      onOwnId(hello);
+      return;
+    }
+    setup.level().follow(hello.levels().inUse());
+    if (hello.wantsReply()) {
+      greeter.reply(hello);
+    }
+    accept(hello);
+  }
+
+  private void accept(Hello hello) {
+    Peer known = peers.get(hello.node()).orElse(null);
+    if (known != null && known.incarnation() >= hello.incarnation()) {
+      known.onHello(hello);
+    } else if (known == null || mayReplace(known, hello)) {
+      duplicates.remove(hello.node());
+      peers.add(hello);
+      LOG.info("node {} met node {} at {}", setup.self(), hello.node(), hello.address());
+    } else if (duplicates.add(hello.node())) {
+      LOG.warn(
+          "{} {} at {} is ignored as long as the node at {} answers, which has the same id. Give"
+              + " each its own troupe.node-id",
+          hello.isGuest() ? "guest" : "node",
+          hello.node(),
+          hello.address(),
+          known.address());
+    }
+  }
+
+  /**
+   * Returns whether {@code hello} comes from the next incarnation of {@code known}, and not from
+   * another node with its id. A guest never replaces a node with replicas.
+   */
+  private static boolean mayReplace(Peer known, Hello hello) {
+    if (hello.isGuest()) {
+      return known.isGuest();
+    }
+    boolean isGone = known.isLost() || known.address().equals(hello.address());
+    return known.isGuest() || isGone || known.hasDirectoryOf(hello);
+  }
+
+  /** Of two nodes with one id, the one that started later stops its groups. */
+  private void onOwnId(Hello hello) {
+    if (!hello.address().equals(setup.address())) {
+      if (hello.wantsReply()) {
+        greeter.reply(hello);
+      }
+      if (hello.incarnation() < setup.identity().incarnation()) {
+        setup.onDuplicate().accept(hello.address());
+      }
+    }
+  }
+
+  /** Logs the node once, and answers it, so that it can log this one. */
+  private void onOtherLevel(Hello hello, String why) {
+    if (peers.get(hello.node()).filter(it -> it.incarnation() > hello.incarnation()).isPresent()) {
+      return; // a late hello from before its upgrade
+    }
+    if (isFirstReport(hello.address())) {
+      LOG.error(
+          "node {}: node {} at {} is ignored. {}",
+          setup.self(),
+          hello.node(),
+          hello.address(),
+          why);
+    }
+    if (hello.wantsReply()) {
+      greeter.reply(hello);
+    }
+  }
+
+  /** Logs the node once, and greets it, so that it can log this one. */
+  void onOtherVersion(OtherVersion other) {
+    if (isFirstReport(other.address())) {
+      LOG.error(
+          "node {}: the node at {} is ignored. Its Troupe has wire format {}, and this one {}."
+              + " Run the same version of Troupe on both",
+          setup.self(),
+          other.address(),
+          other.format(),
+          other.ownFormat());
+      greeter.greet(other.address(), false);
+    }
+  }
+
+  private boolean isFirstReport(String address) {
+    return reported.size() < MAX_REPORTED && reported.add(address);
+  }
+}

@@ -1,0 +1,78 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.transport.direct.DirectConnection;
+import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Hello;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jspecify.annotations.Nullable;
+
+/** The connections to one incarnation of another node. Any thread may send. */
+final class Links {
+  private final ActorRef<Object> gateway;
+  private final @Nullable DirectConnection direct;
+  private final Runnable stopWatching;
+
+  /**
+   * Begins to connect to the sender of a hello.
+   *
+   * @param context of this node's gateway
+   */
+  Links(GatewaySetup setup, Hello hello, ActorContext<Object> context) {
+    Address at = AddressFromURIString.parse(hello.address());
+    this.gateway = setup.surroundings().gatewayAt(hello.address(), hello.uid());
+    this.direct =
+        setup
+            .direct()
+            .flatMap(
+                port ->
+                    hello
+                        .direct()
+                        .map(there -> port.connect(hello.node(), at.getHost().get(), there)))
+            .orElse(null);
+    this.stopWatching =
+        setup.settings().watchConnections() && at.hasGlobalScope()
+            ? watch(hello, at, setup.settings().seekInterval(), context)
+            : () -> {};
+  }
+
+  private static Runnable watch(
+      Hello hello, Address at, Duration interval, ActorContext<Object> context) {
+    PeerWatchActor.Setup watched =
+        new PeerWatchActor.Setup(
+            hello.node(),
+            hello.incarnation(),
+            InetSocketAddress.createUnresolved(at.getHost().get(), at.getPort().get()),
+            interval,
+            interval,
+            context.getSelf().unsafeUpcast());
+    org.apache.pekko.actor.ActorRef watch = Adapter.actorOf(context, PeerWatchActor.props(watched));
+    return () -> Adapter.stop(context, watch);
+  }
+
+  /** Sends over the direct connection if there is one, and through Artery otherwise. */
+  void send(Envelope envelope) {
+    if (direct == null || !direct.send(envelope)) {
+      gateway.tell(envelope);
+    }
+  }
+
+  /** Replaces the direct connection, as nothing that is sent on it arrives. */
+  void reconnect() {
+    if (direct != null) {
+      direct.reconnect();
+    }
+  }
+
+  void close() {
+    if (direct != null) {
+      direct.close();
+    }
+    stopWatching.run();
+  }
+}

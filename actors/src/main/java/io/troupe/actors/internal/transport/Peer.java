@@ -1,0 +1,186 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.Beat;
+import io.troupe.protocols.support.Reachability;
+import io.troupe.protocols.support.Support;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One incarnation of another node, and the items that wait to be sent to it. Belongs to the
+ * gateway; other threads also send and receive its heartbeats.
+ */
+final class Peer {
+  private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
+
+  /** The number of unanswered hellos, one in each seek interval, after which the node is lost. */
+  private static final int MAX_UNANSWERED = 4;
+
+  private final GatewaySetup setup;
+  private final Hello hello;
+  private final Links links;
+  private final Support support;
+  private final Reachability reachability;
+  private List<Item> items = new ArrayList<>();
+  private int bytes;
+  private volatile long heardNanos;
+  private volatile int unanswered;
+
+  /** Makes the peer that has sent {@code hello}. */
+  Peer(GatewaySetup setup, Hello hello, Links links) {
+    this.setup = setup;
+    this.hello = hello;
+    this.links = links;
+    long now = setup.surroundings().nanoTime();
+    this.support = setup.support().meet(hello.node(), now);
+    this.reachability = new Reachability(support, BeatActor.STALL.toNanos(), now);
+    heard();
+  }
+
+  NodeId node() {
+    return hello.node();
+  }
+
+  String address() {
+    return hello.address();
+  }
+
+  /** Returns the uid of the node's gateway. */
+  int uid() {
+    return hello.uid();
+  }
+
+  boolean isGuest() {
+    return hello.isGuest();
+  }
+
+  long incarnation() {
+    return hello.incarnation();
+  }
+
+  /** Returns whether {@code other} comes from the same data directory. */
+  boolean hasDirectoryOf(Hello other) {
+    return hello.directory().equals(other.directory());
+  }
+
+  /** Returns whether the node accepts a compatibility level. */
+  boolean understands(int level) {
+    return hello.levels().understood() >= level;
+  }
+
+  /** Sends a heartbeat, which asks for support. */
+  void beat(long nowNanos) {
+    send(List.of(), Optional.of(support.beat(nowNanos)));
+  }
+
+  void onBeat(Beat beat, long nowNanos) {
+    heardNanos = nowNanos;
+    support.onBeat(beat, nowNanos);
+  }
+
+  /** Returns whether the recipients were last told that the node is reachable. */
+  boolean isReachable() {
+    return reachability.isReachable();
+  }
+
+  /** Returns whether {@link #reportReachability} may have a change to report. Thread-safe. */
+  boolean mayHaveChanged(long nowNanos) {
+    return reachability.needsLook(nowNanos);
+  }
+
+  /** Tells the recipients if the support between the two nodes has changed. */
+  void reportReachability(Recipients recipients, long nowNanos) {
+    reachability.look(
+        nowNanos,
+        () -> recipients.reachable(node()),
+        () -> {
+          LOG.info(
+              "node {}: node {} is silent, or does not hear this one: its groups get other leaders",
+              setup.self(),
+              node());
+          recipients.unreachable(node());
+        });
+  }
+
+  /** Tells the recipients that the node may have died. */
+  void suspect(Recipients recipients) {
+    reachability.doubt();
+    recipients.unreachable(node());
+  }
+
+  /** Records that a message of the node has arrived. */
+  void heard() {
+    heardNanos = setup.surroundings().nanoTime();
+  }
+
+  boolean isSilentSince(long nanos) {
+    return heardNanos - nanos < 0;
+  }
+
+  /** Records another hello of the same incarnation. One that wants a reply has not heard us. */
+  void onHello(Hello again) {
+    if (again.wantsReply()) {
+      links.reconnect();
+    }
+    unanswered = 0;
+    heard();
+  }
+
+  /** Counts a hello that was sent to the node. Returns whether that makes it lost. */
+  boolean countUnanswered() {
+    if (isLost()) {
+      return false;
+    }
+    int count = unanswered + 1;
+    unanswered = count;
+    return isLost();
+  }
+
+  /** Counts the node as lost until its next hello. */
+  void markLost() {
+    unanswered = MAX_UNANSWERED;
+  }
+
+  boolean isLost() {
+    return unanswered == MAX_UNANSWERED;
+  }
+
+  /** Adds an item to the next envelope. If it does not fit, the waiting items are sent first. */
+  void add(Item item) {
+    int size = item.encodedBytesAtMost();
+    if (!items.isEmpty() && bytes + size > setup.settings().maxEnvelopeBytes()) {
+      flush();
+    }
+    items.add(item);
+    bytes += size;
+  }
+
+  void flush() {
+    if (!items.isEmpty()) {
+      send(items, Optional.empty());
+      items = new ArrayList<>();
+      bytes = 0;
+    }
+  }
+
+  private void send(List<Item> what, Optional<Beat> beat) {
+    int level = setup.level().level();
+    // The level may have risen while the node was lost.
+    if (understands(level)) {
+      long incarnation = setup.identity().incarnation();
+      links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level));
+    }
+  }
+
+  /** Ends the connections to the node. */
+  void close() {
+    links.close();
+  }
+}

@@ -1,0 +1,64 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.Hello;
+import io.troupe.protocols.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The other nodes that have introduced themselves. Only the gateway changes it; any thread reads.
+ */
+final class Peers {
+  private final Map<NodeId, Peer> byNode = new ConcurrentHashMap<>();
+  private final GatewaySetup setup;
+  private final Recipients recipients;
+  private final Function<Hello, Links> connect;
+
+  /**
+   * @param connect opens the links to the sender of a hello
+   */
+  Peers(GatewaySetup setup, Recipients recipients, Function<Hello, Links> connect) {
+    this.setup = setup;
+    this.recipients = recipients;
+    this.connect = connect;
+  }
+
+  Optional<Peer> get(NodeId node) {
+    return Optional.ofNullable(byNode.get(node));
+  }
+
+  /** Returns a view, which follows later changes. */
+  Collection<Peer> all() {
+    return byNode.values();
+  }
+
+  /** Adds the sender of a hello, in the place of any peer with its id or its address. */
+  void add(Hello hello) {
+    close(peer -> peer.address().equals(hello.address()) || peer.node().equals(hello.node()));
+    Peer peer = new Peer(setup, hello, connect.apply(hello));
+    byNode.put(hello.node(), peer);
+    int understood = hello.levels().understood();
+    setup
+        .met()
+        .put(
+            hello.node(),
+            new MetNode(hello.address(), peer::isReachable, () -> !peer.isLost(), understood));
+  }
+
+  void remove(Peer peer) {
+    close(peer::equals);
+    setup.met().remove(peer.node());
+  }
+
+  private void close(Predicate<Peer> which) {
+    List<Peer> removed = all().stream().filter(which).toList();
+    all().removeAll(removed);
+    removed.stream().filter(Peer::isReachable).forEach(peer -> peer.suspect(recipients));
+    removed.forEach(Peer::close);
+  }
+}

@@ -1,0 +1,42 @@
+package io.troupe.actors.internal.transport;
+
+import io.troupe.actors.internal.wire.Addressee;
+import io.troupe.actors.internal.wire.Item;
+import io.troupe.protocols.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The groups, synods and registers of this node that take items from other nodes. */
+final class Recipients {
+  /**
+   * In the order of their start, so that the ring group learns of a lost node before the shards.
+   */
+  private final Map<Addressee, Recipient> all = new LinkedHashMap<>();
+
+  void register(Addressee addressee, Recipient recipient) {
+    all.put(addressee, recipient);
+  }
+
+  void remove(Addressee addressee) {
+    all.remove(addressee);
+  }
+
+  /** Delivers an item. Returns false if its addressee does not run here. */
+  boolean deliver(NodeId from, Item item) {
+    Recipient recipient = all.get(item.addressee());
+    if (recipient != null) {
+      recipient.receive(from, item);
+    }
+    return recipient != null;
+  }
+
+  /** Tells all that this node and another support each other. */
+  void reachable(NodeId node) {
+    all.values().forEach(recipient -> recipient.reachable(node));
+  }
+
+  /** Tells all that a node may have died. */
+  void unreachable(NodeId node) {
+    all.values().forEach(recipient -> recipient.unreachable(node));
+  }
+}
