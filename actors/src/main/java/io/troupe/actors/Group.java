@@ -79,18 +79,21 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Asks a quorum whether this node leads in {@code term}. If it does, nobody led a later term at
-   * the time of this call. Who relies on {@link LeaderConfirmation#aloneUntilNanos} says so with
-   * {@link #beforeHandOver}.
+   * Asks a quorum whether this node leads in {@code term}.
+   *
+   * @deprecated use {@link io.troupe.actors.spi.HostedGroup#confirmLeader(long)}
    */
+  @Deprecated
   default CompletionStage<LeaderConfirmation> confirmLeader(long term) {
     return CompletableFuture.failedFuture(unsupported("confirmLeader"));
   }
 
   /**
-   * Has {@code user} finish before this node hands leadership over in good order. Afterwards a
-   * watcher hears who leads now, which is this node still if the other one did not take over.
+   * Lets {@code user} finish before this node hands leadership over.
+   *
+   * @deprecated use {@link io.troupe.actors.spi.HostedGroup#beforeHandOver}
    */
+  @Deprecated
   default void beforeHandOver(LeaderUser user) {
     throw unsupported("beforeHandOver");
   }
@@ -99,9 +102,11 @@ public interface Group<C, Q, R> {
   void transferLeadership(Optional<NodeId> target);
 
   /**
-   * Asks this node's replica, if it leads, to hand over to {@code target} if that one answers and
-   * has everything; else nothing changes. To be called now and then where one node should lead.
+   * Hands leadership over to {@code target}, if that node answers and has the whole log.
+   *
+   * @deprecated use {@link io.troupe.actors.spi.HostedGroup#offerLeadership}
    */
+  @Deprecated
   default void offerLeadership(NodeId target) {
     throw unsupported("offerLeadership");
   }

@@ -1,7 +1,8 @@
 package io.troupe.actors;
 
 /**
- * A quorum's answer about a leader, see {@link Group#confirmLeader}.
+ * A quorum's answer about a leader, see {@link
+ * io.troupe.actors.spi.HostedGroup#confirmLeader(long)}.
  *
  * @param leads whether the node led in the term that was asked for
  * @param aloneUntilNanos until when no other node leads the group, by {@link System#nanoTime}; in

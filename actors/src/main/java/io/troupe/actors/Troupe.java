@@ -2,7 +2,7 @@ package io.troupe.actors;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.node.Node;
-import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -28,8 +28,8 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Checks Troupe's part of a configuration before an ActorSystem is made of it, and so before any
-   * port is bound or file written. {@link #get} does the same.
+   * Checks Troupe's settings in a configuration before an ActorSystem is made of it, and so before
+   * any port is bound or file written. {@link #get} does the same.
    *
    * @param systemName the name that the ActorSystem will have
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
@@ -88,7 +88,7 @@ public final class Troupe implements Extension {
    *
    * <ul>
    *   <li>{@code readLocal} is {@code Rejected(STOPPED)}, and {@code status} fails;
-   *   <li>{@code confirmLeader} is false, and {@code transferLeadership} does nothing;
+   *   <li>{@code transferLeadership} does nothing;
    *   <li>{@code watchLeader} tells of a leader once it has answered a request, with 0 for its
    *       term, which this node does not know. While there are no requests, there is no news.
    * </ul>
@@ -105,33 +105,27 @@ public final class Troupe implements Extension {
   /**
    * Starts Troupe in this ActorSystem, if its configuration has no {@code troupe.node-id}.
    *
-   * @param self this node's name, which must be the same whenever it uses this directory
-   * @throws IllegalStateException if it runs already
-   * @throws TroupeConfigurationException if the directory cannot be used
+   * @deprecated use {@link ReplicaHost#run}
    */
+  @Deprecated
   public void run(NodeId self, Path dataDir) {
-    node.run(self, dataDir, /* isGuest= */ false);
+    node.run(self, dataDir);
   }
 
   /**
-   * Starts Troupe in this ActorSystem as a guest, if its configuration has no {@code
-   * troupe.node-id}. A guest {@linkplain #call calls} groups and keeps nothing for them: it can
-   * have no replica, synod or register. So it may come and go, each time with a new directory, and
-   * the other nodes forget it when it is gone. They refuse a guest that has the name of a node that
-   * is none, unless it comes with that node's directory.
+   * Starts Troupe in this ActorSystem as a guest, which calls groups and stores nothing.
    *
-   * @param self this node's name, which no other node has at the same time
-   * @throws IllegalStateException if it runs already
-   * @throws TroupeConfigurationException if the directory cannot be used
+   * @deprecated use {@link ReplicaHost#runAsGuest}
    */
+  @Deprecated
   public void runAsGuest(NodeId self, Path dataDir) {
-    node.run(self, dataDir, /* isGuest= */ true);
+    node.runAsGuest(self, dataDir);
   }
 
   /**
-   * Ends this node's part in a group: hands leadership over, answers everybody who waits, and
-   * stops. What is on the disk stays, so the group can be started here again. Until then it is a
-   * member that is away: let the group change its members first if that shall last.
+   * Stops a group on this node, after handing leadership over and answering all pending requests.
+   * What is on the disk stays, so the group can be started here again. Until then it is a member
+   * that is away: let the group change its members first if that shall last.
    *
    * @return completes when the group has stopped here
    * @throws IllegalStateException if it is not started or called here
@@ -141,39 +135,31 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Has this node, which has only {@linkplain #call called} a group, keep a replica of it from now
-   * on. The group's handle stays the same. The replica counts when the group has made this node a
-   * member, see {@link Group#changeMembers}.
+   * Starts a replica of a group that this node has only called so far.
    *
-   * @param settings as for {@link #start(ReplicatedGroup, Config)}; {@code voters} are members that
-   *     know the group
-   * @return completes when the replica is started
-   * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
-   * @throws IllegalStateException if the group is neither started nor called here
+   * @deprecated use {@link ReplicaHost#addReplica}
    */
+  @Deprecated
   public CompletionStage<Done> startReplica(GroupId group, Config settings) {
-    return node.startReplica(group, settings);
+    return node.addReplica(group, settings);
   }
 
   /**
-   * Returns whether this node has stored something for a replica of a group, which was not
-   * {@linkplain #deleteReplica deleted}. Other members may rely on it: start the replica.
+   * Returns whether this node has stored a replica of a group.
+   *
+   * @deprecated use {@link ReplicaHost#hasReplica}
    */
+  @Deprecated
   public boolean hasReplica(GroupId group) {
     return node.hasReplica(group);
   }
 
   /**
-   * Deletes this node's replica of a group that it is no member of any more, with all that the
-   * replica has stored. From now on the node {@linkplain #call calls} the group. The group's handle
-   * stays the same.
+   * Deletes this node's replica of a group that it is no member of any more.
    *
-   * @param settings as for {@link #call(ReplicatedGroup, Config)}
-   * @return completes when all is deleted; fails with a {@link MembersChangeException.Refused}, and
-   *     nothing is deleted, if this node may be a member
-   * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
-   * @throws IllegalStateException if the group is neither started nor called here
+   * @deprecated use {@link ReplicaHost#deleteReplica}
    */
+  @Deprecated
   public CompletionStage<Done> deleteReplica(GroupId group, Config settings) {
     return node.deleteReplica(group, settings);
   }
@@ -191,19 +177,21 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Returns a directory of its own below this node's data directory; it need not exist.
+   * Returns a path in this node's data directory.
    *
-   * @throws TroupeConfigurationException if Troupe does not run here
+   * @deprecated use {@link ReplicaHost#directory}
    */
+  @Deprecated
   public Path directory(String name) {
     return node.directory(name);
   }
 
   /**
-   * Opens this node's journal now. Otherwise the first replica or role does that.
+   * Opens this node's journal now.
    *
-   * @throws TroupeConfigurationException if Troupe does not run here, or the journal cannot be used
+   * @deprecated use {@link ReplicaHost#openJournal}
    */
+  @Deprecated
   public void openJournal() {
     node.openJournal();
   }
@@ -217,20 +205,17 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Returns what this node stands on: its clock, its chance and its ways to others. For what is
-   * built on groups and shall be simulated with them.
+   * Returns this node's clock, randomness and links to others.
+   *
+   * @deprecated use {@link ReplicaHost#surroundings}
    */
+  @Deprecated
   public Surroundings surroundings() {
     return node.surroundings();
   }
 
-  /**
-   * Returns which messages, commands and formats this node may use. For what is built on groups.
-   *
-   * @throws TroupeConfigurationException if Troupe does not run here
-   */
-  public Compatibility compatibility() {
-    return node.compatibility();
+  Node node() {
+    return node;
   }
 
   /**

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.actors.internal.wire.WireSerializer;
 import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
@@ -170,6 +171,6 @@ class CompatibilityTest {
   }
 
   private static Compatibility of(ActorSystem<?> system) {
-    return Troupe.get(system).compatibility();
+    return ReplicaHost.get(system).compatibility();
   }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without a replica calls a group on three others. */
+@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class GuestTest {
   /** Longer than the tests have patience: nothing may wait for it. */
   private static final String NO_TIMEOUT = "troupe.client.request-timeout = 1h\n";

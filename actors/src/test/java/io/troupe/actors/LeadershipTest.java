@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leadership that is handed over, and a group without a quorum. */
+@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class LeadershipTest {
   @TempDir Path directory;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups live longer than their nodes. */
+@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class MembersTest {
   @TempDir Path directory;
 

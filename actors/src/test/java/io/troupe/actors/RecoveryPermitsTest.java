@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application's persistent actors may hold all of Pekko's recovery permits, for any time. */
+@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class RecoveryPermitsTest {
   private static final String CONFIG =
       """

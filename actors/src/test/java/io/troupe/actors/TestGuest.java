@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -13,7 +14,7 @@ final class TestGuest implements AutoCloseable {
   TestGuest(TestCluster cluster, String name, Path directory) {
     kit = ActorTestKit.create("test", cluster.config(0, "", directory));
     troupe = Troupe.get(kit.system());
-    troupe.runAsGuest(new NodeId(name), directory);
+    ReplicaHost.get(kit.system()).runAsGuest(new NodeId(name), directory);
     group = troupe.call(Ledger.GROUP);
   }
 

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DurableFile;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
@@ -320,7 +320,7 @@ class BadInputTest {
   private static void restartInOtherStore(
       Nodes nodes, UnaryOperator<RingState.Builder> change, String consequence) throws IOException {
     get(StoreNode.get(nodes.system(0)).shards());
-    Path file = Troupe.get(nodes.system(0)).directory("ring");
+    Path file = ReplicaHost.get(nodes.system(0)).directory("ring");
     nodes.stop(0);
     RingState.Builder known = RingState.parseFrom(DurableFile.readAll(file)).toBuilder();
     DurableFile.write(

@@ -3,6 +3,7 @@ package io.troupe.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.ring.LocalNode;
@@ -49,7 +50,7 @@ class UpgradeOfGuestsTest {
   }
 
   private static int levelOf(ActorSystem<?> system) {
-    return Troupe.get(system).compatibility().level();
+    return ReplicaHost.get(system).compatibility().level();
   }
 
   private static void await(ActorSystem<?> system, BooleanSupplier condition) {

@@ -1,8 +1,9 @@
 /**
- * The surroundings of a node, which can be replaced: the clock, chance, and the links to other
- * nodes. Applications need nothing of it. It is for whoever plays a group on a stage of their own:
- * under virtual time, over a network that loses messages by a seed, step by step. Start with {@link
- * io.troupe.actors.spi.Surroundings}.
+ * Interfaces for libraries that build on Troupe's groups. Applications need none of them.
+ *
+ * <p>{@link io.troupe.actors.spi.ReplicaHost} places replicas on a node at run time. {@link
+ * io.troupe.actors.spi.Surroundings} replaces a node's clock, randomness and network in a
+ * simulation.
  */
 @InternalApi
 @NullMarked

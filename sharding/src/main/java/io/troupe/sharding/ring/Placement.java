@@ -51,6 +51,13 @@ public record Placement(
     this(table, moves, members, keepers, drained, moved, isCurrent, List.of());
   }
 
+  /**
+   * Returns the voters of the ring group, which stores this placement. Same as {@link #keepers}.
+   */
+  public List<NodeId> ringVoters() {
+    return keepers;
+  }
+
   /** Returns the nodes of a shard, the preferred leader first. */
   public List<NodeId> nodesOf(int shard) {
     return table.replicas().get(shard);

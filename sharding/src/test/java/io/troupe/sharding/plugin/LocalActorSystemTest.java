@@ -4,7 +4,7 @@ import static io.troupe.persistence.contract.Streams.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ class LocalActorSystemTest {
                 (ActorRef<String> replyTo) -> new Notebook.Write(List.of("one", "two"), replyTo),
                 Duration.ofSeconds(20),
                 system.scheduler()));
-    Path directory = Troupe.get(system).directory("shards").getParent();
+    Path directory = ReplicaHost.get(system).directory("shards").getParent();
 
     assertThat(lines).isEqualTo("onetwo");
     assertThat(directory).isNotEmptyDirectory();

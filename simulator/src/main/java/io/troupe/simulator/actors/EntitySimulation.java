@@ -1,7 +1,7 @@
 package io.troupe.simulator.actors;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -191,7 +192,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
       if (client.equals(node.value())) {
         clientsHere.tell(answer);
       } else {
-        Troupe.get(system)
+        ReplicaHost.get(system)
             .surroundings()
             .actorAt(addressOf(new NodeId(client)).toString(), "/system/" + CLIENTS)
             .accept(answer);
@@ -336,7 +337,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   private static boolean hasReplica(ActorNode<?> node, String group) {
     return Optional.ofNullable(node.life())
-        .filter(life -> Troupe.get(life.system()).hasReplica(new GroupId(group)))
+        .filter(life -> ReplicaHost.get(life.system()).hasReplica(new GroupId(group)))
         .isPresent();
   }
 

@@ -19,6 +19,7 @@ import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
 
 /** Leadership goes round among the nodes while clients at all of them write and read. */
+@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class HandOverTest {
   private static final long MILLI = Duration.ofMillis(1).toNanos();
   private static final long FIRST = 2_000 * MILLI;

@@ -50,9 +50,9 @@ class PlantedBugsTest {
 
   static Stream<Arguments> inTheStore() {
     return Stream.of(
-        arguments(new OmittedCall("PlacementActor", "onStatus", "finished"), 3),
+        arguments(new OmittedCall("PlacementActor", "onShardStatus", "finished"), 3),
         arguments(new OmittedCall("PlacementActor", "onChanged", "place"), 3),
-        arguments(new OmittedCall("PlacementActor", "leads", "equals"), 3),
+        arguments(new OmittedCall("LocalReplica", "leads", "equals"), 3),
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
         arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 1),
         arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 9),
@@ -66,8 +66,8 @@ class PlantedBugsTest {
         arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
         arguments(new OmittedCall("Route", "onNoHost", "orElse"), 92),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
-        arguments(new OmittedCall("RingCoordinatorActor", "onTick", "changePart"), 3),
-        arguments(new OmittedCall("RingCoordinatorActor", "onStatus", "changeMembers"), 3),
+        arguments(new OmittedCall("PlacementActor", "placeRing", "update"), 3),
+        arguments(new OmittedCall("PlacementActor", "onRingStatus", "moveTo"), 3),
         arguments(new OmittedCall("RingMachine", "finish", "setEpoch"), 3),
         arguments(new OmittedCall("Pending", "after", "whenComplete"), 1));
   }

@@ -1,6 +1,5 @@
 package io.troupe.actors.internal.node;
 
-import com.typesafe.config.Config;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.JournalPlugin;
@@ -20,10 +19,11 @@ import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
-import io.troupe.protocols.quorum.QuorumSystem;
+import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -50,7 +50,6 @@ final class GroupParts {
         ActorRef<SupervisorCommand> keeper);
   }
 
-  private final TroupeSettings settings;
   private final Surroundings surroundings;
   private final LogBudget logBudget;
   private final JournalQueue journalQueue;
@@ -64,7 +63,6 @@ final class GroupParts {
   GroupParts(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
     this.deadlines = new Deadlines(scheduler, surroundings::nanoTime);
     this.stagger = new ElectionStagger(surroundings.nanoTime());
-    this.settings = settings;
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     this.logBudget = new LogBudget(budget.logBytes());
@@ -104,15 +102,14 @@ final class GroupParts {
   Part caller(
       RunningNode node,
       ReplicatedGroup<?, ?, ?> group,
-      Config section,
+      List<NodeId> members,
       ReplicaSettings settingsHere) {
-    QuorumSystem others = settings.othersOf(group.id(), section, node.self());
     return (users, gateway, keeper) ->
         GuestActor.create(
             new GuestActor.Setup(
                 group.id(),
                 node.self(),
-                others.members(),
+                members,
                 settingsHere,
                 untyped(group).queries(),
                 surroundings,

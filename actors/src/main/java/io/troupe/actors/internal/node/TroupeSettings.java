@@ -4,11 +4,9 @@ import static io.troupe.actors.internal.common.Checks.atLeastOne;
 import static io.troupe.actors.internal.common.Checks.checked;
 import static io.troupe.actors.internal.common.Checks.messageBytes;
 import static io.troupe.actors.internal.common.Checks.nanos;
-import static io.troupe.actors.internal.common.Checks.positiveBytes;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.paxos.PaxosSettings;
@@ -19,14 +17,10 @@ import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.quorum.QuorumSystem;
-import io.troupe.protocols.raft.Members;
-import io.troupe.protocols.raft.RaftSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.pekko.actor.Address;
 
 /**
@@ -51,9 +45,6 @@ record TroupeSettings(
     BudgetSettings budget,
     ReplicaSettings replica,
     PaxosSettings paxos) {
-  private static final String ANNOUNCE = "announce-leaders";
-  private static final String PREFERRED = "preferred-leader";
-  private static final String SKIP = "skip-indexes";
   private static final String FRAMES = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final long SMALLEST_FRAMES = 256 << 10;
 
@@ -92,7 +83,7 @@ record TroupeSettings(
         system.getBoolean("troupe.gateway.watch-connections"),
         DirectSettings.read(system, self),
         BudgetSettings.read(system),
-        replicaSettings(system, /* announceLeaders= */ true, Optional.empty(), Set.of()),
+        GroupSettingsReader.defaults(system),
         PaxosSettings.read(system));
   }
 
@@ -102,169 +93,11 @@ record TroupeSettings(
         : Math.min(atLeastOne(system, NodeLevel.MAX_LEVEL), Compatibility.NEWEST);
   }
 
-  /** Returns what is configured for one group, or an empty section. */
-  Config sectionOf(GroupId group) {
-    return config.hasPath(pathOf(group)) ? config.getConfig(pathOf(group)) : ConfigFactory.empty();
-  }
-
-  private static String pathOf(GroupId group) {
-    return "troupe.groups.\"" + group + "\"";
-  }
-
-  /** The bounds of a group: what its section does not say is as for all groups. */
-  ReplicaSettings replicaOf(Config section) {
-    return section.withoutPath("voters").isEmpty()
-        ? replica
-        : replicaSettings(
-            section.withoutPath("voters").atPath("troupe").withFallback(config),
-            !section.hasPath(ANNOUNCE) || section.getBoolean(ANNOUNCE),
-            section.hasPath(PREFERRED)
-                ? Optional.of(checked(PREFERRED, () -> new NodeId(section.getString(PREFERRED))))
-                : Optional.empty(),
-            section.hasPath(SKIP) ? Set.copyOf(section.getLongList(SKIP)) : Set.of());
-  }
-
-  /**
-   * The first members of a group. This node need not be among them.
-   *
-   * @param section the group's
-   */
-  static Members firstMembersOf(GroupId group, Config section) {
-    return Members.of(membershipOf(group, section).members());
-  }
-
-  /**
-   * The voters of a group of which this node has no replica.
-   *
-   * @param section the group's
-   */
-  QuorumSystem othersOf(GroupId group, Config section, NodeId self) {
-    QuorumSystem membership = membershipOf(group, section);
-    if (membership.contains(self)) {
-      throw new TroupeConfigurationException(
-          votersKey(group)
-              + " = "
-              + membership.members()
-              + " names this node (troupe.node-id = "
-              + self
-              + "): start the group here instead of calling it");
-    }
-    return membership;
-  }
-
-  private static String votersKey(GroupId group) {
-    return "troupe.groups." + group + ".voters";
-  }
-
-  private static QuorumSystem membershipOf(GroupId group, Config section) {
-    String key = votersKey(group);
-    List<String> voters;
-    try {
-      voters = section.atPath(pathOf(group)).getStringList(pathOf(group) + ".voters");
-    } catch (ConfigException.Missing missing) {
-      throw new TroupeConfigurationException(
-          key + " is missing: list the node-ids of the group's voters there", missing);
-    } catch (ConfigException wrong) {
-      throw new TroupeConfigurationException(
-          wrong.getMessage() + "; write " + key + " = [node-1, node-2, node-3]", wrong);
-    }
-    return checked(key, () -> QuorumSystem.majority(voters.stream().map(NodeId::new).toList()));
-  }
-
-  private static ReplicaSettings replicaSettings(
-      Config system,
-      boolean announceLeaders,
-      Optional<NodeId> preferredLeader,
-      Set<Long> skippedIndexes) {
-    return new ReplicaSettings(
-        raftSettings(system),
-        messageBytes(system, "troupe.client.max-command-bytes"),
-        atLeastOne(system, "troupe.client.max-pending-commands"),
-        positiveBytes(system, "troupe.client.max-pending-bytes"),
-        messageBytes(system, "troupe.client.max-frame-bytes"),
-        atLeastOne(system, "troupe.client.max-writes-in-flight"),
-        nanos(system, "troupe.client.request-timeout"),
-        messageBytes(system, "troupe.raft.snapshot-chunk-bytes"),
-        system.getBoolean("troupe.raft.begin-groups"),
-        announceLeaders,
-        preferredLeader,
-        system.getBoolean("troupe.raft.leases"),
-        skippedIndexes);
-  }
-
-  private static RaftSettings raftSettings(Config system) {
-    long heartbeat = nanos(system, "troupe.raft.heartbeat-interval");
-    long election = nanos(system, "troupe.raft.election-timeout");
-    if (election / 3 < heartbeat) {
-      throw new TroupeConfigurationException(
-          "troupe.raft.election-timeout = "
-              + Duration.ofNanos(election).toMillis()
-              + " ms: it must be at least 3 times troupe.raft.heartbeat-interval ("
-              + Duration.ofNanos(heartbeat).toMillis()
-              + " ms); make it longer, or the heartbeats more frequent");
-    }
-    long snapshotAfter = positiveBytes(system, "troupe.raft.snapshot-after-bytes");
-    long retained = system.getBytes("troupe.raft.retained-bytes");
-    long log = positiveBytes(system, "troupe.raft.max-log-bytes");
-    if (log - retained < snapshotAfter) {
-      throw new TroupeConfigurationException(
-          "troupe.raft.max-log-bytes = "
-              + log
-              + ": it must be at least troupe.raft.snapshot-after-bytes ("
-              + snapshotAfter
-              + ") plus troupe.raft.retained-bytes ("
-              + retained
-              + "), or a full log could never be compacted");
-    }
-    return new RaftSettings(
-        heartbeat,
-        election,
-        nanos(system, "troupe.raft.disk-stall-timeout"),
-        atLeastOne(system, "troupe.raft.max-inflight-frames"),
-        positiveBytes(system, "troupe.raft.max-inflight-bytes"),
-        messageBytes(system, "troupe.raft.max-message-bytes"),
-        positiveBytes(system, "troupe.raft.max-uncommitted-bytes"),
-        atLeastOne(system, "troupe.raft.max-pending-reads"),
-        snapshotAfter,
-        retained,
-        log);
-  }
-
   /** Checks what is configured for single groups, synods and registers before any file is made. */
   private void checkSections() {
-    for (GroupId group : namesIn("troupe.groups")) {
-      Config section = sectionOf(group);
-      checkBounds(group, section);
-      if (section.hasPath("voters")) {
-        membershipOf(group, section);
-      }
-    }
+    namesIn("troupe.groups").forEach(new GroupSettingsReader(this)::check);
     namesIn("troupe.synods").forEach(id -> QuorumChoice.read(config, Addressee.synod(id)));
     namesIn("troupe.registers").forEach(id -> QuorumChoice.read(config, Addressee.register(id)));
-  }
-
-  /**
-   * Checks settings of a group that are not in the configuration.
-   *
-   * @throws TroupeConfigurationException as {@link #from}
-   */
-  void check(GroupId group, Config section) {
-    try {
-      UnknownKeys.check(section.atPath(pathOf(group)).getConfig("troupe"));
-      checkBounds(group, section);
-    } catch (ConfigException wrong) {
-      throw new TroupeConfigurationException(
-          "in troupe.groups." + group + ": " + wrong.getMessage(), wrong);
-    }
-  }
-
-  private void checkBounds(GroupId group, Config section) {
-    try {
-      replicaOf(section);
-    } catch (TroupeConfigurationException wrong) {
-      throw new TroupeConfigurationException(
-          "in troupe.groups." + group + ": " + wrong.getMessage(), wrong);
-    }
   }
 
   private List<GroupId> namesIn(String path) {

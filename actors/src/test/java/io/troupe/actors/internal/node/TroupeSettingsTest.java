@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.GroupOptions;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -285,9 +288,26 @@ class TroupeSettingsTest {
     TroupeSettings settings = settings(voters);
 
     assertThatExceptionOfType(TroupeConfigurationException.class)
-        .isThrownBy(() -> settings.othersOf(GROUP, settings.sectionOf(GROUP), SELF))
+        .isThrownBy(() -> groupOf(settings).requireNoVoter(GROUP, SELF))
         .withMessageContaining(voters + " names this node (troupe.node-id = node-1)")
         .withMessageContaining("start the group here instead of calling it");
+  }
+
+  @Test
+  void options_override_the_raft_section_and_a_joining_replica_never_begins_a_group() {
+    GroupSettingsReader reader = new GroupSettingsReader(settings("own.max-log-bytes = 3 GiB"));
+    GroupOptions options = new GroupOptions(Optional.of("own"), OptionalInt.of(777), false);
+    List<NodeId> members = List.of(new NodeId("node-2"), SELF);
+
+    GroupSettings first = reader.of(options, members);
+    GroupSettings joining = reader.joining(options, members, SELF);
+
+    assertThat(first.voters()).containsExactly(SELF, new NodeId("node-2"));
+    assertThat(first.replica().raft().maxLogBytes()).isEqualTo(3L << 30);
+    assertThat(first.replica().maxCommandBytes()).isEqualTo(777);
+    assertThat(first.replica().mayBegin()).isTrue();
+    assertThat(joining.voters()).containsExactly(new NodeId("node-2"));
+    assertThat(joining.replica().mayBegin()).isFalse();
   }
 
   /** Before any port is bound or file written, not when the group is started. */
@@ -323,7 +343,12 @@ class TroupeSettingsTest {
   }
 
   private static Members votersOf(TroupeSettings settings) {
-    return TroupeSettings.firstMembersOf(GROUP, settings.sectionOf(GROUP));
+    return Members.of(groupOf(settings).voters());
+  }
+
+  private static GroupSettings groupOf(TroupeSettings settings) {
+    GroupSettingsReader reader = new GroupSettingsReader(settings);
+    return reader.read(GROUP, reader.sectionOf(GROUP));
   }
 
   /** The other entry is right, so that the message must say which one is wrong. */

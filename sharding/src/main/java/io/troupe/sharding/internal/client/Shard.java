@@ -2,9 +2,9 @@ package io.troupe.sharding.internal.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.actors.Group;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -62,7 +62,7 @@ public final class Shard {
       ExecutionContextExecutor executor) {}
 
   private final int number;
-  private final Group<Command, Query, Reply> group;
+  private final HostedGroup<Command, Query, Reply> group;
   private final EventNotifier news;
   private final Shared shared;
   private final Retries retries;
@@ -74,7 +74,7 @@ public final class Shard {
 
   public Shard(
       int number,
-      Group<Command, Query, Reply> group,
+      HostedGroup<Command, Query, Reply> group,
       List<NodeId> nodes,
       EventNotifier news,
       Shared shared) {
@@ -107,7 +107,7 @@ public final class Shard {
   }
 
   /** Returns the group that keeps the shard. */
-  public Group<Command, Query, Reply> group() {
+  public HostedGroup<Command, Query, Reply> group() {
     return group;
   }
 

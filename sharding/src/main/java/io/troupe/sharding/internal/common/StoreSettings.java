@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.common;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.GroupOptions;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The settings by which this node keeps and reaches shards, from {@code troupe.sharding}.
@@ -13,7 +15,6 @@ import java.time.Duration;
  * @param maxObjectBytes the largest command
  * @param refills whether a damaged database is replaced, and filled from other replicas
  * @param scanBytesPerSecond 0 if the database is not verified in the background
- * @param raft what differs in the groups of shards from other groups
  */
 public record StoreSettings(
     Duration holdTimeout,
@@ -23,8 +24,7 @@ public record StoreSettings(
     int writeBufferBytes,
     boolean refills,
     long scanBytesPerSecond,
-    Duration scanInterval,
-    Config raft) {
+    Duration scanInterval) {
   private static final long MOST_BYTES = 1 << 30;
 
   /** So many of the largest writes may wait on a node. */
@@ -39,6 +39,13 @@ public record StoreSettings(
   /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
   private static final int MAX_COMMAND_BYTES = 128 << 10;
 
+  /** The settings in which the groups of shards differ from other groups. */
+  public static final GroupOptions GROUP_OPTIONS =
+      new GroupOptions(
+          Optional.of("troupe.sharding.raft"),
+          OptionalInt.of(MAX_COMMAND_BYTES),
+          /* announceLeaders= */ false);
+
   public static StoreSettings read(Config system) {
     Config sharding = system.getConfig("troupe.sharding");
     return new StoreSettings(
@@ -49,16 +56,7 @@ public record StoreSettings(
         bytes(sharding, "state.write-buffer-size"),
         sharding.getBoolean("state.refill"),
         scanRate(sharding),
-        scanInterval(sharding),
-        sharding.getConfig("raft"));
-  }
-
-  /** Returns a group's settings with what is the same for all shards. */
-  public Config section(Config voters) {
-    return voters
-        .withFallback(raft.atPath("raft"))
-        .withValue("client.max-command-bytes", ConfigValueFactory.fromAnyRef(MAX_COMMAND_BYTES))
-        .withValue("announce-leaders", ConfigValueFactory.fromAnyRef(false));
+        scanInterval(sharding));
   }
 
   public int mostUploadBytes() {

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
-import io.troupe.actors.Group;
 import io.troupe.actors.Leadership;
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.entity.hosting.HostActor.Undelivered;
@@ -123,8 +123,8 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
     super(context);
     this.setup = setup;
     this.timers = timers;
-    Troupe troupe = Troupe.get(context.getSystem());
-    RandomGenerator random = troupe.surroundings().newRandom();
+    ReplicaHost host = ReplicaHost.get(context.getSystem());
+    RandomGenerator random = host.surroundings().newRandom();
     this.hosts = new Hosts(context, timers, setup, random, this::post);
     this.backlog =
         new Backlog(
@@ -137,7 +137,7 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
             setup.type(),
             setup.store().self(),
             this::post,
-            troupe::isReachable,
+            host::isReachable,
             random::nextLong,
             backlog);
     this.early = new HeldMessages(backlog);
@@ -303,7 +303,7 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
     ActorRef<Object> self = getContext().getSelf();
     for (int number = 0; number < known.shards().all().size(); number++) {
       int shard = number;
-      Group<?, ?, ?> group = known.shards().all().get(number).group();
+      HostedGroup<?, ?, ?> group = known.shards().all().get(number).group();
       group.watchLeader(leadership -> self.tell(new LeaderChanged(shard, leadership)));
       group.beforeHandOver(
           mayRefuse -> {

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
@@ -24,13 +24,13 @@ final class RegionTransport {
   /** So many addresses are cached. Guests may have a new one at each start. */
   private static final int MOST_DOORS = 4096;
 
-  private final Troupe troupe;
+  private final ReplicaHost host;
   private final Map<String, Consumer<Object>> doors = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<Object>> regions = new ConcurrentHashMap<>();
 
   /** Opens this node's door: from now on other nodes' messages reach the regions here. */
   RegionTransport(ActorSystem<?> system) {
-    this.troupe = Troupe.get(system);
+    this.host = ReplicaHost.get(system);
     system.systemActorOf(
         Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
@@ -42,7 +42,7 @@ final class RegionTransport {
 
   /** Sends to the region on another node. Returns false if its address is not known. */
   boolean send(NodeId node, RegionMessage message) {
-    Optional<String> address = troupe.addressOf(node);
+    Optional<String> address = host.addressOf(node);
     address.ifPresent(at -> doorAt(at).accept(message));
     return address.isPresent();
   }
@@ -51,8 +51,7 @@ final class RegionTransport {
     if (doors.size() > MOST_DOORS) {
       doors.clear();
     }
-    return doors.computeIfAbsent(
-        address, at -> troupe.surroundings().actorAt(at, "/system/" + NAME));
+    return doors.computeIfAbsent(address, at -> host.surroundings().actorAt(at, "/system/" + NAME));
   }
 
   /** The door answers by itself for a type that is not started here. */

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
@@ -121,7 +122,7 @@ final class ShardStateActor {
 
   private Optional<String> addressOf(NodeId node) {
     return node.equals(store.self())
-        ? Optional.of(Troupe.get(system).surroundings().address().toString())
+        ? Optional.of(ReplicaHost.get(system).surroundings().address().toString())
         : Troupe.get(system).addressOf(node);
   }
 

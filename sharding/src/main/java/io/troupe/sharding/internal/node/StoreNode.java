@@ -2,13 +2,10 @@ package io.troupe.sharding.internal.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.typesafe.config.Config;
-import io.troupe.actors.Group;
 import io.troupe.actors.ReplicatedGroup;
-import io.troupe.actors.Troupe;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.client.Activity;
@@ -30,9 +27,11 @@ import io.troupe.sharding.internal.placement.RefillActor;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.replica.LocalReplica;
 import io.troupe.sharding.internal.ring.LocalNode;
 import io.troupe.sharding.internal.ring.RefillTurn;
 import io.troupe.sharding.internal.ring.RingClient;
+import io.troupe.sharding.internal.ring.RingFile;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
@@ -67,6 +66,7 @@ public final class StoreNode implements Extension {
   private static final String NAME = "shard-";
 
   private final ActorSystem<?> system;
+  private final ReplicaHost replicaHost;
   private final Surroundings surroundings;
   private final LocalNode.Joined self;
   private final StoreSettings settings;
@@ -80,7 +80,7 @@ public final class StoreNode implements Extension {
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
 
-  private final CompletableFuture<RingClient> ringNode = new CompletableFuture<>();
+  private final RingClient ring;
   private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
 
   /** Whether a replica here lacks its state, as last seen. */
@@ -91,7 +91,8 @@ public final class StoreNode implements Extension {
 
   private StoreNode(ActorSystem<?> system) {
     this.system = system;
-    this.surroundings = Troupe.get(system).surroundings();
+    this.replicaHost = ReplicaHost.get(system);
+    this.surroundings = replicaHost.surroundings();
     RandomGenerator random = surroundings.newRandom();
     this.host = random.nextLong();
     this.lastRequest = new AtomicLong(random.nextLong());
@@ -106,7 +107,7 @@ public final class StoreNode implements Extension {
             new Semaphore(settings.mostUploadBytes()),
             new ConcurrencyLimit(StoreSettings.MOST_LARGE_WRITES, executor),
             new Activity(),
-            Troupe.get(system).compatibility(),
+            replicaHost.compatibility(),
             surroundings::nanoTime,
             system.scheduler(),
             executor);
@@ -114,12 +115,13 @@ public final class StoreNode implements Extension {
     this.database =
         new ShardDatabase(
             surroundings,
-            Troupe.get(system).directory("shards"),
+            replicaHost.directory("shards"),
             settings,
-            RingClient.knowsOtherReplicas(Troupe.get(system)),
+            new RingFile(replicaHost).isReplicated(),
             this::refillTurn);
     Adapter.toClassic(system).registerOnTermination(database::close);
-    RingClient.start(system, self, this::onPlacement);
+    this.ring = new RingClient(system, self);
+    ring.watch(this::onPlacement);
   }
 
   /**
@@ -173,7 +175,7 @@ public final class StoreNode implements Extension {
    * known which node has which shard.
    */
   public CompletionStage<RingClient> ring() {
-    return ringNode;
+    return shards.thenApply(known -> ring);
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */
@@ -187,41 +189,34 @@ public final class StoreNode implements Extension {
   }
 
   private Health healthOf(Placement now) {
-    return Health.of(now, Troupe.get(system)::isReachable)
+    return Health.of(now, replicaHost::isReachable)
         .with(self.node(), isRefilled || database.isRefilled(), database.problems());
   }
 
-  private void onPlacement(RingClient ring, Placement now) {
+  private void onPlacement(Placement now) {
     newest.set(now);
     database.setReplicated(now.isReplicated());
-    ringNode.complete(ring);
     if (placement == null) {
-      placement = begin(ring, now);
+      placement = begin(now);
     } else {
       placement.tell(new PlacementActor.Changed(now));
     }
   }
 
   /** Starts the replicas of this node, and makes a way to all other shards. */
-  private ActorRef<PlacementActor.Event> begin(RingClient ring, Placement first) {
+  private ActorRef<PlacementActor.Event> begin(Placement first) {
     List<Shard> all = new ArrayList<>();
-    List<PlacementActor.Part> parts = new ArrayList<>();
+    List<LocalReplica<?, ?, ?>> replicas = new ArrayList<>();
     List<ReplicaLink> links = new ArrayList<>();
     KeySpace keys = first.table().keys();
     for (int number = 0; number < keys.shards(); number++) {
       List<NodeId> nodes = first.nodesOf(number);
-      // What is left of a replica may be needed: only the group can tell.
-      boolean hasReplica =
-          nodes.contains(self.node())
-              || Troupe.get(system).hasReplica(new GroupId(NAME + number))
-              || database.hasState(number);
       EventNotifier shardNews = new EventNotifier();
       ReplicaLink link = new ReplicaLink(() -> tell(shardNews), largeItems);
-      Group<Command, Query, Reply> group =
-          start(number, keys.shards(), nodes, hasReplica, !first.moved().contains(number), link);
+      LocalReplica<Command, Query, Reply> replica = open(number, first, link);
       links.add(link);
-      all.add(new Shard(number, group, nodes, shardNews, shared));
-      parts.add(new PlacementActor.Part(hasReplica, hasReplica ? List.of() : nodes));
+      all.add(new Shard(number, replica.group(), nodes, shardNews, shared));
+      replicas.add(replica);
     }
     Shards known = new Shards(keys, all);
     system.systemActorOf(
@@ -234,19 +229,12 @@ public final class StoreNode implements Extension {
             new MaintenanceActor.Setup(shared, all, links, largeItems, this::raiseLevel)),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
-    watchDatabase(ring, all);
+    watchDatabase(all);
     shards.complete(known);
     return system.systemActorOf(
         PlacementActor.create(
             new PlacementActor.Setup(
-                self.node(),
-                Troupe.get(system),
-                ring,
-                settings,
-                all,
-                parts,
-                first,
-                this::healthOf)),
+                self.node(), replicaHost::isReachable, ring, all, replicas, first, this::healthOf)),
         "troupe-placement",
         ShardingDispatcher.SELECTOR);
   }
@@ -256,17 +244,17 @@ public final class StoreNode implements Extension {
     return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
   }
 
-  private void watchDatabase(RingClient ring, List<Shard> all) {
+  private void watchDatabase(List<Shard> all) {
     Consumer<Boolean> onLook =
         isRefilledNow -> {
           isRefilled = isRefilledNow;
           boolean isKnown = placement().orElseThrow().refilled().contains(self.node());
           if (isRefilledNow != isKnown && shared.compatibility().level() >= 2) {
-            ring.sayRefilled(self.node(), isRefilledNow);
+            ring.reportRefill(isRefilledNow);
           }
         };
     system.systemActorOf(
-        RefillActor.create(new RefillActor.Setup(database, Troupe.get(system), all, onLook)),
+        RefillActor.create(new RefillActor.Setup(database, replicaHost, all, onLook)),
         "troupe-refill",
         ShardingDispatcher.IO);
     if (settings.scanBytesPerSecond() > 0) {
@@ -282,20 +270,15 @@ public final class StoreNode implements Extension {
   private void raiseLevel() {
     Placement now = Objects.requireNonNull(newest.get());
     if (shared.compatibility().level() < Compatibility.NEWEST
-        && now.keepers().contains(self.node())) {
+        && now.ringVoters().contains(self.node())) {
       Set<NodeId> nodes = new HashSet<>(now.nodes());
-      nodes.addAll(now.keepers());
+      nodes.addAll(now.ringVoters());
       shared.compatibility().raiseIfUnderstoodBy(nodes);
     }
   }
 
-  private Group<Command, Query, Reply> start(
-      int number,
-      int count,
-      List<NodeId> nodes,
-      boolean hasReplica,
-      boolean isFirst,
-      ReplicaLink link) {
+  private LocalReplica<Command, Query, Reply> open(int number, Placement first, ReplicaLink link) {
+    int count = first.table().keys().shards();
     ReplicatedGroup<Command, Query, Reply> description =
         ReplicatedGroup.onDisk(
             NAME + number,
@@ -313,11 +296,13 @@ public final class StoreNode implements Extension {
             new ProtobufCodec<>(Command.parser()),
             new ProtobufCodec<>(Query.parser()),
             new ProtobufCodec<>(Reply.parser()));
-    Config section =
-        settings.section(
-            isFirst ? RingClient.votersOf(nodes) : RingClient.joining(nodes, self.node()));
-    Troupe troupe = Troupe.get(system);
-    return hasReplica ? troupe.start(description, section) : troupe.call(description, section);
+    return LocalReplica.open(
+        replicaHost,
+        description,
+        StoreSettings.GROUP_OPTIONS,
+        first.nodesOf(number),
+        /* areFirstMembers= */ !first.moved().contains(number),
+        database.hasState(number));
   }
 
   private void tell(EventNotifier shardNews) {

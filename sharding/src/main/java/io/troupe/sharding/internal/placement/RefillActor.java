@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.placement;
 
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.database.Opening;
 import io.troupe.sharding.internal.database.ShardDatabase;
@@ -44,7 +44,7 @@ public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
    * @param onLook told each second whether this node is being filled, once that is known
    */
   public record Setup(
-      ShardDatabase database, Troupe troupe, List<Shard> shards, Consumer<Boolean> onLook) {}
+      ShardDatabase database, ReplicaHost host, List<Shard> shards, Consumer<Boolean> onLook) {}
 
   private final Setup setup;
 
@@ -96,7 +96,7 @@ public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   private void count(Opening opening) {
     List<Shard> held =
         setup.shards().stream()
-            .filter(shard -> setup.troupe().hasReplica(shard.group().id()))
+            .filter(shard -> setup.host().hasReplica(shard.group().id()))
             .toList();
     if (!held.stream().allMatch(shard -> opening.hasMachine(shard.number()))) {
       return;

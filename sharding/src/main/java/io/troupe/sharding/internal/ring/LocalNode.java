@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.ring;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,29 +38,29 @@ public final class LocalNode {
 
   /** Returns this node, after starting it if need be. */
   public static Joined join(ActorSystem<?> system) {
-    Troupe troupe = Troupe.get(system);
-    Optional<NodeId> configured = troupe.self();
+    ReplicaHost host = ReplicaHost.get(system);
+    Optional<NodeId> configured = host.self();
     if (configured.isPresent()) {
       return new Joined(configured.get(), true);
     }
     if (hasNetwork(system)) {
-      return joinByAddress(system, troupe, RingSettings.nameOf(address(system)));
+      return joinByAddress(system, host, RingSettings.nameOf(address(system)));
     }
     Path temporary = temporaryDirectory(system);
     LOG.info("No network and no troupe.node-id: all data is in {}, until the end", temporary);
-    troupe.run(ALONE, temporary);
+    host.run(ALONE, temporary);
     return new Joined(ALONE, true);
   }
 
-  private static Joined joinByAddress(ActorSystem<?> system, Troupe troupe, NodeId self) {
+  private static Joined joinByAddress(ActorSystem<?> system, ReplicaHost host, NodeId self) {
     Config config = system.settings().config();
     if (RingSettings.read(config, self, true).nodes().contains(self)) {
       LOG.info("troupe.node-id is not set: this node is called {}, after its address", self);
-      troupe.run(self, Path.of(config.getString("troupe.data-dir")).resolve(self.value()));
+      host.run(self, Path.of(config.getString("troupe.data-dir")).resolve(self.value()));
       return new Joined(self, true);
     } else {
       LOG.info("Node {} is no founding node: it reaches all shards and keeps none", self);
-      troupe.runAsGuest(self, temporaryDirectory(system));
+      host.runAsGuest(self, temporaryDirectory(system));
       return new Joined(self, false);
     }
   }

@@ -58,7 +58,8 @@ public final class Ring {
     return members.stream().map(member -> new NodeId(member.getNode())).toList();
   }
 
-  static List<NodeId> keepers(RingState state) {
+  /** Returns the voters of the ring group, which the stored records call keepers. */
+  static List<NodeId> voters(RingState state) {
     return state.getKeepersList().stream().map(NodeId::new).toList();
   }
 
@@ -99,7 +100,7 @@ public final class Ring {
         state.getMovesList().stream()
             .collect(Collectors.toMap(Move::getShard, move -> nodes(move.getRow()))),
         state.getMembersList().stream().map(Ring::member).toList(),
-        keepers(state),
+        voters(state),
         state.getDrainedList().stream().map(NodeId::new).toList(),
         IntStream.range(0, state.getTable().getRowsCount())
             .filter(shard -> state.getTable().getRows(shard).getMoved())

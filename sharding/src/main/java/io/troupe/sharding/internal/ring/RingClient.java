@@ -1,142 +1,118 @@
 package io.troupe.sharding.internal.ring;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
-import io.troupe.actors.Group;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
-import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.persistence.DurableFile;
-import io.troupe.protocols.GroupId;
+import io.troupe.actors.spi.GroupOptions;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Refill;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.replica.LocalReplica;
 import io.troupe.sharding.ring.Placement;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * This node's part in the ring group. The newest state is also kept in a file, so that a node that
- * starts again knows its shards at once, and whom to ask, whatever its configuration says by now.
- * Thread-safe.
- */
+/** This node's way to the ring group. Thread-safe. */
 public final class RingClient {
-  private static final Logger LOG = LoggerFactory.getLogger(RingClient.class);
-
   private static final String NAME = "ring";
 
-  private final ActorRef<RingCoordinatorActor.Event> coordinator;
-  private final Group<RingCommand, RingQuery, RingState> ring;
-  private final Predicate<NodeId> isReachable;
+  private final ActorSystem<?> system;
+  private final ReplicaHost host;
+  private final LocalNode.Joined self;
+  private final RingSettings settings;
+  private final RingFile file;
+  private final LocalReplica<RingCommand, RingQuery, RingState> replica;
 
-  private RingClient(
-      ActorRef<RingCoordinatorActor.Event> coordinator,
-      Group<RingCommand, RingQuery, RingState> ring,
-      Predicate<NodeId> isReachable) {
-    this.coordinator = coordinator;
-    this.ring = ring;
-    this.isReachable = isReachable;
+  /** The state machine may report a state before the coordinator, which needs the group, exists. */
+  private final DeferredConsumer<RingCoordinatorActor.Event> coordinator = new DeferredConsumer<>();
+
+  /**
+   * Starts this node's replica of the ring group, or calls the group. Call {@link #watch} next.
+   *
+   * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
+   */
+  public RingClient(ActorSystem<?> system, LocalNode.Joined self) {
+    this.system = system;
+    this.host = ReplicaHost.get(system);
+    this.self = self;
+    this.settings =
+        RingSettings.read(system.settings().config(), self.node(), LocalNode.hasNetwork(system));
+    if (self.holds()) {
+      host.openJournal(); // no shard must be moved to a node that cannot store it
+    }
+    this.file = new RingFile(host);
+    RingState known = file.read();
+    if (known.hasFounding()) {
+      onState(known);
+    }
+    List<NodeId> founders =
+        known.hasFounding() ? Ring.nodes(known.getFounding()) : settings.nodes();
+    this.replica =
+        LocalReplica.open(
+            host,
+            description(this::onState),
+            GroupOptions.DEFAULT,
+            known.hasTable() ? Ring.voters(known) : founders,
+            /* areFirstMembers= */ !known.hasTable(),
+            /* hasState= */ false);
+  }
+
+  private void onState(RingState state) {
+    coordinator.accept(new RingCoordinatorActor.StateChanged(state));
   }
 
   /**
-   * Starts it.
+   * Starts the coordinator. Call it once.
    *
-   * @param onPlacement told which nodes hold which shard, and then of each change, one after the
-   *     other, on internal threads
-   * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
+   * @param onPlacement takes the first placement and each later one, in order, on internal threads
    */
-  public static void start(
-      ActorSystem<?> system, LocalNode.Joined self, BiConsumer<RingClient, Placement> onPlacement) {
-    Troupe troupe = Troupe.get(system);
-    boolean hasNetwork = LocalNode.hasNetwork(system);
-    RingSettings settings = RingSettings.read(system.settings().config(), self.node(), hasNetwork);
-    Founding wanted = Ring.founding(settings.members(), settings.keys(), settings.replicas());
-    if (self.holds()) {
-      troupe.openJournal(); // no shard must be moved to a node that cannot store it
-    }
-    Path file = troupe.directory("ring");
-    RingState known = read(file);
-    List<NodeId> keepers =
-        known.hasTable()
-            ? Ring.keepers(known)
-            : Ring.nodes(known.hasFounding() ? known.getFounding() : wanted);
-    boolean isKeeper = keepers.contains(self.node()) || troupe.hasReplica(new GroupId(NAME));
-    // The group's machine may speak before its handle is there; the actor needs the handle.
-    Early<RingState> changes = new Early<>();
-    ReplicatedGroup<RingCommand, RingQuery, RingState> description = description(changes::accept);
-    Group<RingCommand, RingQuery, RingState> ring =
-        isKeeper
-            ? troupe.start(
-                description, known.hasTable() ? joining(keepers, self.node()) : votersOf(keepers))
-            : troupe.call(description, votersOf(keepers));
-    ActorRef<RingCoordinatorActor.Event> coordinator =
+  public void watch(Consumer<Placement> onPlacement) {
+    BiConsumer<RingState, Boolean> onState =
+        (state, isCurrent) -> {
+          file.write(state);
+          onPlacement.accept(Ring.placement(state, isCurrent));
+        };
+    ActorRef<RingCoordinatorActor.Event> actor =
         system.systemActorOf(
             RingCoordinatorActor.create(
                 new RingCoordinatorActor.Setup(
-                    self.node(),
-                    wanted,
-                    self.holds()
-                        ? Optional.of(Ring.record(settings.self(self.node())))
-                        : Optional.empty(),
-                    isKeeper,
-                    ring,
-                    troupe,
-                    settings,
-                    (itself, state, isCurrent) -> {
-                      write(file, state);
-                      onPlacement.accept(
-                          new RingClient(itself, ring, troupe::isReachable),
-                          Ring.placement(state, isCurrent));
-                    })),
+                    self, replica.exists(), replica.group(), host, settings, onState)),
             "troupe-ring",
             ShardingDispatcher.SELECTOR);
-    if (known.hasFounding()) {
-      coordinator.tell(new RingCoordinatorActor.StateChanged(known));
-    }
-    changes.to(state -> coordinator.tell(new RingCoordinatorActor.StateChanged(state)));
-    ring.watchLeader(
-        leadership -> coordinator.tell(new RingCoordinatorActor.LeaderChanged(leadership)));
+    coordinator.to(actor::tell);
+    replica.group().watchLeader(now -> actor.tell(new RingCoordinatorActor.LeaderChanged(now)));
   }
 
-  /** The group of a shard has these members now. May be said again. */
+  /** Returns this node's replica of the ring group. */
+  public LocalReplica<?, ?, ?> replica() {
+    return replica;
+  }
+
+  /** Reports that the group of a shard has these members now. Harmless to repeat. */
   public void finished(int shard, List<NodeId> nodes) {
     Move move = Move.newBuilder().setShard(shard).setRow(Ring.row(nodes)).build();
-    coordinator.tell(
+    coordinator.accept(
         new RingCoordinatorActor.Write(RingCommand.newBuilder().setFinish(move).build()));
   }
 
-  /** Has all nodes learn whether this one is being filled again. May be said again. */
-  public void sayRefilled(NodeId self, boolean isUnderWay) {
-    Refill refill = Refill.newBuilder().setNode(self.value()).setIsUnderWay(isUnderWay).build();
-    coordinator.tell(
+  /** Tells all nodes whether this one is being refilled. Harmless to repeat. */
+  public void reportRefill(boolean isUnderWay) {
+    Refill refill =
+        Refill.newBuilder().setNode(self.node().value()).setIsUnderWay(isUnderWay).build();
+    coordinator.accept(
         new RingCoordinatorActor.Write(RingCommand.newBuilder().setRefill(refill).build()));
-  }
-
-  /** Returns whether other nodes have the shards of this one, as far as its directory says. */
-  public static boolean knowsOtherReplicas(Troupe troupe) {
-    RingState known = read(troupe.directory("ring"));
-    return known.hasTable() && Ring.placement(known, false).isReplicated();
   }
 
   /**
@@ -148,7 +124,9 @@ public final class RingClient {
    *     MembersChangeException.Unknown} if this node cannot tell
    */
   public CompletionStage<Placement> drain(NodeId node) {
-    return ring.read(RingQuery.getDefaultInstance())
+    return replica
+        .group()
+        .read(RingQuery.getDefaultInstance())
         .thenApply(RingClient::stateRead)
         .thenAccept(state -> requireRoom(node, state))
         .thenCompose(hasRoom -> write(RingCommand.newBuilder().setDrain(node.value()).build()))
@@ -165,7 +143,7 @@ public final class RingClient {
   /** Nodes that are away are no room for the shards of one that is there. */
   private void requireRoom(NodeId node, RingState state) {
     List<NodeId> members = Ring.nodes(state.getMembersList());
-    List<NodeId> away = members.stream().filter(isReachable.negate()).toList();
+    List<NodeId> away = members.stream().filter(member -> !host.isReachable(member)).toList();
     int replicas = state.getFounding().getReplicas();
     boolean isThere = members.contains(node) && !away.contains(node);
     if (isThere && Ring.canSpareOne(state) && members.size() - away.size() <= replicas) {
@@ -196,7 +174,7 @@ public final class RingClient {
   }
 
   private CompletionStage<RingState> write(RingCommand command) {
-    return ring.write(command).thenApply(RingClient::stateIn);
+    return replica.group().write(command).thenApply(RingClient::stateIn);
   }
 
   /** A read changes nothing, whatever its outcome. */
@@ -227,45 +205,5 @@ public final class RingClient {
         new ProtobufCodec<>(RingCommand.parser()),
         new ProtobufCodec<>(RingQuery.parser()),
         new ProtobufCodec<>(RingState.parser()));
-  }
-
-  /** Returns a group's settings with these voters. */
-  public static Config votersOf(List<NodeId> voters) {
-    return ConfigFactory.empty()
-        .withValue(
-            "voters", ConfigValueFactory.fromIterable(voters.stream().map(NodeId::value).toList()));
-  }
-
-  /**
-   * Returns the settings of a node that comes to a group which others have begun. It may be named
-   * among them, but only the group can tell it that it is a member.
-   */
-  public static Config joining(List<NodeId> nodes, NodeId self) {
-    List<NodeId> others = nodes.stream().filter(node -> !node.equals(self)).toList();
-    return votersOf(others.isEmpty() ? nodes : others)
-        .withValue("raft.begin-groups", ConfigValueFactory.fromAnyRef(false));
-  }
-
-  private static RingState read(Path file) {
-    try {
-      return Files.exists(file)
-          ? RingState.parseFrom(DurableFile.readAll(file))
-          : RingState.getDefaultInstance();
-    } catch (IOException unreadable) {
-      throw new TroupeConfigurationException(
-          file
-              + " cannot be read ("
-              + unreadable
-              + "); delete it, the other nodes have its content",
-          unreadable);
-    }
-  }
-
-  private static void write(Path file, RingState state) {
-    try {
-      DurableFile.write(file, state::writeTo);
-    } catch (IOException failed) {
-      LOG.warn("{} could not be written; the next change is written to it again", file, failed);
-    }
   }
 }

@@ -1,6 +1,5 @@
 package io.troupe.actors.internal.group.client;
 
-import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
@@ -13,6 +12,7 @@ import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
  * A group as its users see it. Encodes on the caller's thread, admits or refuses, and tells the
  * replica: no other actor, no ask. Thread-safe.
  */
-public final class GroupHandle<C, Q, R> implements Group<C, Q, R>, LeadershipUsers {
+@SuppressWarnings("deprecation") // three methods of HostedGroup are deprecated in Group
+public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, LeadershipUsers {
   private static final Logger LOG = LoggerFactory.getLogger(GroupHandle.class);
 
   private final ReplicatedGroup<C, Q, R> group;

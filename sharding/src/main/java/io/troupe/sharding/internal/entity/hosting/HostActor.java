@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.entity.hosting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.HostedEntities;
@@ -111,7 +111,7 @@ public final class HostActor<M> extends AbstractBehavior<HostActor.Command> {
       int shard,
       long term,
       EntityLease tenure,
-      Group<?, ?, ?> group,
+      HostedGroup<?, ?, ?> group,
       RememberedEntities memory,
       HostedEntities hosted,
       Activity activity,

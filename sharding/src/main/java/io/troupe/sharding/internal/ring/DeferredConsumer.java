@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Keeps what comes before there is somebody to take it. Thread-safe. */
-final class Early<T> {
+/** Buffers values for the moment until their consumer exists. Thread-safe. */
+final class DeferredConsumer<T> {
   private final List<T> waiting = new ArrayList<>();
   private Consumer<T> target = waiting::add;
 
@@ -13,7 +13,7 @@ final class Early<T> {
     target.accept(next);
   }
 
-  /** Passes on what waits, and from now on all that comes, to a consumer that returns at once. */
+  /** Passes the buffered values, and all later ones, to a consumer that returns at once. */
   synchronized void to(Consumer<T> consumer) {
     waiting.forEach(consumer);
     waiting.clear();

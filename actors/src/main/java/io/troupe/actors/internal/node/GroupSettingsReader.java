@@ -1,0 +1,214 @@
+package io.troupe.actors.internal.node;
+
+import static io.troupe.actors.internal.common.Checks.atLeastOne;
+import static io.troupe.actors.internal.common.Checks.checked;
+import static io.troupe.actors.internal.common.Checks.messageBytes;
+import static io.troupe.actors.internal.common.Checks.nanos;
+import static io.troupe.actors.internal.common.Checks.positiveBytes;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.spi.GroupOptions;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.RaftSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Makes the settings of single groups, from a section such as {@code troupe.groups.NAME} or from
+ * {@link GroupOptions}. Throws {@link TroupeConfigurationException} for wrong ones. Thread-safe.
+ */
+final class GroupSettingsReader {
+  private static final String ANNOUNCE = "announce-leaders";
+  private static final String PREFERRED = "preferred-leader";
+  private static final String SKIP = "skip-indexes";
+
+  private record Variant(GroupOptions options, boolean mayBegin) {}
+
+  private final Config config;
+  private final ReplicaSettings defaults;
+
+  /** Thousands of groups share a few options, so each is parsed once. */
+  private final Map<Variant, ReplicaSettings> parsed = new ConcurrentHashMap<>();
+
+  GroupSettingsReader(TroupeSettings settings) {
+    this.config = settings.config();
+    this.defaults = settings.replica();
+  }
+
+  /** Returns what is configured for one group, or an empty section. */
+  Config sectionOf(GroupId group) {
+    return config.hasPath(pathOf(group)) ? config.getConfig(pathOf(group)) : ConfigFactory.empty();
+  }
+
+  private static String pathOf(GroupId group) {
+    return "troupe.groups.\"" + group + "\"";
+  }
+
+  /** Reads a group's section, which must name the voters. */
+  GroupSettings read(GroupId group, Config section) {
+    UnknownKeys.check(section.atPath(pathOf(group)).getConfig("troupe"));
+    ReplicaSettings replica = in("troupe.groups." + group, () -> replicaOf(section));
+    return new GroupSettings(votersOf(group, section), replica);
+  }
+
+  /** Checks a group's section of the configuration, which need not name the voters. */
+  void check(GroupId group) {
+    Config section = sectionOf(group);
+    in("troupe.groups." + group, () -> replicaOf(section));
+    if (section.hasPath("voters")) {
+      votersOf(group, section);
+    }
+  }
+
+  GroupSettings of(GroupOptions options, List<NodeId> voters) {
+    return new GroupSettings(Members.of(voters).voters(), replicaOf(new Variant(options, true)));
+  }
+
+  /** Leaves this node out of the voters: only the group can tell it that it is a member. */
+  GroupSettings joining(GroupOptions options, List<NodeId> members, NodeId self) {
+    List<NodeId> others = members.stream().filter(node -> !node.equals(self)).toList();
+    return new GroupSettings(
+        Members.of(others.isEmpty() ? members : others).voters(),
+        replicaOf(new Variant(options, false)));
+  }
+
+  private ReplicaSettings replicaOf(Variant variant) {
+    GroupOptions options = variant.options();
+    return parsed.computeIfAbsent(
+        variant,
+        absent ->
+            in(
+                options.raftSection().orElse("troupe.raft"),
+                () ->
+                    replicaSettings(
+                        options
+                            .raftSection()
+                            .map(path -> config.getConfig(path).atPath("troupe.raft"))
+                            .map(overrides -> overrides.withFallback(config))
+                            .orElse(config),
+                        options,
+                        variant.mayBegin(),
+                        Optional.empty(),
+                        Set.of())));
+  }
+
+  /** Takes what the section does not say from {@code troupe.raft} and {@code troupe.client}. */
+  private ReplicaSettings replicaOf(Config section) {
+    if (section.withoutPath("voters").isEmpty()) {
+      return defaults;
+    }
+    boolean announce = !section.hasPath(ANNOUNCE) || section.getBoolean(ANNOUNCE);
+    return replicaSettings(
+        section.withoutPath("voters").atPath("troupe").withFallback(config),
+        new GroupOptions(Optional.empty(), OptionalInt.empty(), announce),
+        /* mayBegin= */ true,
+        section.hasPath(PREFERRED)
+            ? Optional.of(checked(PREFERRED, () -> new NodeId(section.getString(PREFERRED))))
+            : Optional.empty(),
+        section.hasPath(SKIP) ? Set.copyOf(section.getLongList(SKIP)) : Set.of());
+  }
+
+  /** Names the section in an error, as the keys in it are read under other paths. */
+  private static ReplicaSettings in(String section, Supplier<ReplicaSettings> read) {
+    try {
+      return read.get();
+    } catch (ConfigException | TroupeConfigurationException wrong) {
+      throw new TroupeConfigurationException("in " + section + ": " + wrong.getMessage(), wrong);
+    }
+  }
+
+  private static List<NodeId> votersOf(GroupId group, Config section) {
+    String key = "troupe.groups." + group + ".voters";
+    List<String> voters;
+    try {
+      voters = section.atPath(pathOf(group)).getStringList(pathOf(group) + ".voters");
+    } catch (ConfigException.Missing missing) {
+      throw new TroupeConfigurationException(
+          key + " is missing: list the node-ids of the group's voters there", missing);
+    } catch (ConfigException wrong) {
+      throw new TroupeConfigurationException(
+          wrong.getMessage() + "; write " + key + " = [node-1, node-2, node-3]", wrong);
+    }
+    return checked(key, () -> Members.of(voters.stream().map(NodeId::new).toList()).voters());
+  }
+
+  /** Reads the settings of groups that override nothing. */
+  static ReplicaSettings defaults(Config system) {
+    return replicaSettings(
+        system, GroupOptions.DEFAULT, /* mayBegin= */ true, Optional.empty(), Set.of());
+  }
+
+  private static ReplicaSettings replicaSettings(
+      Config system,
+      GroupOptions options,
+      boolean mayBegin,
+      Optional<NodeId> preferredLeader,
+      Set<Long> skippedIndexes) {
+    return new ReplicaSettings(
+        raftSettings(system),
+        options
+            .maxCommandBytes()
+            .orElseGet(() -> messageBytes(system, "troupe.client.max-command-bytes")),
+        atLeastOne(system, "troupe.client.max-pending-commands"),
+        positiveBytes(system, "troupe.client.max-pending-bytes"),
+        messageBytes(system, "troupe.client.max-frame-bytes"),
+        atLeastOne(system, "troupe.client.max-writes-in-flight"),
+        nanos(system, "troupe.client.request-timeout"),
+        messageBytes(system, "troupe.raft.snapshot-chunk-bytes"),
+        mayBegin && system.getBoolean("troupe.raft.begin-groups"),
+        options.announceLeaders(),
+        preferredLeader,
+        system.getBoolean("troupe.raft.leases"),
+        skippedIndexes);
+  }
+
+  private static RaftSettings raftSettings(Config system) {
+    long heartbeat = nanos(system, "troupe.raft.heartbeat-interval");
+    long election = nanos(system, "troupe.raft.election-timeout");
+    if (election / 3 < heartbeat) {
+      throw new TroupeConfigurationException(
+          "troupe.raft.election-timeout = "
+              + Duration.ofNanos(election).toMillis()
+              + " ms: it must be at least 3 times troupe.raft.heartbeat-interval ("
+              + Duration.ofNanos(heartbeat).toMillis()
+              + " ms); make it longer, or the heartbeats more frequent");
+    }
+    long snapshotAfter = positiveBytes(system, "troupe.raft.snapshot-after-bytes");
+    long retained = system.getBytes("troupe.raft.retained-bytes");
+    long log = positiveBytes(system, "troupe.raft.max-log-bytes");
+    if (log - retained < snapshotAfter) {
+      throw new TroupeConfigurationException(
+          "troupe.raft.max-log-bytes = "
+              + log
+              + ": it must be at least troupe.raft.snapshot-after-bytes ("
+              + snapshotAfter
+              + ") plus troupe.raft.retained-bytes ("
+              + retained
+              + "), or a full log could never be compacted");
+    }
+    return new RaftSettings(
+        heartbeat,
+        election,
+        nanos(system, "troupe.raft.disk-stall-timeout"),
+        atLeastOne(system, "troupe.raft.max-inflight-frames"),
+        positiveBytes(system, "troupe.raft.max-inflight-bytes"),
+        messageBytes(system, "troupe.raft.max-message-bytes"),
+        positiveBytes(system, "troupe.raft.max-uncommitted-bytes"),
+        atLeastOne(system, "troupe.raft.max-pending-reads"),
+        snapshotAfter,
+        retained,
+        log);
+  }
+}

@@ -1,0 +1,191 @@
+package io.troupe.actors.internal.node;
+
+import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.client.GroupHandle;
+import io.troupe.actors.internal.wire.Addressee;
+import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.raft.Members;
+import java.nio.file.Files;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The groups that this node has a replica of, or calls. A group keeps its handle when the node
+ * changes from one to the other. Thread-safe.
+ */
+final class LocalGroups {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalGroups.class);
+
+  private final GroupParts parts;
+  private final Surroundings surroundings;
+  private final ByteBudget requestBytes;
+  private final PendingRequests pending;
+  private final Map<GroupId, GroupHandle<?, ?, ?>> groups = new HashMap<>();
+
+  LocalGroups(
+      GroupParts parts,
+      Surroundings surroundings,
+      ByteBudget requestBytes,
+      PendingRequests pending) {
+    this.parts = parts;
+    this.surroundings = surroundings;
+    this.requestBytes = requestBytes;
+    this.pending = pending;
+  }
+
+  synchronized <C, Q, R> HostedGroup<C, Q, R> start(
+      RunningNode node, ReplicatedGroup<C, Q, R> group, GroupSettings settings) {
+    requireNew(group.id());
+    if (!settings.voters().contains(node.self())) {
+      LOG.info(
+          "group {}: node {} is none of the first members ({}); it calls them until it is made a"
+              + " member",
+          group.id(),
+          node.self(),
+          Members.of(settings.voters()));
+    }
+    return add(node, group, settings.replica(), replica(node, group, settings));
+  }
+
+  synchronized <C, Q, R> HostedGroup<C, Q, R> call(
+      RunningNode node, ReplicatedGroup<C, Q, R> group, GroupSettings settings) {
+    requireNew(group.id());
+    return add(node, group, settings.replica(), caller(node, group, settings));
+  }
+
+  /** Starts a replica of a group that was only called so far. */
+  synchronized CompletionStage<Done> addReplica(
+      RunningNode node, GroupId id, GroupSettings settings) {
+    GroupHandle<?, ?, ?> group = known(id);
+    GroupParts.Part next = replica(node, group.description(), settings);
+    return end(node, group).thenApply(ended -> begin(node, group, next));
+  }
+
+  /** Calls a group from now on, and deletes what its replica has stored here. */
+  synchronized CompletionStage<Done> deleteReplica(
+      RunningNode node, GroupId id, GroupSettings settings) {
+    GroupHandle<?, ?, ?> group = known(id);
+    GroupParts.Part next = caller(node, group.description(), settings);
+    return group
+        .retire(settings.voters())
+        .thenCompose(retired -> end(node, group))
+        .thenCompose(
+            ended -> {
+              begin(node, group, next);
+              return node.isGuest()
+                  ? CompletableFuture.completedStage(ended)
+                  : erase(node, group.description());
+            });
+  }
+
+  /** Returns whether a replica was started here, now or before a restart, and not deleted. */
+  synchronized boolean hasReplica(RunningNode node, GroupId group) {
+    return Files.isDirectory(GroupParts.snapshotsOf(node, group));
+  }
+
+  /** Stops a group on this node, and keeps what it has stored. */
+  synchronized CompletionStage<Done> close(RunningNode node, GroupId id) {
+    GroupHandle<?, ?, ?> group = known(id);
+    return end(node, group)
+        .thenApply(
+            done -> {
+              closed(group);
+              return done;
+            });
+  }
+
+  private synchronized void closed(GroupHandle<?, ?, ?> group) {
+    groups.remove(group.id(), group);
+    pending.end(group.callers(), "the group was closed on this node");
+  }
+
+  /** Returns all groups, sorted by name. */
+  synchronized List<GroupHandle<?, ?, ?>> all() {
+    return groups.values().stream()
+        .sorted(Comparator.comparing(group -> group.id().value()))
+        .toList();
+  }
+
+  private GroupParts.Part replica(
+      RunningNode node, ReplicatedGroup<?, ?, ?> group, GroupSettings settings) {
+    return parts.replica(node, group, Members.of(settings.voters()), settings.replica());
+  }
+
+  private GroupParts.Part caller(
+      RunningNode node, ReplicatedGroup<?, ?, ?> group, GroupSettings settings) {
+    settings.requireNoVoter(group.id(), node.self());
+    return parts.caller(node, group, settings.voters(), settings.replica());
+  }
+
+  private <C, Q, R> HostedGroup<C, Q, R> add(
+      RunningNode node,
+      ReplicatedGroup<C, Q, R> group,
+      ReplicaSettings replicaSettings,
+      GroupParts.Part part) {
+    GroupHandle<C, Q, R> handle =
+        new GroupHandle<>(group, replicaSettings, requestBytes, surroundings);
+    groups.put(group.id(), handle);
+    pending.register(handle.callers());
+    begin(node, handle, part);
+    return handle;
+  }
+
+  private Done begin(RunningNode node, GroupHandle<?, ?, ?> handle, GroupParts.Part part) {
+    Addressee id = Addressee.group(handle.id());
+    node.actor()
+        .tell(
+            new NodeCommand.Start(
+                id,
+                (gateway, keeper) -> List.of(handle.part(part.behavior(handle, gateway, keeper)))));
+    return Done.getInstance();
+  }
+
+  /** Stops the actors of a group on this node; its handle can get others. */
+  private CompletionStage<Done> end(RunningNode node, GroupHandle<?, ?, ?> group) {
+    return group
+        .handOver(Optional.empty())
+        .thenCompose(
+            handedOver -> {
+              CompletableFuture<Done> done = new CompletableFuture<>();
+              node.actor().tell(new NodeCommand.End(Addressee.group(group.id()), done));
+              return done;
+            })
+        .thenApply(
+            done -> {
+              group.replaced();
+              return done;
+            });
+  }
+
+  private static CompletionStage<Done> erase(RunningNode node, ReplicatedGroup<?, ?, ?> group) {
+    CompletableFuture<Done> done = new CompletableFuture<>();
+    node.actor().tell(new NodeCommand.Erase(GroupParts.eraser(node, group, done)));
+    return done;
+  }
+
+  private GroupHandle<?, ?, ?> known(GroupId id) {
+    GroupHandle<?, ?, ?> group = groups.get(id);
+    if (group == null) {
+      throw new IllegalStateException("group " + id + " is not started on this node");
+    }
+    return group;
+  }
+
+  private void requireNew(GroupId group) {
+    if (groups.containsKey(group)) {
+      throw new IllegalStateException("group " + group + " is already started on this node");
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.troupe.actors.spi;
+
+import io.troupe.actors.Group;
+import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.LeaderUser;
+import io.troupe.protocols.NodeId;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A group of a {@link ReplicaHost}, with the calls for code that runs only where the leader is.
+ * Implemented by Troupe only: later releases add methods. Thread-safe.
+ */
+@SuppressWarnings("deprecation") // the methods are deprecated in Group because they belong here
+public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
+  /**
+   * Asks a quorum whether this node leads in {@code term}. If it does, nobody led a later term at
+   * the time of this call. Code that relies on {@link LeaderConfirmation#aloneUntilNanos} must
+   * register with {@link #beforeHandOver}.
+   */
+  @Override
+  CompletionStage<LeaderConfirmation> confirmLeader(long term);
+
+  /**
+   * Lets {@code user} finish before this node hands leadership over. Afterwards watchers hear who
+   * leads, which is still this node if the other one did not take over.
+   */
+  @Override
+  void beforeHandOver(LeaderUser user);
+
+  /**
+   * Asks this node's replica, if it leads, to hand over to {@code target}. Nothing changes unless
+   * that node answers and has the whole log, so call it repeatedly.
+   */
+  @Override
+  void offerLeadership(NodeId target);
+}

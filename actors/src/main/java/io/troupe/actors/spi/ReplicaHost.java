@@ -1,0 +1,117 @@
+package io.troupe.actors.spi;
+
+import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.SpiAccess;
+import io.troupe.actors.Troupe;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * A node, for code that decides at run time which groups have a replica on it, as {@code
+ * troupe-sharding} does. Implemented by Troupe only: later releases add methods. Thread-safe.
+ *
+ * <p>Methods that need a running node throw {@link TroupeConfigurationException} if there is none,
+ * or if a setting is wrong. A group is started, joined or called once; a second time throws {@link
+ * IllegalStateException}.
+ */
+public interface ReplicaHost {
+  /** Returns the node of {@code system}. */
+  static ReplicaHost get(ActorSystem<?> system) {
+    return SpiAccess.replicaHost(Troupe.get(system));
+  }
+
+  /**
+   * Starts this node, if the configuration has no {@code troupe.node-id}.
+   *
+   * @param self its name, which must be the same whenever it uses this directory
+   * @throws IllegalStateException if it runs already
+   */
+  void run(NodeId self, Path dataDir);
+
+  /**
+   * Starts this node as a guest, if the configuration has no {@code troupe.node-id}. A guest calls
+   * groups and can have no replica. It may come back with a new directory each time, and the other
+   * nodes forget it when it is gone. They refuse a guest that has the name of a regular node,
+   * unless it comes with that node's directory.
+   *
+   * @param self its name, which no other node has at the same time
+   * @throws IllegalStateException if it runs already
+   */
+  void runAsGuest(NodeId self, Path dataDir);
+
+  /** Returns this node's name; empty if it does not run. */
+  Optional<NodeId> self();
+
+  /** Returns a path in this node's data directory; it need not exist. */
+  Path directory(String name);
+
+  /** Opens this node's journal now, which may take seconds. Otherwise the first replica does. */
+  void openJournal();
+
+  /** Returns this node's clock, randomness and links to others, which a simulation replaces. */
+  Surroundings surroundings();
+
+  /** Returns which messages, commands and formats this node may use. */
+  Compatibility compatibility();
+
+  /** Returns whether {@code peer} and this node hear each other, or it is this node. */
+  boolean isReachable(NodeId peer);
+
+  /** Returns the Pekko address at which a node was last met, if it is known. */
+  Optional<String> addressOf(NodeId peer);
+
+  /**
+   * Starts a replica that may begin a new group together with the other voters. A replica that has
+   * a log goes by the members in that log.
+   */
+  <C, Q, R> HostedGroup<C, Q, R> start(
+      ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
+
+  /**
+   * Starts a replica of a group that exists already. It never begins a new group, and votes only
+   * once the group has made it a member.
+   *
+   * @param members nodes to ask for the group; they may include this one
+   */
+  <C, Q, R> HostedGroup<C, Q, R> join(
+      ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> members);
+
+  /**
+   * Returns a handle on a group that has no replica here, see {@link
+   * io.troupe.actors.Troupe#call(ReplicatedGroup)}.
+   *
+   * @param members must not include this node
+   */
+  <C, Q, R> HostedGroup<C, Q, R> call(
+      ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> members);
+
+  /**
+   * Returns whether this node has stored a replica of a group that was not {@linkplain
+   * #deleteReplica deleted}. Other members may rely on it, so start it.
+   */
+  boolean hasReplica(GroupId group);
+
+  /**
+   * {@linkplain #join Joins} a group that this node has only called so far. Its handle stays valid.
+   *
+   * @return completes when the replica is started
+   */
+  CompletionStage<Done> addReplica(GroupId group, GroupOptions options, List<NodeId> members);
+
+  /**
+   * Deletes this node's replica of a group, if there is one, with all that it has stored, and
+   * {@linkplain #call calls} {@code members} from now on. The group's handle stays valid.
+   *
+   * @return completes when all is deleted; fails with {@link MembersChangeException.Refused}, and
+   *     deletes nothing, if this node may still be a member
+   */
+  CompletionStage<Done> deleteReplica(GroupId group, GroupOptions options, List<NodeId> members);
+}

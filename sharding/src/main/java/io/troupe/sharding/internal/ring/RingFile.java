@@ -1,0 +1,54 @@
+package io.troupe.sharding.internal.ring;
+
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.DurableFile;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A copy of the ring group's newest state in the data directory. With it, a restarted node knows
+ * its shards at once, and whom to ask, whatever its configuration says by now.
+ */
+public final class RingFile {
+  private static final Logger LOG = LoggerFactory.getLogger(RingFile.class);
+
+  private final Path file;
+
+  public RingFile(ReplicaHost host) {
+    this.file = host.directory("ring");
+  }
+
+  /** Returns whether, according to this file, every shard has replicas on several nodes. */
+  public boolean isReplicated() {
+    RingState known = read();
+    return known.hasTable() && Ring.placement(known, false).isReplicated();
+  }
+
+  RingState read() {
+    try {
+      return Files.exists(file)
+          ? RingState.parseFrom(DurableFile.readAll(file))
+          : RingState.getDefaultInstance();
+    } catch (IOException unreadable) {
+      throw new TroupeConfigurationException(
+          file
+              + " cannot be read ("
+              + unreadable
+              + "); delete it, the other nodes have its content",
+          unreadable);
+    }
+  }
+
+  void write(RingState state) {
+    try {
+      DurableFile.write(file, state::writeTo);
+    } catch (IOException failed) {
+      LOG.warn("{} could not be written; the next change is written to it again", file, failed);
+    }
+  }
+}
