@@ -5,13 +5,11 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.entity.hosting.HostActor.Undelivered;
+import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.hosting.Hosts.HandOver;
-import io.troupe.sharding.internal.entity.hosting.Hosts.HandOverTimeout;
-import io.troupe.sharding.internal.entity.hosting.Hosts.HostGone;
-import io.troupe.sharding.internal.entity.hosting.Lifetimes;
 import io.troupe.sharding.internal.entity.routing.Backlog;
+import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.HeldMessages;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
@@ -87,7 +85,7 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
    */
   public record Setup<M, E>(
       Entity<M, E> entity,
-      Lifetimes lifetimes,
+      EntityType hosted,
       StoreNode store,
       RegionTransport doors,
       EntitySettings settings) {
@@ -125,10 +123,10 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
     this.timers = timers;
     ReplicaHost host = ReplicaHost.get(context.getSystem());
     RandomGenerator random = host.surroundings().newRandom();
-    this.hosts = new Hosts(context, timers, setup, random, this::post);
+    this.hosts = new Hosts(context, timers, setup.hosted(), setup.store(), random, this::post);
     this.backlog =
         new Backlog(
-            setup.type(),
+            DroppedMessages.of(setup.type(), context),
             setup.settings().maxHeldMessages(),
             setup.settings().maxHeldTime(),
             setup.store().clock());
@@ -159,10 +157,7 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
         .onMessage(Returned.class, this::onReturned)
         .onMessage(Known.class, this::onKnown)
         .onMessage(LeaderChanged.class, this::onLeader)
-        .onMessage(Undelivered.class, same(hosts::onUndelivered))
-        .onMessage(HostGone.class, same(hosts::onHostGone))
-        .onMessage(HandOver.class, same(hosts::onHandOver))
-        .onMessage(HandOverTimeout.class, same(hosts::onHandOverTimeout))
+        .onMessage(Hosts.Command.class, same(hosts::on))
         .onMessage(LeaderSought.class, this::onLeaderSought)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(FlushTimeout.class, this::onFlushTimeout)
@@ -240,8 +235,9 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
   /** A message for a host of this node does not pass the region's mailbox again. */
   private void post(NodeId node, RegionMessage message) {
     if (!node.equals(routes.self())) {
-      if (!setup.doors().send(node, message) && message instanceof Returned) {
-        backlog.drop("their shard has moved, and the node that sent them is gone");
+      if (!setup.doors().send(node, message) && message instanceof Returned returned) {
+        backlog.drop(
+            returned.message(), "their shard has moved, and the node that sent them is gone");
         keepTrying();
       }
     } else if (message instanceof ToHost sent) {

@@ -1,7 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.entity.hosting.Lifetimes;
+import io.troupe.sharding.internal.entity.hosting.EntityType;
+import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.net.URLEncoder;
@@ -68,7 +69,7 @@ public final class Regions {
         system.systemActorOf(
             RegionActor.create(
                 new RegionActor.Setup<>(
-                    entity, Lifetimes.of(entity, system), store, doors, settings)),
+                    entity, EntityType.typed(entity, system), store, doors, settings)),
             actorName(type),
             ShardingDispatcher.SELECTOR);
     doors.add(type, region);
@@ -78,7 +79,9 @@ public final class Regions {
             actorName(type),
             () -> {
               CompletableFuture<Done> done = new CompletableFuture<>();
-              region.tell(new RegionActor.Flush(done));
+              CompletableFuture<Done> flushed = new CompletableFuture<>();
+              region.tell(new RegionActor.Flush(flushed));
+              flushed.minimalCompletionStage().thenRun(() -> region.tell(new Hosts.StopAll(done)));
               return done;
             });
     return new Region(

@@ -1,177 +1,173 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
-import java.util.ArrayDeque;
+import io.troupe.sharding.internal.pekko.EntityLimit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.internal.PoisonPill;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entities of one type in one shard that are in memory. An entity that is asked to stop gets no
- * more messages: they wait for its next life. Belongs to the {@link HostActor}.
- *
- * @param <M> the entities' messages
+ * The active entities of one type in one shard: delivers their messages and passivates them. An
+ * entity that was sent its stop message gets no more messages; they wait for its next incarnation.
+ * Belongs to the {@link HostActor}.
  */
-final class EntityActors<M> {
-  private static final class Running<M> {
-    private final ActorRef<M> actor;
-    private final ArrayDeque<ToHost> next = new ArrayDeque<>();
+final class EntityActors {
+  private static final class Active {
+    private final ActorRef actor;
     private long usedNanos;
-    private boolean isStopping;
 
-    private Running(ActorRef<M> actor, long nowNanos) {
+    /** The messages for the next incarnation, once this one was sent its stop message. */
+    private @Nullable List<ToHost> buffer;
+
+    private Active(ActorRef actor, long nowNanos) {
       this.actor = actor;
       this.usedNanos = nowNanos;
     }
   }
 
-  /** The ways in which an entity goes on when its actor has ended. */
+  /** The ways in which the actor of an entity ends. */
   enum Ending {
-    /** It has begun its next life, as messages waited for that. */
-    GOES_ON,
+    /** The next incarnation has started, as messages waited for it. */
+    RESTARTED,
     PASSIVATED,
     STOPPED_BY_ITSELF
   }
 
-  private final Entity<M, ?> type;
-  private final Function<String, ActorRef<M>> start;
+  private final EntityType type;
+  private final ActorRef host;
+  private final Function<String, ActorRef> spawn;
   private final LongSupplier clock;
-  private final int mostWaiting;
-
+  private final int maxBuffered;
   private final EntityLimit limit;
-  private final Map<String, Running<M>> entities = new LinkedHashMap<>();
-
-  /** Messages for the next lives of entities that are stopping. */
-  private int waiting;
+  private final Map<String, Active> entities = new LinkedHashMap<>();
+  private int buffered;
 
   /**
-   * @param start starts the actor of an entity
-   * @param mostWaiting messages for next lives at most
+   * @param host the sender of stop messages
+   * @param spawn starts the actor of an entity
+   * @param maxBuffered messages for the next incarnations of all entities
    */
   EntityActors(
-      Entity<M, ?> type,
-      Function<String, ActorRef<M>> start,
+      EntityType type,
+      ActorRef host,
+      Function<String, ActorRef> spawn,
       LongSupplier clock,
-      int mostWaiting,
-      EntityLimit limit) {
+      int maxBuffered) {
     this.type = type;
-    this.start = start;
+    this.host = host;
+    this.spawn = spawn;
     this.clock = clock;
-    this.mostWaiting = mostWaiting;
-    this.limit = limit;
+    this.maxBuffered = maxBuffered;
+    this.limit = new EntityLimit(type.settings());
   }
 
   Set<String> ids() {
     return entities.keySet();
   }
 
-  /** Starts an entity, unless it runs. */
+  /** Starts an entity, unless it is active. */
   void start(String entityId) {
-    running(entityId);
+    active(entityId);
   }
 
-  private Running<M> running(String entityId) {
-    return entities.computeIfAbsent(
-        entityId, id -> new Running<>(start.apply(id), clock.getAsLong()));
+  private Active active(String entityId) {
+    return entities.computeIfAbsent(entityId, id -> new Active(spawn.apply(id), clock.getAsLong()));
   }
 
-  /** Gives an entity a message, and starts it if need be. Returns false if there is no room. */
+  /** Gives an entity a message, and starts it if need be. Returns false if the buffer is full. */
   boolean deliver(ToHost sent) {
-    String entityId = sent.message().entityId();
-    Running<M> entity = running(entityId);
+    EntityMessage message = sent.message();
+    Active entity = active(message.entityId());
+    if (entity.buffer != null) {
+      if (buffered >= maxBuffered) {
+        return false;
+      }
+      entity.buffer.add(sent);
+      buffered++;
+      return true;
+    }
     entity.usedNanos = clock.getAsLong();
-    if (!entity.isStopping) {
-      @SuppressWarnings("unchecked") // the type's own references and extractor made it
-      M content = (M) sent.message().content();
-      entity.actor.tell(content);
-      limit.used(entityId);
-    } else if (waiting < mostWaiting) {
-      entity.next.add(sent);
-      waiting++;
-    } else {
-      return false;
+    limit.used(message.entityId());
+    ActorRef sender = message.sender();
+    if (!(message.content() instanceof ShardRegion.StartEntity)) {
+      entity.actor.tell(message.content(), sender);
+    } else if (sender != null) {
+      String shard = String.valueOf(sent.origin().shard());
+      sender.tell(new ShardRegion.StartEntityAck(message.entityId(), shard), host);
     }
     return true;
   }
 
-  /** Asks an entity to stop, if it runs. */
-  void stop(String entityId) {
-    Running<M> entity = entities.get(entityId);
-    if (entity != null) {
-      stop(entity);
+  /** Passivates an entity at its own wish. Does nothing if {@code actor} is not its actor. */
+  void passivate(String entityId, ActorRef actor, Object stopMessage) {
+    Active entity = entities.get(entityId);
+    if (entity != null && entity.actor.equals(actor)) {
+      passivate(entity, stopMessage);
     }
   }
 
-  /**
-   * Without a stop message of its own, an entity gets the signal that Cluster Sharding sends: a
-   * persistent actor then answers all that it has begun, or has stashed, before it stops.
-   */
-  private void stop(Running<M> entity) {
-    if (!entity.isStopping) {
-      entity.isStopping = true;
-      type.stopMessage()
-          .ifPresentOrElse(
-              entity.actor::tell,
-              () -> entity.actor.<Object>unsafeUpcast().tell(PoisonPill.instance()));
+  private void passivate(@Nullable Active entity, Object stopMessage) {
+    if (entity != null && entity.buffer == null) {
+      entity.buffer = new ArrayList<>();
+      entity.actor.tell(stopMessage, host);
     }
   }
 
-  /** The actor of an entity has ended. */
-  Ending ended(String entityId) {
-    @Nullable Running<M> entity = entities.remove(entityId);
-    if (entity == null) {
-      throw new IllegalStateException("entity " + entityId + " has ended, and did not run");
-    }
-    limit.ended(entityId);
-    waiting -= entity.next.size();
-    if (!entity.next.isEmpty()) {
-      entity.next.forEach(this::deliver);
-      makeRoom();
-      return Ending.GOES_ON;
-    }
-    return entity.isStopping ? Ending.PASSIVATED : Ending.STOPPED_BY_ITSELF;
+  /** Sets the limit of active entities and passivates the excess. */
+  void setLimit(int entities) {
+    limit.set(entities);
+    passivateExcess();
   }
 
-  /** So many may be awake; others make room. */
-  void limit(int most) {
-    limit.set(most);
-    makeRoom();
+  /** Passivates the entities that are beyond the limit. */
+  void passivateExcess() {
+    limit.takeExcess().forEach(id -> passivate(entities.get(id), type.stopMessage()));
   }
 
-  /** Asks those to stop that are beyond the limit. */
-  void makeRoom() {
-    limit.takeSurplus().forEach(this::stop);
-  }
-
-  /** Asks those to stop that had no message since then. */
-  void stopIdle(long sinceNanos) {
+  /** Passivates the entities that had no message since then. */
+  void passivateIdle(long sinceNanos) {
     entities.values().stream()
         .filter(entity -> entity.usedNanos - sinceNanos < 0)
-        .forEach(this::stop);
+        .forEach(entity -> passivate(entity, type.stopMessage()));
   }
 
-  /** Asks all to stop. Returns the messages that waited for next lives. */
-  List<ToHost> stopAll() {
+  /** Sends all entities their stop message. Returns the messages that were buffered. */
+  List<ToHost> passivateAll() {
     List<ToHost> undelivered = new ArrayList<>();
-    for (Running<M> entity : entities.values()) {
-      undelivered.addAll(entity.next);
-      entity.next.clear();
-      stop(entity);
+    for (Active entity : entities.values()) {
+      if (entity.buffer != null) {
+        undelivered.addAll(entity.buffer);
+        entity.buffer.clear();
+      }
+      passivate(entity, type.stopMessage());
     }
-    waiting = 0;
+    buffered = 0;
     return undelivered;
   }
 
-  Collection<ActorRef<M>> actors() {
-    return entities.values().stream().map(entity -> entity.actor).toList();
+  /** Notes that the actor of an entity has terminated. */
+  Ending terminated(String entityId) {
+    Active entity = entities.remove(entityId);
+    if (entity == null) {
+      throw new IllegalStateException("entity " + entityId + " has terminated but was not active");
+    }
+    limit.terminated(entityId);
+    if (entity.buffer == null) {
+      return Ending.STOPPED_BY_ITSELF;
+    } else if (entity.buffer.isEmpty()) {
+      return Ending.PASSIVATED;
+    }
+    buffered -= entity.buffer.size();
+    entity.buffer.forEach(this::deliver);
+    passivateExcess();
+    return Ending.RESTARTED;
   }
 }

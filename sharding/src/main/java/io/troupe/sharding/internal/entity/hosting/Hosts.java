@@ -5,78 +5,71 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.entity.RegionActor;
-import io.troupe.sharding.internal.entity.hosting.HostActor.Undelivered;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.node.StoreNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Scheduler;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContext;
 
 /**
  * Runs a {@link HostActor} for each shard that this node leads, for one type of entity. A message
- * for a host that has left goes back to its route. Belongs to the region.
+ * for a host that has left goes back to its route. Belongs to the region, which passes it every
+ * {@link Command} that it gets.
  */
 public final class Hosts {
   /**
-   * A shard waits so long for its entities to finish before another node leads it. If its node
-   * stops, what they have not finished then is lost. Less than a phase of the coordinated shutdown.
+   * A shard waits so long for its entities to stop before another node leads it. Less than a phase
+   * of the coordinated shutdown.
    */
-  private static final Duration FINISH = Duration.ofSeconds(4);
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(4);
 
-  public record HostGone(int shard) {}
+  /** The messages that reach the hosts through their region's mailbox. */
+  public sealed interface Command extends NoSerializationVerificationNeeded {}
 
-  /** This node is about to have another one lead a shard. */
-  public record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished) {}
+  /**
+   * This node is about to hand over a shard.
+   *
+   * @param mayRefuse whether it goes on leading if {@code finished} fails
+   */
+  public record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished)
+      implements Command {}
 
-  public record HandOverTimeout(int shard, boolean mayRefuse) {}
+  /** Stops all entities by their stop message, and starts none again. */
+  public record StopAll(CompletableFuture<Done> stopped) implements Command {}
 
-  /** The host of one shard. */
-  private static final class Place {
-    private Leadership leadership = new Leadership(0, Optional.empty());
-    private @Nullable ActorRef<HostActor.Command> host;
-    private long hostId;
-    private @Nullable EntityLease tenure;
+  record Undelivered(int shard, List<ToHost> messages) implements Command {}
 
-    /** Whether a host that leaves has not given back its messages yet. */
-    private boolean isMoving;
+  private record HostStopped(int shard) implements Command {}
 
-    /** The messages that came meanwhile. They go back behind those of the host. */
-    private final List<ToHost> late = new ArrayList<>();
-
-    private boolean isLeaving;
-
-    /** While this node hands leadership over: completes when no entity runs here any more. */
-    private @Nullable CompletableFuture<Done> handOver;
-
-    private void finished() {
-      if (handOver != null) {
-        handOver.complete(Done.getInstance());
-      }
-    }
-  }
+  private record HandOverTimeout(int shard, boolean mayRefuse) implements Command {}
 
   private final ActorContext<Object> context;
   private final TimerScheduler<Object> timers;
-  private final RegionActor.Setup<?, ?> setup;
+  private final EntityType type;
+  private final HostSettings settings;
+  private final StoreNode store;
   private final RandomGenerator random;
   private final BiConsumer<NodeId, RegionMessage> post;
-  private final Map<Integer, Place> places = new HashMap<>();
+  private final Map<Integer, ShardHost> hosts = new HashMap<>();
+  private int activeEntityLimit;
+  private boolean isShuttingDown;
 
   /**
    * @param post sends to the region on a node
@@ -84,178 +77,171 @@ public final class Hosts {
   public Hosts(
       ActorContext<Object> context,
       TimerScheduler<Object> timers,
-      RegionActor.Setup<?, ?> setup,
+      EntityType type,
+      StoreNode store,
       RandomGenerator random,
       BiConsumer<NodeId, RegionMessage> post) {
     this.context = context;
     this.timers = timers;
-    this.setup = setup;
+    this.type = type;
+    this.settings = HostSettings.of(type.settings(), context.getSystem().settings().config());
+    this.store = store;
     this.random = random;
     this.post = post;
+    this.activeEntityLimit = settings.activeEntityLimit();
   }
 
   /** Returns who leads a shard, as far as this node knows. */
   public Leadership leadership(int shard) {
-    return place(shard).leadership;
+    return host(shard).leadership();
   }
 
-  private Place place(int shard) {
-    return places.computeIfAbsent(shard, number -> new Place());
+  private ShardHost host(int shard) {
+    return hosts.computeIfAbsent(
+        shard,
+        number ->
+            new ShardHost(
+                sent -> post.accept(sent.origin().node(), sent.returned()),
+                settings.maxUnconfirmed()));
   }
 
   /** Gives no answer while a host that leaves may have messages. The route asks again. */
   public void onFindHost(Origin origin) {
-    Place place = place(origin.shard());
-    if (!place.isMoving) {
-      startHost(origin.shard(), place);
-      long host = place.host == null ? RegionMessage.NO_HOST : place.hostId;
-      post.accept(origin.node(), new HostFound(origin, host, true, place.leadership.leader()));
-    }
-  }
-
-  public void onLeader(int shard, Leadership now) {
-    Place place = place(shard);
-    boolean isNewTerm = now.term() != place.leadership.term();
-    place.leadership = now;
-    finishHandOver(shard, place);
-    place.handOver = null;
-    if (isNewTerm || !now.isOf(setup.store().self())) {
-      leave(place);
-    }
-    startRemembered(shard, place);
+    ShardHost host = host(origin.shard());
+    startHost(origin.shard());
+    host.hostId()
+        .ifPresent(
+            id ->
+                post.accept(
+                    origin.node(), new HostFound(origin, id, true, host.leadership().leader())));
   }
 
   public void onToHost(ToHost sent) {
-    Place place = place(sent.origin().shard());
-    if (place.host != null && place.hostId == sent.host()) {
-      place.host.tell(new HostActor.Deliver(sent));
-    } else if (place.isMoving && place.late.size() < setup.settings().maxHeldMessages()) {
-      place.late.add(sent);
-    } else {
-      giveBack(sent);
+    host(sent.origin().shard()).deliver(sent);
+  }
+
+  public void onLeader(int shard, Leadership now) {
+    ShardHost host = host(shard);
+    boolean isNewTerm = now.term() != host.leadership().term();
+    host.setLeadership(now);
+    if (isNewTerm || !now.isOf(store.self())) {
+      leave(host);
     }
+    startHostIfRemembering(shard);
   }
 
-  private void giveBack(ToHost sent) {
-    post.accept(sent.origin().node(), sent.returned());
+  /** Returns the shards that have a running host. */
+  public Set<Integer> runningShards() {
+    return hosts.keySet().stream()
+        .filter(shard -> host(shard).running().isPresent())
+        .collect(Collectors.toSet());
   }
 
-  /**
-   * Starts the shard's host if this node leads and has none. An earlier one must have ended:
-   * entities never run twice on one node.
-   */
-  private void startHost(int shard, Place place) {
-    boolean leads = place.leadership.isOf(setup.store().self());
-    if (leads && place.host == null && !place.isLeaving && place.handOver == null) {
-      Shard group = setup.store().shardsNow().orElseThrow().all().get(shard);
-      EntityLease tenure = new EntityLease(setup.settings().leases(), setup.store().clock());
-      ActorRef<HostActor.Command> host =
-          context.spawn(
-              HostActor.create(
-                  new HostActor.Setup<>(
-                      setup.entity(),
-                      shard,
-                      place.leadership.term(),
-                      tenure,
-                      group.group(),
-                      new RememberedEntities(group, setup.type(), place.leadership.term()),
-                      setup.store().hosted(),
-                      setup.store().activity(),
-                      setup.lifetimes(),
-                      setup.settings(),
-                      setup.store().clock())),
-              new HostTerm(shard, place.leadership.term()).hostName(),
-              ShardingDispatcher.SELECTOR);
-      context.watchWith(host, new HostGone(shard));
-      place.host = host;
-      place.hostId = random.nextLong(1, Long.MAX_VALUE);
-      place.tenure = tenure;
+  /** Changes the limit of active entities on this node, if the type's strategy has one. */
+  public void setLimit(int entities) {
+    if (settings.activeEntityLimit() > 0) {
+      activeEntityLimit = entities;
       shareLimit();
     }
   }
 
-  /** The shards that are led here have room for equally many entities, and for one at least. */
-  private void shareLimit() {
-    int most = setup.lifetimes().mostAwake();
-    if (most > 0) {
-      List<ActorRef<HostActor.Command>> hosts =
-          places.values().stream().flatMap(place -> Stream.ofNullable(place.host)).toList();
-      hosts.forEach(host -> host.tell(new HostActor.Limit(Math.max(1, most / hosts.size()))));
+  public void on(Command command) {
+    if (command instanceof Undelivered undelivered) {
+      host(undelivered.shard()).onUndelivered(undelivered.messages());
+    } else if (command instanceof HostStopped stopped) {
+      onHostStopped(stopped.shard());
+    } else if (command instanceof HandOver handOver) {
+      onHandOver(handOver);
+    } else if (command instanceof HandOverTimeout timeout) {
+      host(timeout.shard()).onHandOverTimeout(timeout.mayRefuse());
+    } else if (command instanceof StopAll stop) {
+      onStopAll(stop.stopped());
+    }
+  }
+
+  private void onHostStopped(int shard) {
+    host(shard).onHostStopped();
+    startHostIfRemembering(shard);
+  }
+
+  /** Takes no messages from now on, unless this node goes on leading. */
+  private void onHandOver(HandOver handOver) {
+    ShardHost host = host(handOver.shard());
+    leave(host);
+    host.beginHandOver(handOver.finished());
+    if (!handOver.finished().isDone()) {
+      timers.startSingleTimer(
+          host, new HandOverTimeout(handOver.shard(), handOver.mayRefuse()), HAND_OVER_TIMEOUT);
+    }
+  }
+
+  /**
+   * Has the running hosts leave, as at a hand-over, and runs {@code done} when they have stopped.
+   */
+  public void stopEntities(Runnable done) {
+    CompletableFuture<?>[] stopped =
+        hosts.values().stream().map(ShardHost::stop).toArray(CompletableFuture<?>[]::new);
+    CompletionStage<Void> all = CompletableFuture.allOf(stopped);
+    all.thenRun(done);
+  }
+
+  private void onStopAll(CompletableFuture<Done> stopped) {
+    isShuttingDown = true;
+    stopEntities(() -> stopped.complete(Done.getInstance()));
+  }
+
+  private void leave(ShardHost host) {
+    if (host.leave()) {
+      shareLimit();
     }
   }
 
   /** Remembered entities start without a message, so their host does, too. */
-  private void startRemembered(int shard, Place place) {
-    if (setup.lifetimes().areRemembered()) {
-      startHost(shard, place);
+  private void startHostIfRemembering(int shard) {
+    if (settings.remembersEntities()) {
+      startHost(shard);
     }
   }
 
-  private void finishHandOver(int shard, Place place) {
-    timers.cancel(shard);
-    place.finished();
-  }
-
-  private void leave(Place place) {
-    if (place.host != null) {
-      place.host.tell(new HostActor.Leave(context.getSelf()));
-      place.host = null;
-      place.isMoving = true;
-      place.isLeaving = true;
-      shareLimit();
+  /** Starts the shard's host, if this node leads and has none. */
+  private void startHost(int number) {
+    ShardHost host = host(number);
+    if (!host.mayStart() || !host.leadership().isOf(store.self()) || isShuttingDown) {
+      return;
     }
+    Shard shard = store.shardsNow().orElseThrow().all().get(number);
+    long term = host.leadership().term();
+    EntityLease lease = newLease(shard, term);
+    ActorRef<Object> actor =
+        context.spawn(
+            HostActor.create(new HostActor.Setup(type, settings, store, shard, term, lease)),
+            new HostTerm(number, term).hostName(),
+            ShardingDispatcher.SELECTOR);
+    context.watchWith(actor, new HostStopped(number));
+    host.started(new ShardHost.Running(actor.narrow(), random.nextLong(1, Long.MAX_VALUE), lease));
+    shareLimit();
   }
 
-  /** Takes no messages from now on, unless this node goes on leading. */
-  public void onHandOver(HandOver handOver) {
-    Place place = place(handOver.shard());
-    place.finished();
-    place.handOver = handOver.finished();
-    leave(place);
-    if (place.isLeaving && place.tenure != null && !place.tenure.hasEnded()) {
-      HandOverTimeout timeout = new HandOverTimeout(handOver.shard(), handOver.mayRefuse());
-      timers.startSingleTimer(handOver.shard(), timeout, FINISH);
-    } else {
-      place.finished();
-    }
+  private EntityLease newLease(Shard shard, long term) {
+    Scheduler scheduler = context.getSystem().scheduler();
+    ExecutionContext dispatcher = context.getExecutionContext();
+    return new EntityLease(
+        new EntityLease.Setup(
+            "entities of type " + type.name() + " in shard " + shard.number(),
+            settings.leases(),
+            store.clock(),
+            () -> shard.group().confirmLeader(term),
+            task -> scheduler.scheduleOnce(HostTasks.RETRY, task, dispatcher)));
   }
 
-  /** Entities that are still at work keep this node leading, if there is a choice. */
-  public void onHandOverTimeout(HandOverTimeout timeout) {
-    Place place = place(timeout.shard());
-    if (timeout.mayRefuse()) {
-      if (place.handOver != null) {
-        place.handOver.completeExceptionally(new TimeoutException("entities are at work"));
+  /** The shards that are led here have room for equally many entities, and for one at least. */
+  private void shareLimit() {
+    if (settings.activeEntityLimit() > 0) {
+      List<ShardHost.Running> running =
+          hosts.values().stream().flatMap(host -> host.running().stream()).toList();
+      for (ShardHost.Running host : running) {
+        host.actor().tell(new HostActor.SetLimit(Math.max(1, activeEntityLimit / running.size())));
       }
-    } else {
-      if (place.tenure != null) {
-        place.tenure.end();
-      }
-      place.finished();
     }
-  }
-
-  public void onUndelivered(Undelivered undelivered) {
-    Place place = place(undelivered.shard());
-    undelivered.messages().forEach(this::giveBack);
-    endMove(place);
-  }
-
-  private void endMove(Place place) {
-    place.isMoving = false;
-    place.late.forEach(this::giveBack);
-    place.late.clear();
-  }
-
-  public void onHostGone(HostGone gone) {
-    Place place = place(gone.shard());
-    if (place.isLeaving) {
-      finishHandOver(gone.shard(), place);
-      place.isLeaving = false;
-      endMove(place); // if it had failed before it could say what was undelivered
-    } else {
-      place.host = null; // it failed: its next message starts another
-    }
-    startRemembered(gone.shard(), place);
   }
 }

@@ -1,41 +1,31 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the messages that a region holds, and reports those that it drops. Belongs to the region.
  */
 public final class Backlog {
-  private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
-  private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(1);
-
-  private final String type;
-  private final int mostMessages;
-  private final Duration longest;
+  private final DroppedMessages dropped;
+  private final int maxMessages;
+  private final Duration maxTime;
   private final LongSupplier clock;
-
-  /** The number of messages that were dropped since the last report, by reason. */
-  private final Map<String, Integer> dropped = new TreeMap<>();
 
   private int held;
   private long nextReportNanos = Long.MIN_VALUE;
 
-  public Backlog(String type, int mostMessages, Duration longest, LongSupplier clock) {
-    this.type = type;
-    this.mostMessages = mostMessages;
-    this.longest = longest;
+  public Backlog(DroppedMessages dropped, int maxMessages, Duration maxTime, LongSupplier clock) {
+    this.dropped = dropped;
+    this.maxMessages = maxMessages;
+    this.maxTime = maxTime;
     this.clock = clock;
   }
 
-  /** Counts a message as held and returns true, or as dropped if there is no room. */
-  boolean admit() {
-    if (held >= mostMessages) {
-      drop("troupe.sharding.entities.max-held-messages wait already");
+  /** Counts a message as held and returns true, or drops it if there is no room. */
+  boolean admit(EntityMessage message) {
+    if (held >= maxMessages) {
+      drop(message, "troupe.sharding.entities.max-held-messages are waiting already");
       return false;
     }
     held++;
@@ -49,12 +39,12 @@ public final class Backlog {
 
   /** Returns whether a message that came at this time has waited too long. */
   boolean hasExpired(long sinceNanos) {
-    return clock.getAsLong() - sinceNanos > longest.toNanos();
+    return clock.getAsLong() - sinceNanos > maxTime.toNanos();
   }
 
-  /** Counts a message as dropped. */
-  public void drop(String why) {
-    dropped.merge(why, 1, Integer::sum);
+  /** Publishes a message as dropped, and counts it for the log. */
+  public void drop(EntityMessage message, String reason) {
+    dropped.add(message, reason);
   }
 
   /** Returns the number of messages that are held. */
@@ -70,11 +60,8 @@ public final class Backlog {
   /** Logs what was dropped, at most once a second. */
   public void report() {
     if (!dropped.isEmpty() && clock.getAsLong() >= nextReportNanos) {
-      nextReportNanos = clock.getAsLong() + BETWEEN_REPORTS.toNanos();
-      dropped.forEach(
-          (why, count) ->
-              LOG.warn("{} messages to entities of type {} are dropped: {}", count, type, why));
-      dropped.clear();
+      nextReportNanos = clock.getAsLong() + DroppedMessages.BETWEEN_REPORTS.toNanos();
+      dropped.report();
     }
   }
 }

@@ -16,7 +16,7 @@ public final class HeldMessages {
 
   /** Holds a message, or drops it if the region has no room. */
   public void add(EntityMessage message) {
-    if (backlog.admit()) {
+    if (backlog.admit(message)) {
       held.add(message);
     }
   }
@@ -40,9 +40,8 @@ public final class HeldMessages {
   /** Drops the messages that have waited too long. */
   public void expire(String why) {
     while (!held.isEmpty() && backlog.hasExpired(held.element().sinceNanos())) {
-      held.remove();
       backlog.release();
-      backlog.drop(why);
+      backlog.drop(held.remove(), why);
     }
   }
 }

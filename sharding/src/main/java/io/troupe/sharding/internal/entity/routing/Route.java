@@ -132,6 +132,7 @@ public final class Route {
       setup
           .backlog()
           .drop(
+              message,
               "they came back from a node that was silent, and newer ones may have been delivered");
     } else {
       held.add(message);

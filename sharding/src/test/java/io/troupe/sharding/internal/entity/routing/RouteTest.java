@@ -33,7 +33,9 @@ class RouteTest {
       Map.of(OLD, new ArrayList<>(), NEXT, new ArrayList<>());
   private final Set<NodeId> reachable = new HashSet<>(got.keySet());
   private final AtomicLong clock = new AtomicLong();
-  private final Backlog backlog = new Backlog("type", MOST_HELD, LONGEST, clock::get);
+  private final Backlog backlog =
+      new Backlog(
+          new DroppedMessages("type", (message, reason) -> {}), MOST_HELD, LONGEST, clock::get);
   private final Route route =
       new Route(
           new Route.Setup(

@@ -1,0 +1,77 @@
+package io.troupe.sharding.internal.entity.hosting;
+
+import io.troupe.sharding.internal.client.HostedEntities;
+import io.troupe.sharding.internal.pekko.ClassicSettings;
+import io.troupe.sharding.internal.pekko.RecoveryInterceptor;
+import io.troupe.sharding.internal.pekko.StopSignal;
+import java.util.function.Function;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.ShardCommand;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
+
+/**
+ * A type of entity, typed or classic, as a host needs it.
+ *
+ * @param stopMessage asks an entity to stop, unless it names another when it passivates
+ */
+public record EntityType(
+    String name, Factory factory, Object stopMessage, ClusterShardingSettings settings) {
+  /** Makes the {@link Props} of an entity. Called on the host's thread. */
+  @FunctionalInterface
+  public interface Factory {
+    Props props(String entityId, ActorRef<ShardCommand> host, HostedEntities hosted);
+  }
+
+  /** Returns the type of an entity of the typed API. */
+  public static <M> EntityType typed(Entity<M, ?> entity, ActorSystem<?> system) {
+    return new EntityType(
+        entity.typeKey().name(),
+        (entityId, host, hosted) ->
+            Adapter.props(() -> behavior(entity, entityId, host, hosted), entity.entityProps()),
+        entity.stopMessage().map(Object.class::cast).orElse(StopSignal.MESSAGE),
+        ClassicSettings.of(
+            entity
+                .settings()
+                .orElseGet(
+                    () ->
+                        org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings.create(
+                            system))));
+  }
+
+  private static <M> Behavior<M> behavior(
+      Entity<M, ?> entity, String entityId, ActorRef<ShardCommand> host, HostedEntities hosted) {
+    EntityContext<M> context = new EntityContext<>(entity.typeKey(), entityId, host);
+    String key = keyOf(entity.typeKey().name(), entityId);
+    Behavior<M> behavior =
+        RecoveryInterceptor.around(
+            Behaviors.setup(actor -> entity.createBehavior().apply(context)),
+            step -> hosted.beginRecovery(key, step));
+    return entity.stopMessage().isPresent() ? behavior : StopSignal.obeyedBy(behavior);
+  }
+
+  /** Returns the type of an entity of the classic API. */
+  public static EntityType classic(
+      String name,
+      Function<String, Props> props,
+      Object stopMessage,
+      ClusterShardingSettings settings) {
+    return new EntityType(
+        name, (entityId, host, hosted) -> props.apply(entityId), stopMessage, settings);
+  }
+
+  /** Returns the text that names an entity among those of all types, and decides its shard. */
+  public String keyOf(String entityId) {
+    return keyOf(name, entityId);
+  }
+
+  private static String keyOf(String type, String entityId) {
+    return type + "|" + entityId;
+  }
+}

@@ -1,0 +1,97 @@
+package io.troupe.sharding.internal.entity.hosting;
+
+import com.typesafe.config.Config;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings.PassivationStrategySettings;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings.TuningParameters;
+import scala.jdk.javaapi.DurationConverters;
+import scala.jdk.javaapi.OptionConverters;
+
+/**
+ * The settings of Cluster Sharding and of Troupe by which a host runs one type of entity.
+ *
+ * @param leases whether the leaders of shards have leases
+ * @param maxUnconfirmed messages in one shard that wait until a quorum confirms its leader
+ * @param maxBuffered messages in one shard that wait for their entity to be passivated
+ * @param stopTimeout after which entities are stopped that were sent their stop message because
+ *     their shard is handed over
+ * @param activeEntityLimit on this node; 0 for none
+ * @param remembersEntities whether entities start wherever their shard is led, until they are
+ *     passivated
+ * @param restartBackoff the pause before a remembered entity that has stopped starts again
+ * @param startRate of the remembered entities of one shard
+ */
+record HostSettings(
+    boolean leases,
+    int maxUnconfirmed,
+    int maxBuffered,
+    Duration stopTimeout,
+    Optional<Idle> idle,
+    int activeEntityLimit,
+    boolean remembersEntities,
+    Duration restartBackoff,
+    Rate startRate) {
+  private static final int PEKKO_BUFFER_SIZE = 100_000;
+  private static final Duration PEKKO_HANDOFF_TIMEOUT = Duration.ofSeconds(60);
+
+  /** Entities without a message for {@code timeout} are passivated at the next {@code interval}. */
+  record Idle(Duration timeout, Duration interval) {}
+
+  /** So many entities start at once, and then again after each {@code interval}. */
+  record Rate(int entities, Duration interval) {
+    static final Rate UNLIMITED = new Rate(Integer.MAX_VALUE, Duration.ZERO);
+  }
+
+  /** Where both have a key for one thing, Pekko's counts unless it has its default. */
+  static HostSettings of(ClusterShardingSettings pekko, Config system) {
+    Config troupe = system.getConfig("troupe.sharding.entities");
+    TuningParameters tuning = pekko.tuningParameters();
+    PassivationStrategySettings passivation = pekko.passivationStrategySettings();
+    boolean remembers = pekko.rememberEntities();
+    int maxHeld = troupe.getInt("max-held-messages");
+    Duration handoff = DurationConverters.toJava(tuning.handOffTimeout());
+    return new HostSettings(
+        system.getBoolean("troupe.sharding.raft.leases"),
+        maxHeld,
+        tuning.bufferSize() == PEKKO_BUFFER_SIZE ? maxHeld : tuning.bufferSize(),
+        handoff.equals(PEKKO_HANDOFF_TIMEOUT)
+            ? troupe.getDuration("stop-timeout")
+            : timeOfEntities(handoff),
+        remembers ? Optional.empty() : idle(passivation),
+        remembers || passivation.activeEntityLimit().isEmpty()
+            ? 0
+            : (Integer) passivation.activeEntityLimit().get(),
+        remembers,
+        DurationConverters.toJava(tuning.entityRestartBackoff()),
+        startRate(tuning));
+  }
+
+  /** Cluster Sharding keeps five seconds of a hand-off for itself, and leaves entities one. */
+  private static Duration timeOfEntities(Duration handoff) {
+    return Duration.ofMillis(Math.max(1_000, handoff.minusSeconds(5).toMillis()));
+  }
+
+  private static Optional<Idle> idle(PassivationStrategySettings passivation) {
+    return OptionConverters.toJava(passivation.idleEntitySettings())
+        .filter(idle -> idle.timeout().toNanos() > 0)
+        .map(
+            idle -> {
+              Duration timeout = DurationConverters.toJava(idle.timeout());
+              return new Idle(
+                  timeout,
+                  OptionConverters.toJava(idle.interval())
+                      .map(DurationConverters::toJava)
+                      .orElse(timeout.dividedBy(2)));
+            });
+  }
+
+  private static Rate startRate(TuningParameters tuning) {
+    return tuning.entityRecoveryStrategy().equals("constant")
+        ? new Rate(
+            tuning.entityRecoveryConstantRateStrategyNumberOfEntities(),
+            DurationConverters.toJava(tuning.entityRecoveryConstantRateStrategyFrequency()))
+        : Rate.UNLIMITED;
+  }
+}

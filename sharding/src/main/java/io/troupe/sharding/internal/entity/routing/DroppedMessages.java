@@ -1,0 +1,65 @@
+package io.troupe.sharding.internal.entity.routing;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Dropped;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes each message that is dropped on its way to an entity, and counts them for the log.
+ * Belongs to one actor.
+ */
+public final class DroppedMessages {
+  private static final Logger LOG = LoggerFactory.getLogger(DroppedMessages.class);
+
+  /** The shortest time between two calls of {@link #report}. */
+  public static final Duration BETWEEN_REPORTS = Duration.ofSeconds(1);
+
+  private final String type;
+  private final BiConsumer<EntityMessage, String> publish;
+
+  /** The number of messages since the last report, by reason. */
+  private final Map<String, Integer> counts = new TreeMap<>();
+
+  DroppedMessages(String type, BiConsumer<EntityMessage, String> publish) {
+    this.type = type;
+    this.publish = publish;
+  }
+
+  /** Returns one that sends {@link Dropped} to dead letters, as Cluster Sharding does. */
+  public static DroppedMessages of(String type, ActorContext<?> owner) {
+    ActorRef deadLetters = Adapter.toClassic(owner.getSystem()).deadLetters();
+    ActorRef self = Adapter.toClassic(owner.getSelf());
+    return new DroppedMessages(
+        type,
+        (message, reason) -> {
+          ActorRef sender = Objects.requireNonNullElse(message.sender(), deadLetters);
+          deadLetters.tell(new Dropped(message.content(), reason, sender, self), self);
+        });
+  }
+
+  public void add(EntityMessage message, String reason) {
+    counts.merge(reason, 1, Integer::sum);
+    publish.accept(message, reason);
+  }
+
+  /** Returns whether nothing is left to report. */
+  public boolean isEmpty() {
+    return counts.isEmpty();
+  }
+
+  /** Logs how many messages were dropped since the last report. */
+  public void report() {
+    counts.forEach(
+        (reason, count) ->
+            LOG.warn("{} messages to entities of type {} are dropped: {}", count, type, reason));
+    counts.clear();
+  }
+}
