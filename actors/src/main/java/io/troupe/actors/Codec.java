@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Values as bytes: in the durable log, on the wire, and back. What was written once must stay
- * readable: a later version must decode what an earlier one encoded. Must be thread-safe.
+ * Converts values to bytes and back, for the log and the network. A later version of a codec must
+ * decode what an earlier one encoded. Must be thread-safe.
  */
 public interface Codec<T> {
   byte[] encode(T value);
@@ -18,7 +18,7 @@ public interface Codec<T> {
    */
   T decode(ByteBuffer bytes);
 
-  /** Bytes as they are. */
+  /** Returns a codec that leaves bytes as they are. */
   static Codec<byte[]> bytes() {
     return new Codec<>() {
       @Override
@@ -35,7 +35,7 @@ public interface Codec<T> {
     };
   }
 
-  /** Strings in UTF-8. */
+  /** Returns a codec for strings, in UTF-8. */
   static Codec<String> utf8() {
     return new Codec<>() {
       @Override

@@ -8,13 +8,15 @@ import java.util.function.Function;
  * @param <V> the values
  */
 public sealed interface Decision<V> {
-  /** Calls the one matching function. */
+  /** Calls the function for this kind of decision, and returns its result. */
   <T> T match(
       Function<Chosen<V>, T> chosen,
       Function<Rejected<V>, T> rejected,
       Function<Unknown<V>, T> unknown);
 
-  /** This value is chosen, for ever: the proposed one, or the one that was before it. */
+  /**
+   * This value is chosen, and stays so. It is the proposed value, or one that was chosen earlier.
+   */
   record Chosen<V>(V value) implements Decision<V> {
     @Override
     public <T> T match(
@@ -29,7 +31,7 @@ public sealed interface Decision<V> {
    * The value was not proposed, and will not be by this call: it is safe to try again.
    *
    * @param reason {@code OVERLOADED}, {@code TOO_LARGE} or {@code STOPPED}
-   * @param message for a person
+   * @param message an explanation, for logs and people
    */
   record Rejected<V>(Outcome.Reason reason, String message) implements Decision<V> {
     @Override
@@ -42,8 +44,8 @@ public sealed interface Decision<V> {
   }
 
   /**
-   * Nobody here knows yet what is chosen; it may be this value, now or later. To propose again,
-   * this value or another, is harmless, and tells.
+   * This node does not know yet which value is chosen; the proposed one may be, now or later. It is
+   * safe to propose again, this value or another, to find out.
    */
   record Unknown<V>(String message) implements Decision<V> {
     @Override

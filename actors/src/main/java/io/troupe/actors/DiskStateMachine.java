@@ -4,33 +4,35 @@ import java.io.InputStream;
 import java.util.function.Consumer;
 
 /**
- * A state machine that keeps its state on disk, so that it may be larger than memory. After a start
- * only the commands that its disk lacks are applied again, and there is no snapshot: another
- * replica that needs one gets the state itself.
+ * A state machine that keeps its state on disk, so that the state may be larger than memory. After
+ * a restart, only the commands that the stored state lacks are applied again. No snapshot files are
+ * written: a replica that is too far behind is sent the state itself.
  *
- * <p>The group's log is the state's log, too: the machine need not sync anything. It says how far
- * its state would survive a crash, and the log is kept from there on.
+ * <p>The machine need not sync its writes, because the group's log can replay them. It reports by
+ * {@link #durableIndex} how much of its state would survive a crash, and the log is kept from that
+ * index on.
  *
- * <p>What {@link StateMachine} says holds here as well, except that a call may wait for the disk,
- * and may say that the disk has failed by throwing {@code JournalException.Unavailable}. The
- * replica stops then, and starts again after a pause with a new machine. The supplier of machines
- * may throw the same. {@code JournalException.Damaged} stops the replica for good.
+ * <p>The rules of {@link StateMachine} apply, except that a call may block on the disk. If the disk
+ * fails, throw {@code JournalException.Unavailable}, from a call or from the supplier of machines:
+ * the replica stops, and restarts with a new machine after a delay. {@code
+ * JournalException.Damaged} stops the replica without a restart.
  *
- * <p>A replica whose state is behind what its log has kept, as a new and empty one is, gets the
- * state of the leader. Until then it votes, but neither leads nor answers from its own state.
+ * <p>If a replica's state is older than the first entry of its log, as an empty state is, the
+ * replica receives the leader's state. Until then it votes, but neither leads nor answers from its
+ * own state.
  */
 public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
   /**
-   * Returns the index that was last given to {@link #commit}, in this life or an earlier one, or
-   * that came with the last restored snapshot; 0 for a new state.
+   * Returns the index that was last given to {@link #commit}, before or after a restart, or that
+   * came with the last restored snapshot; 0 for a new state.
    */
   long appliedIndex();
 
   /**
-   * Makes all that was applied since the last call part of the state at once, together with {@code
-   * index}: after a crash the state has all of it or none. Called after each run of commands.
+   * Stores the effects of all commands since the last call atomically, together with {@code index}:
+   * after a crash the state has all of them or none. Called after each batch of commands.
    *
-   * @param index the last one that was applied
+   * @param index the index of the last command that was applied
    */
   void commit(long index);
 
@@ -38,8 +40,8 @@ public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
   long durableIndex();
 
   /**
-   * Freezes the state for another replica: the result stays as it is now, whatever is applied
-   * later. It is read while it is sent, so it may be needed for long, and is closed then.
+   * Returns a view of the current state, to be sent to another replica. Later commands must not
+   * change the view. It is read while it is sent, which may take long, and is closed afterwards.
    */
   FrozenState freeze();
 
@@ -58,9 +60,9 @@ public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
   void destroy();
 
   /**
-   * Takes what stops this machine's replica, as if a call had thrown the exception that it is
-   * given. It is for a state that fails between calls, and may be used by any thread. Called once,
-   * before the first command.
+   * Gives the machine a callback for failures that happen between calls. Calling it, from any
+   * thread, stops the replica as if a call had thrown that exception. Called once, before the first
+   * command.
    */
   default void watch(Consumer<RuntimeException> onFailure) {}
 }

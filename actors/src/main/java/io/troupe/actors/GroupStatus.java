@@ -12,12 +12,11 @@ import java.util.Optional;
  * The status of a group, as one replica knows it.
  *
  * @param leader the leader of {@code term}, if known here
- * @param commitIndex everything up to here is committed
- * @param lastIndex the last entry of this replica's log
- * @param snapshotIndex what this replica's latest snapshot covers; 0 if there is none
- * @param members as this replica knows them, and how far a change of them has come
- * @param fed how much of the state, in per cent, new members have got from this replica, if it
- *     leads
+ * @param commitIndex the highest index that this replica knows to be committed
+ * @param lastIndex the index of the last entry of this replica's log
+ * @param snapshotIndex the last index in this replica's latest snapshot; 0 if there is none
+ * @param members the members as this replica knows them, and the stage of any change
+ * @param fed on the leader, how much of the state each new member has received, in per cent
  * @param lacksState whether this replica has lost its state on disk, and waits for the leader's
  */
 public record GroupStatus(
@@ -32,7 +31,7 @@ public record GroupStatus(
     Members members,
     Map<NodeId, Integer> fed,
     boolean lacksState) {
-  /** Makes the status of a replica that has its state. */
+  /** Creates the status of a replica that has its state. */
   public GroupStatus(
       GroupId group,
       NodeId node,
@@ -82,7 +81,7 @@ public record GroupStatus(
         Map.of());
   }
 
-  /** Returns who counts now. */
+  /** Returns the current voters. */
   public List<NodeId> voters() {
     return members.voters();
   }

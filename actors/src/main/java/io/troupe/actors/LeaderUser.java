@@ -3,15 +3,14 @@ package io.troupe.actors;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
-/** Something that runs on a node because that leads a group. */
+/** A task that runs on a node only while that node leads a group. */
 @FunctionalInterface
 public interface LeaderUser {
   /**
-   * Finishes before the node hands leadership over.
+   * Finishes the task, before the node transfers leadership.
    *
-   * @param mayRefuse whether the node goes on to lead if the result fails; else it hands over then,
-   *     too
-   * @return completes within seconds, when nothing relies on this node's leadership any more
+   * @param mayRefuse if true, a failed result cancels the transfer; if false, the transfer goes on
+   * @return completes, within seconds, when the task no longer relies on this node's leadership
    */
   CompletionStage<Done> finish(boolean mayRefuse);
 }

@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * The leader of a group, as one node knows it.
  *
- * @param term the latest that this node has heard of
- * @param leader of that term; empty while there is none, or this node has not heard of it
+ * @param term the latest term that this node has heard of
+ * @param leader the leader of that term; empty while there is none, or this node has not heard of
+ *     it
  */
 public record Leadership(long term, Optional<NodeId> leader) {
   /** Returns whether {@code node} leads. */

@@ -8,17 +8,18 @@ import java.util.function.Function;
  * @param <R> the state machine's replies
  */
 public sealed interface Outcome<R> {
-  /** Calls the one matching function. */
+  /** Calls the function for this kind of outcome, and returns its result. */
   <T> T match(
       Function<Committed<R>, T> committed,
       Function<Rejected<R>, T> rejected,
       Function<Unknown<R>, T> unknown);
 
   /**
-   * A write: the command is committed for ever, and applied. A read: the reply reflects every write
-   * acknowledged before the read was asked for.
+   * The request succeeded. The command of a write is committed and applied. The reply to a read
+   * reflects every write that was acknowledged before the read began.
    *
-   * @param index a write: the command's index in the log; a read: the index the state had reached
+   * @param index for a write, the command's index in the log; for a read, the last index that was
+   *     applied to the state
    */
   record Committed<R>(R reply, long index) implements Outcome<R> {
     @Override
@@ -33,8 +34,8 @@ public sealed interface Outcome<R> {
   /**
    * The command is in no log and never will be: it is safe to try again.
    *
-   * @param reason what to do about it
-   * @param message for a person
+   * @param reason why it was rejected
+   * @param message an explanation, for logs and people
    */
   record Rejected<R>(Reason reason, String message) implements Outcome<R> {
     @Override
@@ -48,8 +49,8 @@ public sealed interface Outcome<R> {
 
   /**
    * The command may be committed, now or later, or not: the leader changed or did not answer in
-   * time. Only reading, or a command that is harmless to repeat, can tell. (A read with this
-   * outcome simply gave no answer.)
+   * time. To find out, read the state; repeat the command only if it is idempotent. A read with
+   * this outcome can always be repeated.
    */
   record Unknown<R>(String message) implements Outcome<R> {
     @Override
@@ -61,9 +62,9 @@ public sealed interface Outcome<R> {
     }
   }
 
-  /** The reason for which a request was not taken. */
+  /** The reason for which a request was rejected. */
   enum Reason {
-    /** A bound is reached; try again after a pause. */
+    /** Too many requests are pending; try again later. */
     OVERLOADED,
     /** No leader is known, or it changed; try again. */
     NO_LEADER,

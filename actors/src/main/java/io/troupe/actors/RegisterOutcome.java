@@ -9,15 +9,15 @@ import java.util.function.Function;
  * @param <S> the values
  */
 public sealed interface RegisterOutcome<S> {
-  /** Calls the one matching function. */
+  /** Calls the function for this kind of outcome, and returns its result. */
   <T> T match(
       Function<Committed<S>, T> committed,
       Function<Rejected<S>, T> rejected,
       Function<Unknown<S>, T> unknown);
 
   /**
-   * The change took effect once, at some moment between the request and this outcome. A read, and a
-   * comparison that failed, have equal values here, and are as much in order with all others.
+   * The change took effect once, at some moment between the request and this outcome. After a read,
+   * or a comparison that failed, both values are equal; these are linearizable, too.
    *
    * @param before what the key held; empty if nothing
    * @param after what it holds since then; empty if nothing
@@ -35,8 +35,8 @@ public sealed interface RegisterOutcome<S> {
   /**
    * The change did not take effect and never will: it is safe to try again.
    *
-   * @param reason what to do about it
-   * @param message for a person
+   * @param reason why it was rejected
+   * @param message an explanation, for logs and people
    */
   record Rejected<S>(Reason reason, String message) implements RegisterOutcome<S> {
     @Override
@@ -49,8 +49,8 @@ public sealed interface RegisterOutcome<S> {
   }
 
   /**
-   * The change may have taken effect, or may yet, or not. Only reading, or a change that is
-   * harmless to repeat, can tell. (A read with this outcome simply gave no answer.)
+   * The change may have taken effect, or may yet, or not. To find out, read the key; repeat the
+   * change only if it is idempotent. A read with this outcome can always be repeated.
    */
   record Unknown<S>(String message) implements RegisterOutcome<S> {
     @Override
@@ -68,13 +68,15 @@ public sealed interface RegisterOutcome<S> {
     OVERLOADED,
     /** The value is larger than {@code troupe.paxos.max-value-bytes}. */
     TOO_LARGE,
-    /** Too many members hold as many keys, or bytes, as they may: {@code troupe.paxos.max-keys}. */
+    /**
+     * Too many members have reached their limit of keys or bytes: {@code troupe.paxos.max-keys}.
+     */
     FULL,
-    /** The function threw, or the codec could not read what is there. */
+    /** The function threw, or the codec could not decode the stored value. */
     FAILED,
     /** No quorum answered in time; try again. */
     TIMED_OUT,
-    /** This node does not take part any more, after an error that the log names. */
+    /** The registers have stopped on this node, after an error that the log names. */
     STOPPED
   }
 }

@@ -3,10 +3,10 @@ package io.troupe.actors;
 import io.troupe.protocols.GroupId;
 
 /**
- * Describes replicated registers: their name and how their values become bytes. Who holds them
- * stands in the configuration, under {@code troupe.registers.<id>}.
+ * Describes replicated registers: their name and how their values become bytes. The nodes that
+ * store them are configured under {@code troupe.registers.<id>}.
  *
- * @param id the same on all nodes, for ever
+ * @param id the same on all nodes; it must never change
  */
 public record RegisterSpec<S>(GroupId id, Codec<S> values) {
   public static <S> RegisterSpec<S> of(String id, Codec<S> values) {

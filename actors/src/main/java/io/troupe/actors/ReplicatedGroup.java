@@ -4,10 +4,10 @@ import io.troupe.protocols.GroupId;
 import java.util.function.Supplier;
 
 /**
- * Describes a group: its name, its state machine and how its values become bytes. The voters stand
- * in the configuration, under {@code troupe.groups.<id>.voters}.
+ * Describes a group: its name, its state machine and how its values become bytes. The voters are
+ * configured under {@code troupe.groups.<id>.voters}.
  *
- * @param id the same on all nodes, for ever
+ * @param id the same on all nodes; it must never change
  * @param machine makes the state machine of this node's replica, in its initial state
  * @param isOnDisk whether the machine is a {@link DiskStateMachine}
  */
@@ -38,7 +38,7 @@ public record ReplicatedGroup<C, Q, R>(
     return new ReplicatedGroup<>(new GroupId(id), machine, false, commands, queries, replies);
   }
 
-  /** The same for a state machine that keeps its state on disk, and may wait for it. */
+  /** Describes a group whose state machine keeps its state on disk, and may block on it. */
   public static <C, Q, R> ReplicatedGroup<C, Q, R> onDisk(
       String id,
       Supplier<? extends DiskStateMachine<C, Q, R>> machine,

@@ -10,12 +10,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * A handle on replicated registers, one for each key, without a log and without a leader (Rystsov,
  * "CASPaxos", 2018): every node proposes by itself, and every request is linearizable, reads
- * included. Keys know nothing of each other. The members named in the configuration hold the
- * values; a node that is none of them may use them as well.
+ * included. Keys are independent of each other. The members named in the configuration hold the
+ * values; other nodes may use them as well.
  *
  * <p>It is best where a key is mostly changed from one node: that takes one round trip to a quorum
- * and one write to its journals. Nodes that change one key at the same time get in each other's
- * way, back off at random, and try again.
+ * and one write to its journals. Nodes that change one key at the same time conflict, back off for
+ * a random time, and try again.
  *
  * <p>Thread-safe. Every request gets exactly one {@link RegisterOutcome}, at the latest some time
  * after {@code troupe.paxos.request-timeout}; at most {@code troupe.paxos.max-pending-requests}
@@ -31,36 +31,36 @@ public interface ReplicatedRegister<S> {
   GroupId id();
 
   /**
-   * Replaces what {@code key} holds by what {@code f} makes of it; empty is nothing, before and
-   * after. {@code f} runs on this node, on an internal thread, and may run several times, of which
-   * one result at most takes effect: it must be pure, quick, and not block. If it throws, the
-   * request is {@code Rejected(FAILED)}, unless an earlier attempt may have taken effect.
+   * Replaces the value of {@code key} by the result of {@code f}; empty stands for no value. {@code
+   * f} runs on this node, on an internal thread, and may run several times; at most one result
+   * takes effect. So it must be pure, quick, and not block. If it throws, the request is {@code
+   * Rejected(FAILED)}, unless an earlier attempt may have taken effect.
    *
    * <p>Completed on an internal thread: use the {@code *Async} methods for anything that takes
    * long.
    */
   CompletionStage<RegisterOutcome<S>> change(String key, UnaryOperator<Optional<S>> f);
 
-  /** The same, with the adapted outcome sent to {@code replyTo}. */
+  /** Changes the value in the same way, and sends the adapted outcome to {@code replyTo}. */
   <T> void change(
       String key,
       UnaryOperator<Optional<S>> f,
       ActorRef<T> replyTo,
       Function<? super RegisterOutcome<S>, ? extends T> adapt);
 
-  /** Reads what {@code key} holds: the value before and after are the same. */
+  /** Reads the value of {@code key}. In the outcome, the values before and after are equal. */
   default CompletionStage<RegisterOutcome<S>> read(String key) {
     return change(key, before -> before);
   }
 
-  /** Puts {@code value}, whatever was there. */
+  /** Sets the value of {@code key}, whatever it was. */
   default CompletionStage<RegisterOutcome<S>> write(String key, S value) {
     return change(key, before -> Optional.of(value));
   }
 
   /**
-   * Replaces {@code expected} by {@code update}, and leaves anything else as it is: the value
-   * before says which. Values are compared by {@code equals}; empty is nothing.
+   * Sets the value to {@code update} if it equals {@code expected}; the outcome's value before
+   * tells whether it did. Values are compared by {@code equals}; empty stands for no value.
    */
   default CompletionStage<RegisterOutcome<S>> compareAndSet(
       String key, Optional<S> expected, Optional<S> update) {
@@ -68,13 +68,16 @@ public interface ReplicatedRegister<S> {
   }
 
   /**
-   * Removes what {@code key} holds. The key takes room until every member was heard from and has
-   * forgotten it, which is seen to in the background.
+   * Removes the value of {@code key}. The key takes up space until every member has been reached
+   * and has dropped it, which happens in the background.
    */
   default CompletionStage<RegisterOutcome<S>> delete(String key) {
     return change(key, before -> Optional.empty());
   }
 
-  /** Completes, exceptionally, when a role stops on this node because of an error. */
+  /**
+   * Completes, exceptionally, when the proposer or the acceptor stops on this node because of an
+   * error.
+   */
   CompletionStage<Void> failure();
 }

@@ -3,9 +3,12 @@ package io.troupe.actors;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A frozen state that can be written; called at most once, possibly on another thread. */
+/**
+ * Writes a state as it was when the snapshot was taken. Called at most once, possibly on another
+ * thread.
+ */
 @FunctionalInterface
 public interface SnapshotWriter {
-  /** Writes the state. The caller buffers, checks, syncs and closes. */
+  /** Writes the state. Troupe buffers, checksums, syncs and closes the stream. */
   void writeTo(OutputStream out) throws IOException;
 }

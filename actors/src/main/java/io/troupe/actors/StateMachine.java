@@ -14,9 +14,10 @@ import java.io.InputStream;
  *
  * <p>Errors: if a method other than {@link #query} throws, the group stops on this node, with one
  * error that names the index; as all replicas apply the same commands, it usually stops on all.
- * Nothing is lost: it goes on where it stopped once the machine is mended and the nodes restarted.
- * Who waits gets the outcome {@code Unknown}, as does who asked a query that throws, which harms
- * nobody else. An expected failure of a command is a value of {@code R}.
+ * Nothing is lost: it continues where it stopped once the code is fixed and the nodes are
+ * restarted. Waiting callers get the outcome {@code Unknown}. If a query throws, only its caller is
+ * affected, and gets {@code Unknown}. Report an expected failure of a command as a value of {@code
+ * R}.
  *
  * @param <C> commands, which may change the state
  * @param <Q> queries, which must not
@@ -34,11 +35,14 @@ public interface StateMachine<C, Q, R> {
   R query(Q query);
 
   /**
-   * Freezes the state: what the returned writer writes is the state at this call, whatever is
-   * applied later. To be quick about it, copy references to immutable parts.
+   * Takes a snapshot. The returned writer must write the state as it is at this call, whatever is
+   * applied later. To keep this call fast, copy only references to immutable parts.
    */
   SnapshotWriter snapshot();
 
-  /** Replaces the whole state by a snapshot. The stream is verified and ends where it should. */
+  /**
+   * Replaces the whole state by a snapshot. The stream's checksum has been verified, and it ends
+   * where the snapshot does.
+   */
   void restore(InputStream snapshot) throws IOException;
 }

@@ -3,10 +3,10 @@ package io.troupe.actors;
 import io.troupe.protocols.GroupId;
 
 /**
- * Describes a decision: its name and how its values become bytes. Who accepts stands in the
- * configuration, under {@code troupe.synods.<id>}.
+ * Describes a decision: its name and how its values become bytes. The acceptors are configured
+ * under {@code troupe.synods.<id>}.
  *
- * @param id the same on all nodes, for ever, and of one decision only
+ * @param id the same on all nodes; it must never change, nor be used for another decision
  */
 public record SynodSpec<V>(GroupId id, Codec<V> values) {
   public static <V> SynodSpec<V> of(String id, Codec<V> values) {

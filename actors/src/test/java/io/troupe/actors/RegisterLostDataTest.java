@@ -47,7 +47,7 @@ class RegisterLostDataTest {
       cluster.start("node-3");
 
       ReplicatedRegister<String> third =
-          LoggingTestKit.warn("the acceptor on node node-3 had lost its memory")
+          LoggingTestKit.warn("the acceptor on node node-3 had lost its stored state")
               .expect(cluster.system("node-3"), () -> register(cluster, "node-3"));
       cluster.stop("node-2");
 

@@ -82,7 +82,7 @@ class StartTest {
           .contains("troupe.data-dir")
           .contains(directory.toString())
           .contains("is in use by this process")
-          .contains("stop it, or configure a directory of its own");
+          .contains("stop it, or configure another directory");
 
       assertThat(node.write("+a")).isEqualTo("1");
     }

@@ -15,13 +15,14 @@ import java.util.UUID;
  * version, a random id and the owner's fields. Every later one takes the lock and compares the
  * identity. So nothing is read or written if the directory is that of another node or cluster, has
  * an unknown format, or is in use by a second process. The id differs when somebody has deleted the
- * directory and it was created anew.
+ * directory and it was created again.
  *
  * <p>The lock keeps out other processes, and also others in this JVM. {@link #close} releases it,
  * and so does the end of the process.
  *
- * <p>An owner who makes files on first use opens the directory with {@link #openToFill}, and says
- * when they are there. Until then there is a file {@code new}. Later a missing file was lost.
+ * <p>An owner that creates files on first use opens the directory with {@link #openToFill}, and
+ * calls {@link #filled} when they exist. Until then the directory has a file {@code new}. This
+ * tells files that were never created from files that were lost.
  *
  * <p>The files {@code identity}, {@code lock} and {@code new} belong to this class; all others
  * belong to the owner.
@@ -54,8 +55,8 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Does the same for an owner who {@linkplain #raiseFormat raises the format}. A new directory has
-   * format 1.
+   * Opens the directory for an owner that {@linkplain #raiseFormat raises the format}. A new
+   * directory has format 1.
    *
    * @param newestFormat a directory of a later format is refused
    */
@@ -64,7 +65,10 @@ public final class DataDirectory implements AutoCloseable {
     return open(directory, owner, newestFormat, false);
   }
 
-  /** Does the same, but a directory that is created is new until {@link #filled} is called. */
+  /**
+   * Opens the directory. If it has to be created, it {@linkplain #isNew is new} until {@link
+   * #filled} is called.
+   */
   public static DataDirectory openToFill(Path directory, Map<String, String> owner)
       throws DataDirectoryException {
     return open(directory, owner, Identity.FIRST_FORMAT, true);
@@ -109,14 +113,14 @@ public final class DataDirectory implements AutoCloseable {
     return identity.owner();
   }
 
-  /** Returns the format of the directory. Any thread may ask. */
+  /** Returns the format of the directory. Thread-safe. */
   public int format() {
     return identity.format();
   }
 
   /**
-   * Raises the format, unless it is that high, so that whoever knows only earlier ones refuses the
-   * directory. It is durable when this returns.
+   * Raises the format, unless it is already that high, so that older releases refuse the directory.
+   * The change is durable when this returns.
    */
   public synchronized void raiseFormat(int format) throws IOException {
     if (isClosed) {
@@ -134,17 +138,22 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(name);
   }
 
-  /** Returns whether the owner has yet to make its files. What it finds there is unfinished. */
+  /** Returns whether the owner has yet to create its files. Any that exist are unfinished. */
   public boolean isNew() {
     return Files.exists(resolve(NEW));
   }
 
-  /** Notes that the owner's files are there. They must be durable, and this is when it returns. */
+  /**
+   * Records that the owner's files exist; they must already be durable. The record is durable when
+   * this returns.
+   */
   public void filled() throws IOException {
     DurableFile.delete(resolve(NEW));
   }
 
-  /** Notes that the owner has to make its files again. The directory is new when this returns. */
+  /**
+   * Records that the owner has to create its files again. The directory is new when this returns.
+   */
   public void emptied() throws IOException {
     DurableFile.write(resolve(NEW), out -> {});
   }

@@ -73,7 +73,7 @@ final class DirectoryLock implements AutoCloseable {
   private static DataDirectoryException inUse(Path directory, String holder) {
     return new DataDirectoryException(
         String.format(
-            "data directory %s is in use by %s; stop it, or configure a directory of its own",
+            "data directory %s is in use by %s; stop it, or configure another directory",
             directory, holder));
   }
 

@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
  * survives a crash. Closing without a commit leaves the previous content as it was. Several writers
  * of the same name may be open; the last commit wins.
  *
- * <p>Every 8 MiB are synced at once, so that the fsync in {@code commit} is short and other writers
- * of the disk need not wait for it.
+ * <p>The file is synced after every 8 MiB, so that the fsync in {@code commit} is short and other
+ * writers of the disk need not wait for it.
  *
  * <p>Threads: one at a time. After an {@link IOException} only {@link #close} makes sense.
  */
@@ -128,7 +128,7 @@ public final class DurableFileWriter implements AutoCloseable {
    * Commits if length and checksum are those of the sender's file ({@link DurableFile#length} and
    * {@link DurableFile#checksum}).
    *
-   * @throws CorruptFileException if it is not; nothing becomes visible
+   * @throws CorruptFileException if they differ; nothing becomes visible
    */
   public void commit(long expectedLength, int expectedChecksum) throws IOException {
     if (position != expectedLength || checksum() != expectedChecksum) {

@@ -27,7 +27,8 @@ record Identity(int format, UUID id, Map<String, String> owner) {
     owner.forEach(
         (key, value) -> {
           if (key.isEmpty() || key.contains("=") || hasControl(key) || hasControl(value)) {
-            throw new IllegalArgumentException("owner field not storable: " + key + "=" + value);
+            throw new IllegalArgumentException(
+                "a field of the directory's owner cannot be stored: " + key + "=" + value);
           }
         });
   }

@@ -50,8 +50,8 @@ public abstract sealed class JournalException extends RuntimeException {
   }
 
   /**
-   * The store is closed, or an earlier write or fsync has failed. That failure is final: only when
-   * the store is opened again it knows whether the failed writes are stored.
+   * The store is closed, or an earlier write or fsync has failed. The store refuses all writes
+   * until it is reopened; only then is it known whether the failed writes were stored.
    */
   public static final class Unavailable extends JournalException {
     private static final long serialVersionUID = 1L;

@@ -1,10 +1,10 @@
 package io.troupe.persistence;
 
-/** Is told how far a long piece of work has come. */
+/** Receives the progress of a long operation. */
 @FunctionalInterface
 public interface ProgressListener {
   /**
-   * Is called often while the work goes on.
+   * Reports progress. Called often.
    *
    * @param done how many bytes are done
    * @param total about how many bytes there are; 0 if that is unknown

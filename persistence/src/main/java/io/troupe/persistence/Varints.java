@@ -41,7 +41,7 @@ public final class Varints {
         return value;
       }
     }
-    throw new IllegalArgumentException("number too long");
+    throw new IllegalArgumentException("a variable-length number has too many bytes");
   }
 
   /**

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
- * An immutable run of bytes that is shared, never copied, between the log, the wire and the
+ * An immutable sequence of bytes that is shared, never copied, between the log, the wire and the
  * journal. They are in memory, unless {@link #moveTo} has moved them.
  */
 public final class Bytes {
@@ -29,8 +29,8 @@ public final class Bytes {
   }
 
   /**
-   * Lets go of the bytes in memory. From now on they are read from {@code newPlace} whenever they
-   * are needed, which must return the same each time.
+   * Frees the bytes in memory. From now on they are read from {@code newPlace} whenever they are
+   * needed; it must return the same bytes each time.
    */
   public void moveTo(Supplier<byte[]> newPlace) {
     if (size > 0) {

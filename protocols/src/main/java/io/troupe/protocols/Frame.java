@@ -34,13 +34,13 @@ public record Frame(Kind kind, long term, long firstIndex, int count, Bytes comm
   public Frame {
     if (term < 1 || firstIndex < 1 || count < 1 || firstIndex + count < 0) {
       throw new IllegalArgumentException(
-          "no such frame: term " + term + ", first index " + firstIndex + ", count " + count);
+          "invalid frame: term " + term + ", first index " + firstIndex + ", count " + count);
     }
     if (kind == Kind.NO_OP && commands.size() != 0) {
-      throw new IllegalArgumentException("a no-op is empty");
+      throw new IllegalArgumentException("a no-op frame must be empty");
     }
     if (kind != Kind.COMMANDS && count != 1) {
-      throw new IllegalArgumentException("a frame of " + kind + " is one entry");
+      throw new IllegalArgumentException("a frame of " + kind + " must have exactly one entry");
     }
   }
 

@@ -14,7 +14,7 @@ public record LogPosition(long term, long index) {
 
   public LogPosition {
     if (term < 0 || index < 0 || (index == 0) != (term == 0)) {
-      throw new IllegalArgumentException("no such log position: term " + term + " index " + index);
+      throw new IllegalArgumentException("invalid log position: term " + term + " index " + index);
     }
   }
 

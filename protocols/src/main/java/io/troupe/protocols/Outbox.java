@@ -114,7 +114,8 @@ public final class Outbox<E, M, O> {
   /** The journal has confirmed all writes up to {@code write}: what waited for them may leave. */
   public void persisted(long write) {
     if (write > lastWrite) {
-      throw new IllegalStateException("write " + write + " confirmed, " + lastWrite + " issued");
+      throw new IllegalStateException(
+          "write " + write + " was confirmed, but the last write issued is " + lastWrite);
     }
     durableWrite = Math.max(durableWrite, write);
     for (Iterator<Held<O>> all = held.iterator(); all.hasNext(); ) {

@@ -1,13 +1,11 @@
 /**
- * Vocabulary shared by all protocols: who ({@link io.troupe.protocols.NodeId}, {@link
- * io.troupe.protocols.quorum.QuorumSystem}), what ({@link io.troupe.protocols.Frame}) and where in
- * the log ({@link io.troupe.protocols.LogPosition}).
+ * The values that all protocols share, such as {@link io.troupe.protocols.NodeId} and {@link
+ * io.troupe.protocols.GroupId}.
  *
  * <p>Everything below this package is pure: it depends on the JDK only and never reads a clock,
- * starts a thread, does I/O, logs, or draws from a global random source. Start reading at {@link
- * io.troupe.protocols.raft.RaftReplica}, for one decision at {@link
- * io.troupe.protocols.paxos.Proposer}, for where keys live at {@link
- * io.troupe.protocols.ring.HashRing}.
+ * starts a thread, does I/O, logs, or draws from a global random source. Applications may use
+ * {@link io.troupe.protocols.quorum} and {@link io.troupe.protocols.ring}. The state machines of
+ * Raft and Paxos are internal; to read them, start at {@code RaftReplica} and {@code Proposer}.
  */
 @NullMarked
 package io.troupe.protocols;

@@ -23,15 +23,15 @@ class FrameTest {
     assertThatThrownBy(() -> Frame.noOp(1, 0)).hasMessageContaining("first index 0");
     assertThatThrownBy(() -> Frame.commands(1, 1, 0, Bytes.EMPTY)).hasMessageContaining("count 0");
     assertThatThrownBy(() -> Frame.commands(1, Long.MAX_VALUE, 2, Bytes.EMPTY))
-        .hasMessageContaining("no such frame");
+        .hasMessageContaining("invalid frame");
   }
 
   @Test
   void a_no_op_is_one_entry_without_bytes() {
     assertThatThrownBy(() -> new Frame(Frame.Kind.NO_OP, 1, 1, 2, Bytes.EMPTY))
-        .hasMessage("a frame of NO_OP is one entry");
+        .hasMessage("a frame of NO_OP must have exactly one entry");
     assertThatThrownBy(() -> new Frame(Frame.Kind.NO_OP, 1, 1, 1, Bytes.wrap(new byte[1])))
-        .hasMessage("a no-op is empty");
+        .hasMessage("a no-op frame must be empty");
   }
 
   @Test

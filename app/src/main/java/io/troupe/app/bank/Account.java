@@ -121,7 +121,7 @@ final class Account extends EventSourcedBehavior<AccountCommand, AccountEvent, B
   }
 
   private Receipt used(String id) {
-    return new Receipt(name + " has used the id " + id + " for something else: take a new one.");
+    return new Receipt(name + " has used the id " + id + " for something else: use a new id.");
   }
 
   private void offer(String id, Entry entry) {

@@ -105,9 +105,9 @@ final class GroupCommand {
       name = "add",
       mixinStandardHelpOptions = true,
       description = {
-        "Make nodes members. They run already, and have started the group.",
+        "Add nodes as members. They must be running, and have started the group.",
         "",
-        "They get the state first, and count when they have it."
+        "They receive the state first, and vote when they have it."
       })
   int add(
       @Parameters(paramLabel = "NAME", arity = "0..1") String name,
@@ -115,7 +115,7 @@ final class GroupCommand {
       @Option(
               names = "--instead-of",
               paramLabel = "NODE",
-              description = "A member that is none any more as soon as the new ones count.")
+              description = "A member that is removed as soon as the new ones vote.")
           List<String> leaving,
       @Option(names = "--even", description = EVEN) boolean even)
       throws CommandFailure {
@@ -135,7 +135,7 @@ final class GroupCommand {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description = "Let nodes be members no more. What they hold of the group is of no use then.")
+      description = "Remove members. Their copies of the group's data are useless afterwards.")
   int remove(
       @Parameters(paramLabel = "NAME", arity = "0..1") String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) List<String> nodes,
@@ -158,9 +158,9 @@ final class GroupCommand {
       name = "replace",
       mixinStandardHelpOptions = true,
       description = {
-        "Take a node in again that has lost its disk.",
+        "Readmit a node that has lost its disk.",
         "",
-        "It runs already, under its old node-id, with an empty data directory. Until it has the"
+        "It must be running, under its old node-id, with an empty data directory. Until it has the"
             + " state, the others decide without it."
       })
   int replace(
@@ -170,14 +170,14 @@ final class GroupCommand {
     int changed = 0;
     for (GroupView group : named(name)) {
       if (group.voters().contains(node)) {
-        out().println(group.group() + ": " + node + " gets the state anew");
+        out().println(group.group() + ": " + node + " receives the state again");
         api().change(group.group(), "members?renewed=" + NodeClient.encoded(node));
         awaitSettled(group.group(), group.voters());
         changed++;
       }
     }
     if (changed == 0) {
-      throw CommandFailure.usage(node + " is no member: use add");
+      throw CommandFailure.usage(node + " is not a member: use add");
     }
     return ExitCode.OK;
   }
@@ -185,7 +185,7 @@ final class GroupCommand {
   @Command(
       name = "transfer",
       mixinStandardHelpOptions = true,
-      description = "Have another member lead. Ask the leader, with --at.")
+      description = "Transfer leadership to another member. Ask the leader, with --at.")
   int transfer(
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) String node)
@@ -208,14 +208,17 @@ final class GroupCommand {
       name = "recover",
       mixinStandardHelpOptions = true,
       description = {
-        "Have one node go on alone, after most members have lost their disks for good.",
+        "Let one node continue alone, after most members have lost their disks for good.",
         "",
         "What only the lost nodes had is lost. Of the nodes that are left, ask the one with the"
             + " last entry of the largest term; then add others, with empty data directories."
       })
   int recover(
       @Parameters(paramLabel = "NAME", arity = "0..1") String name,
-      @Option(names = "--yes", description = "Do it. Without this, only tell.") boolean yes)
+      @Option(
+              names = "--yes",
+              description = "Carry it out. Without this, only show what would happen.")
+          boolean yes)
       throws CommandFailure {
     for (GroupView group : named(name)) {
       if (group.leader() != null) {
@@ -251,7 +254,7 @@ final class GroupCommand {
       out().println(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
       if (target.size() % 2 == 0 && !even) {
         throw CommandFailure.usage(
-            "%d members bear the loss of %d, no more than %d do: add --node or --instead-of, or --even"
+            "%d members tolerate the loss of %d, no more than %d members do: add --node or --instead-of, or --even"
                 .formatted(target.size(), (target.size() - 1) / 2, target.size() - 1));
       }
       api()
@@ -295,7 +298,7 @@ final class GroupCommand {
     long seconds = Duration.ofNanos(nanos).toSeconds();
     String hint =
         seconds < SECONDS_WITHOUT_HINT ? "" : "; do they run, and have they started the group?";
-    return "%s: new members get the state%s, %d s (Ctrl-C leaves it to the group)%s"
+    return "%s: new members get the state%s, %d s (the change continues after Ctrl-C)%s"
         .formatted(name, fed, seconds, hint);
   }
 

@@ -43,7 +43,7 @@ final class KvClient {
     try {
       this.node = URI.create(node.endsWith("/") ? node : node + "/");
       if (this.node.getHost() == null || !"http".equals(this.node.getScheme())) {
-        throw new IllegalArgumentException("no http URL");
+        throw new IllegalArgumentException("not an http URL");
       }
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(
@@ -110,7 +110,7 @@ final class KvClient {
       throw lost(request, "closed the connection (" + e.getMessage() + ")");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw lost(request, "was not waited for");
+      throw lost(request, "had not answered when this command was interrupted");
     }
   }
 

@@ -101,14 +101,15 @@ final class ShardsCommand {
         .filter(other -> !other.isReachable() && !other.isDrained())
         .map(
             other ->
-                other.node() + " is away: shards that need it wait until it is back or drained")
+                other.node()
+                    + " is unreachable: shards that need it wait until it is back or drained")
         .forEach(out()::println);
     int most = Math.max(1, left(node));
     AtomicInteger left = new AtomicInteger(most);
     try (Screen screen = new Screen(out(), Launcher.hasTerminal())) {
       screen.begin(
           () ->
-              "%s: shards move to other nodes%s (Ctrl-C leaves it to them)"
+              "%s: shards move to other nodes%s (they keep moving after Ctrl-C)"
                   .formatted(node, Screen.bar(Math.max(0, most - left.get()), most)));
       while (left.get() > 0) {
         LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());

@@ -74,8 +74,8 @@ final class AccountResource {
                 : new Problem(
                         504,
                         "No answer",
-                        "The account did not answer in time. Send the same again, to any node: what"
-                            + " has an id is done once.")
+                        "The account did not answer in time. Send the same request again, to any"
+                            + " node: a request with an id is carried out only once.")
                     .toResponse());
   }
 

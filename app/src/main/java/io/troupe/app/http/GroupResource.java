@@ -64,7 +64,7 @@ final class GroupResource {
     Optional<String> alone = query.get("alone");
     if (Stream.of(voters, renewed, alone).filter(Optional::isPresent).count() != 1) {
       throw new IllegalArgumentException(
-          "Say one of ?voters=node-1,node-2,node-3 or ?renewed=node-3 or ?alone=node-1.");
+          "Give exactly one of ?voters=node-1,node-2,node-3 or ?renewed=node-3 or ?alone=node-1.");
     }
     List<NodeId> named =
         Stream.of(voters.or(() -> renewed).or(() -> alone).get().split(",", -1))
@@ -80,7 +80,7 @@ final class GroupResource {
       String why =
           "This node has never met "
               + stranger.get()
-              + ": see that it runs, and what it is called.";
+              + ": check that it is running, and that this is its node-id.";
       return CompletableFuture.completedFuture(
           new Problem(409, "Members not changed", why).toResponse());
     }
@@ -111,7 +111,7 @@ final class GroupResource {
             status -> {
               if (!status.node().equals(meant)) {
                 throw new MembersChangeException.Refused(
-                    "here " + status.node() + " answers: ask " + meant + " itself");
+                    "this node is " + status.node() + ": send the request to " + meant);
               }
               return group.goOnAlone();
             });
@@ -139,13 +139,13 @@ final class GroupResource {
       return new Problem(
               409,
               "Not the leader",
-              "Here " + status.node() + " answers, but " + who + " leads: ask that node.")
+              "This node is " + status.node() + ", but " + who + " leads: ask that node.")
           .toResponse();
     } else if (target.isPresent() && !members.contains(target.get())) {
       return new Problem(
               409,
               "No member",
-              target.get() + " is no member of " + group.id() + ", only " + members + " are.")
+              target.get() + " is not a member of " + group.id() + ", only " + members + " are.")
           .toResponse();
     }
     group.transferLeadership(target);

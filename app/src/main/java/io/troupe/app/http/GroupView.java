@@ -35,7 +35,7 @@ public record GroupView(
 
   /** Returns why an even number of members is refused. */
   static String ofEvenNumber(int members) {
-    return "%d members bear the loss of %d, no more than %d do. Have an odd number, or say even=yes."
+    return "%d members tolerate the loss of %d, no more than %d members do. Use an odd number, or add even=yes."
         .formatted(members, (members - 1) / 2, members - 1);
   }
 

@@ -56,7 +56,11 @@ public record HttpSettings(
               if (!known.contains(key)) {
                 throw new ConfigException.BadPath(
                     value.origin(),
-                    path + "." + key + " is no setting; there are: " + new TreeSet<>(known));
+                    path
+                        + "."
+                        + key
+                        + " is not a known key; the keys are: "
+                        + new TreeSet<>(known));
               }
             });
   }
@@ -78,7 +82,7 @@ public record HttpSettings(
       throw new ConfigException.BadValue(
           http.getValue(key).origin(),
           PATH + "." + key,
-          http.getValue(key).unwrapped() + " does not work: " + fix);
+          http.getValue(key).unwrapped() + " is invalid: " + fix);
     }
   }
 }

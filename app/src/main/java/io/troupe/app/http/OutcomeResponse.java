@@ -54,8 +54,8 @@ final class OutcomeResponse {
           new Problem(
                   503,
                   "Group stopped",
-                  "Nothing was done: this node's replica does not run. Ask another node, and look"
-                      + " into this one's log. ("
+                  "Nothing was done: this node's replica does not run. Ask another node, and check"
+                      + " this node's log. ("
                       + rejected.message()
                       + ")")
               .toResponse();

@@ -24,7 +24,7 @@ public final class ParsingErrors extends ParsingErrorHandler {
   @Override
   public HttpResponse handle(
       StatusCode status, ErrorInfo info, LoggingAdapter log, ServerSettings settings) {
-    log.debug("Refused what is no HTTP request: {} {}", status.intValue(), info.formatPretty());
+    log.debug("Refused a malformed HTTP request: {} {}", status.intValue(), info.formatPretty());
     if (status.intValue() == NOT_IMPLEMENTED && info.summary().contains("method")) {
       return Problem.methodNotAllowed("This method", HttpRouter.KEY_METHODS)
           .toResponse()

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
       "",
       "The process is not disturbed. The copy holds all events that were acknowledged when this"
           + " began. It appears when it is complete, and is verified unless told otherwise. On the"
-          + " same file system most of it are links: to be safe from the disk, copy it elsewhere.",
+          + " same file system most files are hard links: to survive a failure of the disk, copy"
+          + " the backup to another one.",
       "",
       "Snapshots are not part of it: copy their directory afterwards."
     })

@@ -18,13 +18,13 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     description = {
-      "Make a journal of an exported file.",
+      "Create a journal from an exported file.",
       "",
       "The directory appears when it is complete; it must not exist before, or be empty."
     })
 final class JournalImportCommand implements Callable<Integer> {
   private static final String FIX =
-      "name a whole file that ./troupe journal export wrote, or export once more";
+      "name a complete file that ./troupe journal export wrote, or export once more";
 
   @Spec private CommandSpec spec = CommandSpec.create();
 

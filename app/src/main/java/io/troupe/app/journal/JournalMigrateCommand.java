@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "migrate",
     mixinStandardHelpOptions = true,
     description = {
-      "Make a journal of one that Pekko's own LevelDB plugin wrote.",
+      "Convert a journal that Pekko's own LevelDB plugin wrote.",
       "",
       "Stop the application first. The old directory is only read: a copy of it is made beside the"
           + " new journal, in NEW-DIR.migrating, and removed at the end. The new directory appears"
@@ -53,7 +53,8 @@ final class JournalMigrateCommand implements Callable<Integer> {
         migrated.events(), migrated.persistenceIds(), directory, from);
     if (migrated.missing() > 0) {
       out.printf(
-          "%,d sequence numbers between events have none: rejected, or lost by the old journal%n",
+          "%,d sequence numbers between events have no event: rejected, or lost by the old"
+              + " journal%n",
           migrated.missing());
     }
     if (migrated.leftOutOfTags() > 0) {

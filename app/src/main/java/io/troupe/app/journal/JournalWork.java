@@ -67,7 +67,7 @@ final class JournalWork {
     } else if (e instanceof NoSuchFileException) {
       return "there is no " + e.getMessage();
     } else if (e instanceof NotDirectoryException) {
-      return e.getMessage() + " is no directory";
+      return e.getMessage() + " is not a directory";
     }
     return message(e) + " (" + e.getClass().getSimpleName() + ")";
   }

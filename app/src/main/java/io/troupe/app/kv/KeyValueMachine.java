@@ -94,7 +94,7 @@ public final class KeyValueMachine implements StateMachine<KvCommand, KvQuery, K
     }
     appliedIndex = read.digest().appliedIndex();
     if (!digest().equals(read.digest())) {
-      throw new IOException("the key-value snapshot is damaged: its digest is another");
+      throw new IOException("the key-value snapshot is damaged: its digest does not match");
     }
   }
 

@@ -71,7 +71,7 @@ final class KvFormat1 {
   static KvSnapshot snapshot(InputStream stream) throws IOException {
     DataInputStream in = new DataInputStream(stream);
     if (in.readInt() != MAGIC || in.readByte() != 1) {
-      throw new IOException("this is no key-value snapshot");
+      throw new IOException("this is not a key-value snapshot");
     }
     long appliedIndex = in.readLong();
     long count = in.readLong();

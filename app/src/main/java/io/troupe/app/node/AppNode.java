@@ -114,7 +114,7 @@ public final class AppNode implements AutoCloseable {
     try {
       system.getWhenTerminated().toCompletableFuture().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("The ActorSystem did not stop well after a start that failed", e);
+      LOG.debug("The ActorSystem did not stop cleanly after a failed start", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

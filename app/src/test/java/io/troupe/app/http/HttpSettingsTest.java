@@ -23,8 +23,8 @@ class HttpSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "troupe.app.http.prot = 80        | troupe.app.http.prot is no setting",
-        "troupe.app.htpp.port = 80        | troupe.app.htpp is no setting",
+        "troupe.app.http.prot = 80        | troupe.app.http.prot is not a known key",
+        "troupe.app.htpp.port = 80        | troupe.app.htpp is not a known key",
         "troupe.app.http.port = 70000     | troupe.app.http.port",
         "troupe.app.http.port = -1        | use 1 to 65535",
         "troupe.app.http.port = many      | port has type STRING rather than NUMBER",

@@ -235,7 +235,8 @@ class JournalCommandTest {
     assertThat(run("journal", "import", file.toString(), directory.resolve("new").toString()))
         .isEqualTo(ExitCode.NO);
     assertThat(err.toString())
-        .startsWith("troupe: " + file + " is not imported: this is no export of a journal; name a");
+        .startsWith(
+            "troupe: " + file + " is not imported: this is not an export of a journal; name a");
     assertThat(directory.resolve("new")).doesNotExist();
   }
 

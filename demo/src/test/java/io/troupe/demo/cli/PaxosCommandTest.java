@@ -93,7 +93,7 @@ class PaxosCommandTest {
     assertThat(console.run("paxos propose x --nodes 2 --crash 2")).isEqualTo(ExitCode.NO);
 
     assertThat(console.out())
-        .contains("unknown: nothing was chosen in time")
+        .contains("unknown: no value was chosen in time")
         .contains("Nobody has learned of a chosen value.");
   }
 

@@ -66,7 +66,7 @@ final class DiskEnv implements Env {
 
   @Override
   public WritableFile newAppendableFile(File file) {
-    throw new UnsupportedOperationException("logs are not reused: " + file);
+    throw new UnsupportedOperationException("LevelDB must not reuse a log file: " + file);
   }
 
   @Override

@@ -99,7 +99,8 @@ record DiskFile(Path path) implements File {
 
   @Override
   public boolean deleteRecursively() {
-    throw new UnsupportedOperationException("an open database deletes no directory: " + path);
+    throw new UnsupportedOperationException(
+        "an open database must not delete a directory: " + path);
   }
 
   @Override

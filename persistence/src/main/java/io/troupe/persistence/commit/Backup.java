@@ -42,7 +42,7 @@ public final class Backup {
   private final Path logCopy;
   private final ProgressListener progress;
   private boolean links = true;
-  private String overtakenBy = "the log was cut";
+  private String overtakenBy = "the commit log was truncated";
   private long doneBytes;
   private long totalBytes;
 
@@ -91,7 +91,7 @@ public final class Backup {
       return mark.withLast(FoundLog.check(logCopy, mark.withLast(acknowledged)).lastNumber());
     } catch (JournalException.Damaged e) {
       throw new JournalException.Damaged(
-          "a copy of journal " + source + " is not whole (" + e.getMessage() + "); verify it", e);
+          "a copy of journal " + source + " is incomplete (" + e.getMessage() + "); verify it", e);
     }
   }
 

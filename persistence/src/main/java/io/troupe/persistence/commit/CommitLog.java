@@ -88,7 +88,7 @@ final class CommitLog implements AutoCloseable {
     if (inTables < found.before()) {
       throw JournalDamage.of(
           fileOf(found.directory(), inTables + 1),
-          "is missing: LevelDB has the entries up to " + inTables);
+          "is missing, and LevelDB has only the entries up to " + inTables);
     }
     CommitLog log = new CommitLog(found, database, HighWater.open(highWater), settings);
     try {
@@ -244,7 +244,7 @@ final class CommitLog implements AutoCloseable {
         channel.write(zeros, end + zeros.position());
       }
     } catch (IOException e) {
-      LOG.debug("The disk has no room for zeros ahead of the log", e);
+      LOG.debug("Could not preallocate space for the commit log", e);
       reserved = end;
     }
   }

@@ -56,7 +56,7 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
           CommitLog.fileOf(directory, files.lastKey()),
           "ends at entry "
               + scan.lastNumber()
-              + ", or a later one is missing: acknowledged was "
+              + ", or a later file is missing: the last acknowledged entry was "
               + mark.last());
     }
     // Without fsync, a power loss may leave empty files behind one that is cut.
@@ -104,8 +104,8 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
       throw JournalDamage.of(
           directory,
           String.format(
-              "ends at entry %d, but LevelDB knows of entry %d: one of them is older, or of another"
-                  + " journal",
+              "ends at entry %d, but LevelDB knows of entry %d: one of the two is an old copy, or"
+                  + " belongs to another journal",
               lastNumber(), entry));
     }
   }

@@ -178,7 +178,7 @@ public final class GroupCommit {
           String.format(
               "journal %s: %d bytes in %d entries are not yet durable, and a write of %d bytes in"
                   + " %d entries would exceed %s; nothing of it was written. Send less at once, or"
-                  + " raise the bound",
+                  + " raise that limit",
               settings.directory(),
               queuedBytes,
               queuedEntries,
@@ -265,8 +265,8 @@ public final class GroupCommit {
         new JournalException.Unavailable(
             String.format(
                 "journal %s failed to write (%s): whether the last writes are stored is unknown."
-                    + " Check the disk. The journal takes no writes until it is opened again, which"
-                    + " its next user tries",
+                    + " Check the disk. The journal refuses writes until it is reopened, which is"
+                    + " tried on its next use",
                 settings.directory(), cause),
             cause);
     LOG.error(error.getMessage(), cause);

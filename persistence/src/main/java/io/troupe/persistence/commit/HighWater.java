@@ -103,11 +103,13 @@ final class HighWater implements AutoCloseable {
 
   private static Newest newest(Path file) throws IOException {
     if (!Files.exists(file)) {
-      throw JournalDamage.of(file, "is missing, so what was acknowledged is unknown");
+      throw JournalDamage.of(file, "is missing, so it is unknown which writes were acknowledged");
     }
     return find(file)
         .orElseThrow(
-            () -> JournalDamage.of(file, "is damaged, so what was acknowledged is unknown"));
+            () ->
+                JournalDamage.of(
+                    file, "is damaged, so it is unknown which writes were acknowledged"));
   }
 
   private static Optional<Newest> find(Path file) throws IOException {

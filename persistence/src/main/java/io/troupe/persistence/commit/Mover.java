@@ -127,7 +127,7 @@ final class Mover {
         requireAlive(seconds);
       }
     } catch (InterruptedException e) {
-      throw new IOException("interrupted while LevelDB took entries", e);
+      throw new IOException("interrupted while entries were written to LevelDB", e);
     }
   }
 
@@ -142,7 +142,7 @@ final class Mover {
       failure =
           new IOException(
               String.format(
-                  "it has taken none for %d s; the end of %s may say why",
+                  "no write has completed for %d s; the end of %s may say why",
                   secondsWithoutAnEntry, database.path().resolve("LOG")));
     }
     requireSound();
@@ -170,7 +170,7 @@ final class Mover {
   void requireSound() throws IOException {
     Throwable cause = failure;
     if (cause != null) {
-      throw new IOException("LevelDB takes no more entries: " + cause, cause);
+      throw new IOException("writing to LevelDB failed: " + cause, cause);
     }
   }
 
@@ -273,7 +273,7 @@ final class Mover {
     try {
       noteNewest(newest);
     } catch (RuntimeException e) {
-      LOG.debug("LevelDB does not take the number of the newest entry; nothing is lost", e);
+      LOG.debug("Could not store the number of the newest entry in LevelDB; nothing is lost", e);
     }
   }
 }

@@ -41,7 +41,7 @@ public record NewDirectory(Path making, Path target) {
       Directories.deleteAll(left.path());
     } catch (DataDirectoryException e) {
       throw new DataDirectoryException(
-          making + " is in the way, where this would be made: " + e.getMessage(), e);
+          making + " is needed as a temporary directory, but cannot be used: " + e.getMessage(), e);
     }
   }
 
@@ -74,7 +74,7 @@ public record NewDirectory(Path making, Path target) {
           throw new DataDirectoryException(
               "directory "
                   + directory
-                  + " is not empty: this makes a new journal and overwrites nothing; name a"
+                  + " is not empty: a new journal never overwrites existing files; name a"
                   + " directory that does not exist");
         }
       }

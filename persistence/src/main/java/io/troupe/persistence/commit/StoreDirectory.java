@@ -81,8 +81,8 @@ public final class StoreDirectory implements AutoCloseable {
     if (Files.exists(directory.resolve(UNFINISHED))) {
       throw new DataDirectoryException(
           directory.path()
-              + " is half a journal: the import or migration that made it was interrupted; run that"
-              + " again, which replaces it");
+              + " is an incomplete journal: the import or migration that made it was interrupted;"
+              + " run that again, which replaces it");
     }
     if (directory.isNew()) {
       fill(directory, settings);
@@ -173,7 +173,7 @@ public final class StoreDirectory implements AutoCloseable {
         throw e;
       }
       LOG.error(
-          "LevelDB hangs, so journal {} stays locked until it goes on, or this process ends."
+          "LevelDB hangs, so journal {} stays locked until LevelDB continues, or this process ends."
               + " Nothing is lost. The end of {} may say why",
           directory.path(),
           databasePath().resolve("LOG"));

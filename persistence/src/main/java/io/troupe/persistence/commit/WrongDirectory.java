@@ -28,13 +28,13 @@ public final class WrongDirectory {
     }
     String hint = "name the directory that " + OURS + " names";
     if (isJournal(directory.resolve("journal"))) {
-      hint = "the directory journal in it is one: name that";
+      hint = "its subdirectory journal is a journal: name that one";
     } else if (isDatabaseOfJournal(directory)) {
       hint = "it is the database in a journal: name the directory above it";
     } else if (isLevelDb(directory)) {
       hint =
-          "it is a LevelDB, perhaps of Pekko's plugin: ./troupe journal migrate makes a journal of"
-              + " that";
+          "it is a LevelDB database, perhaps of Pekko's plugin: ./troupe journal migrate converts"
+              + " it";
     }
     throw new DataDirectoryException("no journal in " + directory + "; " + hint);
   }
@@ -63,8 +63,8 @@ public final class WrongDirectory {
   public static DataDirectoryException notStock(Path directory) {
     return new DataDirectoryException(
         String.format(
-            "%s is a LevelDB, but no journal of Pekko's LevelDB plugin; name the directory that %s"
-                + " names",
+            "%s is a LevelDB database, but not a journal of Pekko's LevelDB plugin; name the"
+                + " directory that %s names",
             directory, STOCK));
   }
 

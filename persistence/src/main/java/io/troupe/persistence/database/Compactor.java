@@ -69,7 +69,7 @@ final class Compactor {
       } catch (JournalException.Unavailable e) {
         LOG.debug("{} was closed during a compaction", database.path(), e);
       } catch (IOException | RuntimeException e) {
-        LOG.warn("Space in {} was not given back: {}", database.path(), e.toString());
+        LOG.warn("Could not free disk space in {}: {}", database.path(), e.toString());
       }
     } while (hasMore());
   }

@@ -154,7 +154,7 @@ public final class Cursor {
       next();
       byte[] found = key();
       if (found != null && Arrays.compareUnsigned(found, key) < 0) {
-        throw new IllegalStateException("a key before the one that was sought");
+        throw new IllegalStateException("LevelDB returned a key before the one that was sought");
       }
     }
 

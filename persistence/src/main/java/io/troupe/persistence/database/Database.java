@@ -184,7 +184,7 @@ public final class Database implements AutoCloseable {
       using(
           open -> {
             if (!frozen.contains(this)) {
-              throw new IllegalStateException("the entries of this moment are closed");
+              throw new IllegalStateException("this snapshot of the database is closed");
             }
             Cursor entries = new Cursor(List.of(new Cursor.Stored(iterator)), Database.this);
             Database.this.scan(entries, from, visitor);
@@ -224,7 +224,7 @@ public final class Database implements AutoCloseable {
             if (culprit.isEmpty()) {
               throw e;
             }
-            throw JournalDamage.in(path, "takes no changes (" + e.getMessage() + ")" + culprit);
+            throw JournalDamage.in(path, "cannot be written (" + e.getMessage() + ")" + culprit);
           } finally {
             writing.readLock().unlock();
           }

@@ -139,7 +139,7 @@ public final class FoundDatabase {
       db = engine.open(path, options);
     } catch (IOException | RuntimeException e) {
       String fix = EngineErrors.isOfDisk(e) ? "check the disk" : JournalDamage.FIX;
-      throw new IOException("LevelDB does not open " + path + " (" + e + "); " + fix, e);
+      throw new IOException("LevelDB cannot open " + path + " (" + e + "); " + fix, e);
     }
     Database database = new Database(path, db);
     try {
@@ -158,8 +158,8 @@ public final class FoundDatabase {
       if (TableFile.isCompressed(table)) {
         throw new DataDirectoryException(
             table.getFileName()
-                + " is compressed, as native LevelDB does it, which the pure-Java engine does not"
-                + " read: do this on x86-64, with native = on");
+                + " was compressed by native LevelDB, and the pure-Java engine cannot read it: run"
+                + " this on x86-64, with native = on");
       }
     }
   }
@@ -192,8 +192,8 @@ public final class FoundDatabase {
       if (isWhole(earlier)) {
         goesBack = true;
         LOG.warn(
-            "{} names tables that are missing; going back to its entry {} of {}, of which"
-                + " everything is there",
+            "{} names tables that are missing; going back to its entry {} of {}, whose tables all"
+                + " exist",
             manifestFile,
             edits,
             newest.edits());
@@ -219,7 +219,7 @@ public final class FoundDatabase {
     } else if (found < bytes) {
       throw JournalDamage.of(table, "has " + found + " bytes, expected " + bytes);
     } else if (!TableFile.leads(table, bytes, expected)) {
-      throw JournalDamage.of(table, "is damaged, or another table");
+      throw JournalDamage.of(table, "is damaged, or was replaced by another table");
     } else if (found > bytes) {
       uncut.put(table, bytes);
     }

@@ -72,7 +72,7 @@ final class LeveldbStateDatabase implements StateDatabase {
       directory.close();
       if (e instanceof CorruptFileException
           || (e instanceof IOException && EngineErrors.isCorruption(e))) {
-        throw JournalDamage.in(path, "does not open (" + e.getMessage() + ")");
+        throw JournalDamage.in(path, "cannot be opened (" + e.getMessage() + ")");
       }
       throw e;
     }
@@ -137,7 +137,7 @@ final class LeveldbStateDatabase implements StateDatabase {
     } catch (JournalException e) {
       throw e;
     } catch (RuntimeException e) {
-      String what = "takes no changes (" + e + ")";
+      String what = "cannot be written (" + e + ")";
       throw EngineErrors.isCorruption(e)
           ? JournalDamage.in(database.path(), what)
           : new JournalException.Unavailable(database.path() + " " + what, e);
@@ -242,7 +242,7 @@ final class LeveldbStateDatabase implements StateDatabase {
     try {
       database.makeTable();
     } catch (RuntimeException e) {
-      LOG.debug("LevelDB made no table of the state in {}", database.path(), e);
+      LOG.debug("LevelDB could not flush the state in {} to a table", database.path(), e);
     } finally {
       isMakingTable.set(false);
     }

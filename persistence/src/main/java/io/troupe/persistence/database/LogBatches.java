@@ -28,7 +28,7 @@ final class LogBatches implements LogFile.Records {
   @Override
   public void accept(byte[] record, long begin, long end) {
     if (record.length < LogFile.BATCH_HEADER_BYTES) {
-      throw JournalDamage.of(log, "has a record of " + record.length + " bytes");
+      throw JournalDamage.of(log, "has a record of only " + record.length + " bytes");
     }
     ByteBuffer header = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
     long first = header.getLong();
@@ -36,7 +36,7 @@ final class LogBatches implements LogFile.Records {
       throw JournalDamage.of(
           log,
           String.format(
-              "lacks writes, or %s before it does: after %s follows %s",
+              "lacks writes, or the previous file %s does: write %s is followed by write %s",
               previous.getFileName(), lastNumber, first));
     }
     lastNumber = first + header.getInt() - 1;

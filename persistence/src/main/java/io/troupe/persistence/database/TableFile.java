@@ -166,12 +166,12 @@ final class TableFile {
   private ByteBuffer index() throws IOException {
     ByteBuffer footer = read(end - FOOTER_BYTES, FOOTER_BYTES);
     if (footer.getLong(FOOTER_BYTES - Long.BYTES) != MAGIC) {
-      throw new IllegalArgumentException("no table ends here");
+      throw new IllegalArgumentException("the footer of the table is missing");
     }
     ByteBuffer metaIndex = readBlock(footer);
     ByteBuffer index = readBlock(footer);
     if (!isIntact(metaIndex) || !isIntact(index)) {
-      throw new IllegalArgumentException("the index is altered");
+      throw new IllegalArgumentException("the index of the table is damaged");
     }
     return index;
   }
@@ -235,7 +235,7 @@ final class TableFile {
 
   private ByteBuffer read(long at, long length) throws IOException {
     if (at < 0 || length < 0 || length > channel.size() - at) {
-      throw new IllegalArgumentException("outside the file");
+      throw new IllegalArgumentException("a block lies outside the file");
     }
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));
     while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) > 0) {}

@@ -61,14 +61,15 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   /**
    * Opens the journal before any actor does. An application that calls this at its start gets an
    * exception when the journal cannot be used. Otherwise there would only be a line in the log, and
-   * persistent actors would wait for their recovery in vain.
+   * persistent actors would never recover.
    *
    * @param config of the actor system
    * @param path of the journal, such as {@code troupe.persistence.leveldb.journal}
    * @return to be closed when the actor system has ended; or at once, but then the first persistent
    *     actor waits until the journal has been opened and checked again
    * @throws com.typesafe.config.ConfigException if a key is unknown or a value out of bounds
-   * @throws io.troupe.persistence.DataDirectoryException if the directory is not ours to use
+   * @throws io.troupe.persistence.DataDirectoryException if the directory is in use, not writable,
+   *     or holds other data
    * @throws io.troupe.persistence.JournalException.Damaged if something is missing or altered
    */
   public static Opened open(Config config, String path) throws IOException {

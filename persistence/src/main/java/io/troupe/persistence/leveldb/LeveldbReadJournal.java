@@ -28,8 +28,8 @@ import scala.jdk.javaapi.FutureConverters;
  *
  * <p>Queries read durable events only, and none that was deleted. An event that is missing or
  * altered fails the stream. Streams are back-pressured: at most two pages of 128 events or 1 MiB
- * are read ahead. Live queries do not poll. The writes of this process wake them, and there are no
- * others. They fail when the journal closes.
+ * are read ahead. Live queries do not poll. Each write wakes them, as only this process can write.
+ * They fail when the journal closes.
  *
  * <p>Offsets of {@link #eventsByTag} are numbers that grow strictly over all tagged events of the
  * journal, perhaps with gaps. An application can store the offset of an event, and a query from
@@ -37,7 +37,7 @@ import scala.jdk.javaapi.FutureConverters;
  */
 public final class LeveldbReadJournal implements JavaReadJournal {
 
-  /** The plugin's place in the configuration. */
+  /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.persistence.leveldb.query";
 
   private final Leases.Lease<?, EventStore> lease;
@@ -80,7 +80,7 @@ public final class LeveldbReadJournal implements JavaReadJournal {
   }
 
   /**
-   * Streams the events between two sequence numbers, also new ones, and completes behind {@code
+   * Streams the events between two sequence numbers, also new ones, and completes after {@code
    * toSequenceNr}.
    */
   @Override
@@ -92,7 +92,7 @@ public final class LeveldbReadJournal implements JavaReadJournal {
   }
 
   /**
-   * Streams the events with a tag behind an offset that are there now, and completes.
+   * Streams the events with a tag after an offset that are there now, and completes.
    *
    * @param offset {@code NoOffset} or a {@code Sequence}
    */
@@ -103,7 +103,7 @@ public final class LeveldbReadJournal implements JavaReadJournal {
         .mapConcat(event -> envelopes(event, event.record().offset()));
   }
 
-  /** Streams the events with a tag behind an offset, then new ones, and never completes. */
+  /** Streams the events with a tag after an offset, then new ones, and never completes. */
   @Override
   public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
     return tagged(tag)

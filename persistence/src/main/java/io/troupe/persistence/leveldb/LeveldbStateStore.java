@@ -34,8 +34,8 @@ import scala.jdk.javaapi.FutureConverters;
  *
  * <p>Revisions of a persistence id start at 1, and each change must carry the next one. If it does
  * not, nothing is changed: an update fails with {@link JournalException.NotContiguous}, a deletion
- * with {@code DeleteRevisionException}. A deletion takes a revision, too, and some 30 bytes remain
- * of it for ever. So an update that was meant for the deleted state is refused. After any other
+ * with {@code DeleteRevisionException}. A deletion uses up a revision, too, and leaves a record of
+ * about 30 bytes. So an update that was meant for the deleted state is refused. After any other
  * failure it is unknown whether the change was stored.
  *
  * <p>A tag is stored, but there is no query by it.
@@ -43,7 +43,7 @@ import scala.jdk.javaapi.FutureConverters;
  * <p>Threads: any. No method waits for the disk.
  */
 public final class LeveldbStateStore implements DurableStateUpdateStore<Object> {
-  /** The plugin's place in the configuration. */
+  /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.persistence.leveldb.durable-state";
 
   private final Leases.Lease<?, EventStore> lease;
@@ -89,7 +89,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   }
 
   /**
-   * Replaces the state. Fails as the class says, or with what the serializer throws.
+   * Replaces the state. Fails if the revision is wrong, the write fails, or the serializer throws.
    *
    * @param revision one more than that of the state before
    * @param tag may be empty

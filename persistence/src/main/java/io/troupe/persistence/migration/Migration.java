@@ -26,12 +26,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Makes a journal of one that Pekko's own LevelDB plugin wrote. It works on a copy beside the new
- * journal, in {@code DIRECTORY.migrating}, which it deletes in the end.
+ * Converts a journal that Pekko's own LevelDB plugin wrote to Troupe's format. It works on a copy
+ * beside the new journal, in {@code DIRECTORY.migrating}, which it deletes in the end.
  */
 public final class Migration {
   private static final String FIX =
-      "restore it from a backup; Pekko's plugin may still open it, silently without what is lost";
+      "restore it from a backup; Pekko's plugin may still open it, but would silently skip the lost"
+          + " events";
   private static final int COPY_BUFFER_BYTES = 4 << 20;
 
   private final Path from;
@@ -77,8 +78,8 @@ public final class Migration {
   public record MigratedTag(String name, long events, long lastOffsetBefore, long lastOffset) {}
 
   /**
-   * Makes the new journal, and only reads the old one. No process may use the old one meanwhile. If
-   * this process does, that may not be noticed.
+   * Makes the new journal, and only reads the old one. No process may use the old one meanwhile.
+   * Use by another process is detected, but use by this one may not be.
    *
    * <p>Events keep the bytes that their serializer made. Every tag keeps its order, but the offsets
    * of tagged events are new.
@@ -173,7 +174,7 @@ public final class Migration {
       String name = names.get(id);
       if (name == null) {
         throw new JournalException.Damaged(
-            "the events of number " + id + " have no persistence id");
+            "the events under the numeric id " + id + " have no persistence id");
       }
       if (name.startsWith(StockKey.TAG_PREFIX)) {
         entries.seek(StockKey.counter(id + 1).encode());

@@ -82,7 +82,10 @@ final class StockCopy {
     }
     if (parent != null && parent.toRealPath().startsWith(from.toRealPath())) {
       throw new DataDirectoryException(
-          directory + " lies in " + from + ", which must stay as it is; name a directory outside");
+          directory
+              + " is inside "
+              + from
+              + ", which must stay unchanged; name a directory outside it");
     }
   }
 
@@ -100,6 +103,6 @@ final class StockCopy {
 
   private static DataDirectoryException inUse(Path from) {
     return new DataDirectoryException(
-        from + " is in use by a process; stop it, since what it writes would be missing");
+        from + " is in use by a process; stop it, or its later writes would not be migrated");
   }
 }

@@ -18,7 +18,7 @@ record StockEvent(PersistentMessage message) {
       return new StockEvent(PersistentMessage.parseFrom(value));
     } catch (InvalidProtocolBufferException e) {
       throw new JournalException.Damaged(
-          "entry " + key.sequenceNr() + " of the number " + key.id() + " is not readable", e);
+          "entry " + key.sequenceNr() + " of the numeric id " + key.id() + " is not readable", e);
     }
   }
 

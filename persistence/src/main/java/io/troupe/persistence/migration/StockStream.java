@@ -53,7 +53,7 @@ final class StockStream {
     if (event.sequenceNr() != key.sequenceNr() || !event.persistenceId().equals(persistenceId)) {
       throw new JournalException.Damaged(
           String.format(
-              "event %s / %d says that it is %s / %d",
+              "the event stored as %s / %d contains the id and sequence number %s / %d",
               persistenceId, key.sequenceNr(), event.persistenceId(), event.sequenceNr()));
     }
     if (firstNr == 0) {

@@ -1,6 +1,6 @@
 /**
- * Brings over the journal of an application that used Pekko's own LevelDB plugin. Start with {@link
- * io.troupe.persistence.migration.Migration}; {@code StockKey} describes that plugin's format.
+ * Converts the journal of an application that used Pekko's own LevelDB plugin. Start with {@link
+ * io.troupe.persistence.migration.Migration}.
  */
 @NullMarked
 package io.troupe.persistence.migration;

@@ -58,6 +58,8 @@ public final class Envelopes {
       return 0;
     }
     throw new IllegalArgumentException(
-        "offset " + offset + " is of another journal; use NoOffset or a Sequence from this one");
+        "offset "
+            + offset
+            + " belongs to another journal; use NoOffset or a Sequence from this one");
   }
 }

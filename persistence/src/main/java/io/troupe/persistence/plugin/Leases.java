@@ -110,7 +110,7 @@ public final class Leases<S, V extends Leases.Shared> {
       try {
         failed.close();
       } catch (RuntimeException alsoFailed) {
-        LOG.warn("{} failed, and could not be closed in order: {}", key, alsoFailed.toString());
+        LOG.warn("{} failed, and could not be closed cleanly: {}", key, alsoFailed.toString());
       }
     }
 

@@ -12,7 +12,7 @@ import org.apache.pekko.persistence.query.scaladsl.PersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.ReadJournal;
 import org.apache.pekko.stream.scaladsl.Source;
 
-/** Gives the queries of a {@link JavaReadJournal} to Scala. */
+/** The queries of a {@link JavaReadJournal}, for Scala. */
 public class ScalaReadJournal
     implements ReadJournal,
         PersistenceIdsQuery,

@@ -7,7 +7,7 @@ import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
-/** Gives a durable state store for Java to Scala, and to {@code DurableStateBehavior}. */
+/** Adapts a durable state store for Java to Scala, and to {@code DurableStateBehavior}. */
 public class ScalaStateStore implements DurableStateUpdateStore<Object> {
   private final org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore<Object> store;
 

@@ -1,4 +1,7 @@
-/** Code that the plugins for Pekko Persistence share; not for use outside Troupe. */
+/**
+ * The types that the local and the replicated plugins share. Applications need only the queries and
+ * the state store for Scala.
+ */
 @NullMarked
 package io.troupe.persistence.plugin;
 

@@ -150,7 +150,8 @@ final class DeletedEventsPurge {
   }
 
   private void deleteTags(byte[] key, Puts deletes) {
-    byte[] value = Objects.requireNonNull(database.get(key), "only the purge deletes events");
+    byte[] value =
+        Objects.requireNonNull(database.get(key), "an event vanished before it was purged");
     EventRecord event = EventRecord.decode(key, value);
     event.tags().forEach(tag -> deletes.delete(Keys.tagged(tag, event.offset())));
   }
@@ -175,7 +176,7 @@ final class DeletedEventsPurge {
     try {
       Await.result(commits.pending(), Duration.Inf());
     } catch (InterruptedException | TimeoutException e) {
-      throw new IllegalStateException("nobody interrupts this thread", e);
+      throw new IllegalStateException("the thread that purges deleted events was interrupted", e);
     }
   }
 
@@ -186,9 +187,9 @@ final class DeletedEventsPurge {
     try {
       work.run();
     } catch (JournalException.Unavailable e) {
-      LOG.debug("The purge stops with its store", e);
+      LOG.debug("The purge of deleted events stops, because the journal is unavailable", e);
     } catch (RuntimeException e) {
-      LOG.error("The space of deleted events is not freed", e);
+      LOG.error("Could not free the disk space of deleted events", e);
     }
   }
 }

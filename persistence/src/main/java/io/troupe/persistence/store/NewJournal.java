@@ -154,7 +154,7 @@ public final class NewJournal {
       Thread.currentThread().interrupt();
       throw new JournalException.Unavailable("interrupted", e);
     } catch (TimeoutException e) {
-      throw new IllegalStateException("a wait without end has timed out", e);
+      throw new IllegalStateException("a wait without a timeout has timed out", e);
     }
   }
 }

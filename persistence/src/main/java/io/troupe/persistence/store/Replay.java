@@ -76,7 +76,8 @@ final class Replay {
   private void requireKnown(long sequenceNr) {
     long newest = stream.highestNr();
     if (sequenceNr > newest) {
-      throw damaged(sequenceNr + " is stored, but " + newest + " was found to be the newest");
+      throw damaged(
+          sequenceNr + " is stored, but " + newest + " is the highest known sequence number");
     }
   }
 

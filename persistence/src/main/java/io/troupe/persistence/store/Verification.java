@@ -71,7 +71,7 @@ final class Verification {
     } else if (Keys.isCounter(key)) {
       CheckedValue.number(key, value, 0);
     } else {
-      problem(describe(key) + " is of no known kind");
+      problem(describe(key) + " is of an unknown kind");
     }
   }
 
@@ -136,7 +136,12 @@ final class Verification {
     byte[] name = Keys.name(number);
     byte[] stored = database.get(name);
     if (stored == null || !CheckedValue.text(name, stored).equals(id)) {
-      problem("persistence id " + id + " has the number " + number + ", which is not named so");
+      problem(
+          "persistence id "
+              + id
+              + " has the number "
+              + number
+              + ", but that number does not lead back to it");
     }
   }
 

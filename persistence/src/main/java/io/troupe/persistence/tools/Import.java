@@ -46,7 +46,7 @@ final class Import {
     try {
       byte[] magic = in.readNBytes(Export.MAGIC.length);
       if (!Arrays.equals(magic, Export.MAGIC)) {
-        throw new JournalException.Damaged("this is no export of a journal");
+        throw new JournalException.Damaged("this is not an export of a journal");
       }
       int version = in.readInt();
       if (version != Export.VERSION) {
@@ -80,7 +80,7 @@ final class Import {
       end(kind);
     } catch (JournalException.Damaged e) {
       throw new JournalException.Damaged(
-          "the export is altered behind " + journal.events() + " events", e);
+          "the export is damaged after " + journal.events() + " events", e);
     }
   }
 
@@ -121,7 +121,8 @@ final class Import {
         || expectedEvents != journal.events()
         || expectedStates != journal.states()
         || in.readInt() != crc) {
-      throw new JournalException.Damaged("the end does not fit what came before");
+      throw new JournalException.Damaged(
+          "the counts or the checksum at the end of the export do not match its content");
     }
     if (nextOffset > 0) {
       journal.nextOffset(nextOffset);

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * changed, and the unfinished end of a log is cut off and kept in {@code cut/}. A journal of an
  * earlier release is upgraded.
  *
- * <p>Threads: one.
+ * <p>Not thread-safe.
  */
 public final class JournalFiles implements AutoCloseable {
   private final JournalReader journal;
@@ -96,10 +96,10 @@ public final class JournalFiles implements AutoCloseable {
   }
 
   /**
-   * Checks all that can be proven: every record is unaltered, no event is missing between two
-   * others, and names, tags and events agree. Reads everything.
+   * Checks that every record is unaltered, no event is missing between two others, and names, tags
+   * and events agree. Reads everything.
    *
-   * @return what is wrong, one line each, and the number of those beyond a hundred
+   * @return a line for each of the first hundred problems, and one that counts the rest
    */
   public List<String> verify(ProgressListener progress) throws IOException {
     return journal.verify(progress);
@@ -156,7 +156,7 @@ public final class JournalFiles implements AutoCloseable {
   }
 
   /**
-   * Makes a journal of an exported stream. The directory gets its name when it is complete. An
+   * Creates a journal from an exported stream. The directory gets its name when it is complete. An
    * interruption leaves only {@code DIRECTORY.importing}, which the next import replaces.
    *
    * @return how many events it has
@@ -174,12 +174,12 @@ public final class JournalFiles implements AutoCloseable {
    * this was called, and may hold later ones. The directory gets its name when it is complete;
    * until then it is called {@code TARGET.backing-up}.
    *
-   * <p>On the same file system the tables are linked, which takes neither time nor space. But then
-   * a disk that fails takes both. The copy has an identity of its own.
+   * <p>On the same file system the tables are hard-linked, which takes neither time nor space; but
+   * such a copy does not survive a failure of that disk. The copy has an identity of its own.
    *
    * @return how many bytes the files of the copy have
    * @throws DataDirectoryException if there is no journal, or something in the target
-   * @throws JournalException.Damaged if what was copied is not whole
+   * @throws JournalException.Damaged if the copy is incomplete
    */
   public static long backup(Path directory, Path target, ProgressListener progress)
       throws IOException {

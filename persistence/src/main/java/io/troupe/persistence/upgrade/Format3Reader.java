@@ -89,7 +89,8 @@ final class Format3Reader {
       inTables = last == null ? 0 : ByteBuffer.wrap(content(LAST_ENTRY, last)).getLong();
       if (inTables < logs.firstKey() - 1) {
         throw JournalDamage.of(
-            logFile(inTables + 1), "is missing: LevelDB has the entries up to " + inTables);
+            logFile(inTables + 1),
+            "is missing, and LevelDB has only the entries up to " + inTables);
       }
       database.scan(
           new byte[] {0},
@@ -119,7 +120,8 @@ final class Format3Reader {
         .orElseThrow(
             () ->
                 JournalDamage.of(
-                    file, "is missing or damaged, so what was acknowledged is unknown"));
+                    file,
+                    "is missing or damaged, so it is unknown which writes were acknowledged"));
   }
 
   /** Returns the files of the log by their first entries, if they hold all that they must. */
@@ -136,7 +138,10 @@ final class Format3Reader {
     if (last < mark.last()) {
       throw JournalDamage.of(
           logFile(files.lastKey()),
-          "ends at entry " + last + ", or a later one is missing: acknowledged was " + mark.last());
+          "ends at entry "
+              + last
+              + ", or a later file is missing: the last acknowledged entry was "
+              + mark.last());
     }
     return files;
   }

@@ -171,7 +171,7 @@ public final class JournalFromFormat3 {
       throw new JournalException.Unavailable(
           "journal "
               + journal
-              + " cannot be upgraded, and has still format 3; the disk needs room for a copy of it:"
+              + " cannot be upgraded, and still has format 3; the disk needs room for a copy of it:"
               + " "
               + failed.getCause(),
           failed);

@@ -227,7 +227,7 @@ class CommitLogTest {
 
       assertThatExceptionOfType(JournalException.Unavailable.class)
           .isThrownBy(() -> write(store, "id", 101, 2_000))
-          .withMessageContaining("LevelDB takes no more entries");
+          .withMessageContaining("writing to LevelDB failed");
     } finally {
       // LevelDB may be writing a table, and try that until it succeeds.
       Files.move(journal.resolve("gone"), journal.resolve("db"));
@@ -261,7 +261,7 @@ class CommitLogTest {
                 written.incrementAndGet();
               }
             })
-        .withMessageContaining("LevelDB takes no more entries")
+        .withMessageContaining("writing to LevelDB failed")
         .withMessageContaining("db/LOG");
     store.close();
     assertThatExceptionOfType(DataDirectoryException.class)

@@ -93,7 +93,7 @@ class LargeMigrationTest {
   private static void assertIsHalfAJournal(Path left) {
     assertThatExceptionOfType(DataDirectoryException.class)
         .isThrownBy(() -> JournalFiles.open(left).close())
-        .withMessageContaining("half a journal");
+        .withMessageContaining("an incomplete journal");
   }
 
   private static long bytes(Path directory) throws IOException {

@@ -57,7 +57,7 @@ class MigrationRefusalTest {
     try (DB db = JniDBFactory.factory.open(stock.old().toFile(), new Options())) {
       db.put(new byte[20], new byte[0]);
     }
-    refused("no journal of Pekko's LevelDB plugin");
+    refused("not a journal of Pekko's LevelDB plugin");
   }
 
   @Test
@@ -96,7 +96,7 @@ class MigrationRefusalTest {
 
       assertThatExceptionOfType(DataDirectoryException.class)
           .isThrownBy(stock::migrate)
-          .withMessageContaining(making + " is in the way")
+          .withMessageContaining(making + " is needed as a temporary directory")
           .withMessageContaining("in use by");
       assertThat(first.resolve("copied")).hasContent("so far");
     }
@@ -112,7 +112,7 @@ class MigrationRefusalTest {
 
     assertThatExceptionOfType(DataDirectoryException.class)
         .isThrownBy(stock::migrate)
-        .withMessageContaining(mine.getParent() + " is in the way");
+        .withMessageContaining(mine.getParent() + " is needed as a temporary directory");
     assertThat(mine).hasContent("precious");
   }
 

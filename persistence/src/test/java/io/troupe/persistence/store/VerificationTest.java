@@ -100,7 +100,7 @@ class VerificationTest {
                 puts.put(
                     Keys.tagged("blue", 5), CheckedValue.ofNumbers(Keys.tagged("blue", 5), 1, 9))),
         new Harm(
-            "persistence id b has the number 1, which is not named so",
+            "persistence id b has the number 1, but that number does not lead back to it",
             (db, puts) -> puts.put(Keys.stream("b"), CheckedValue.ofNumbers(Keys.stream("b"), 1))),
         new Harm(
             "stream 2 is named b, which has another number",
@@ -111,7 +111,7 @@ class VerificationTest {
             "entry 0400000000000000",
             (db, puts) -> puts.put(Keys.deleted(1), flipped(db.get(Keys.deleted(1))))),
         new Harm(
-            "entry 4d is of no known kind",
+            "entry 4d is of an unknown kind",
             (db, puts) -> puts.put(new byte[] {0x4d}, new byte[1])));
   }
 
@@ -149,7 +149,8 @@ class VerificationTest {
 
       assertThatExceptionOfType(JournalException.Damaged.class)
           .isThrownBy(() -> replay.run(store.database(), Long.MAX_VALUE, event -> true))
-          .withMessageContaining("event b / 3 is stored, but 2 was found to be the newest");
+          .withMessageContaining(
+              "event b / 3 is stored, but 2 is the highest known sequence number");
     }
   }
 

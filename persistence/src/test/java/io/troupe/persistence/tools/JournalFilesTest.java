@@ -189,7 +189,7 @@ class JournalFilesTest {
       assertThatExceptionOfType(DataDirectoryException.class)
           .isThrownBy(
               () -> JournalFiles.importFrom(new ByteArrayInputStream(export), other, UNSEEN))
-          .withMessageContaining(first.path() + " is in the way")
+          .withMessageContaining(first.path() + " is needed as a temporary directory")
           .withMessageContaining("in use by");
     }
     assertThat(JournalFiles.importFrom(new ByteArrayInputStream(export), other, UNSEEN))
@@ -224,7 +224,7 @@ class JournalFilesTest {
   void half_a_journal_is_told_for_what_it_is() throws IOException {
     Files.createFile(journal.resolve(StoreDirectory.UNFINISHED));
 
-    refusedToOpen(journal, journal + " is half a journal", "run that again");
+    refusedToOpen(journal, journal + " is an incomplete journal", "run that again");
   }
 
   private static void refusedToOpen(Path path, String... why) {

@@ -146,7 +146,7 @@ class SecondProcessTest {
             LeveldbJournal.open(
                 Plugins.config(directory, true).withFallback(ConfigFactory.load()), SECTION),
         journal() + " is in use by another process, pid " + HOLDERS.get(0).pid(),
-        "stop it, or configure a directory of its own");
+        "stop it, or configure another directory");
   }
 
   @Test

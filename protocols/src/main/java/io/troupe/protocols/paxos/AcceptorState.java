@@ -15,7 +15,7 @@ public record AcceptorState<V>(Ballot promised, LastAccepted<V> lastAccepted) {
   public AcceptorState {
     if (!promised.isAtLeast(lastAccepted.ballot())) {
       throw new IllegalStateException(
-          "accepted " + lastAccepted + " although only " + promised + " is promised");
+          "an acceptor has accepted " + lastAccepted + ", above its promise " + promised);
     }
   }
 
@@ -43,7 +43,8 @@ public record AcceptorState<V>(Ballot promised, LastAccepted<V> lastAccepted) {
   /** Returns the state after promising {@code ballot}. */
   public AcceptorState<V> promising(Ballot ballot) {
     if (!mayPromise(ballot)) {
-      throw new IllegalStateException("promise " + ballot + " after " + this);
+      throw new IllegalStateException(
+          "an acceptor cannot promise " + ballot + " in the state " + this);
     }
     return new AcceptorState<>(ballot, lastAccepted);
   }
@@ -51,7 +52,8 @@ public record AcceptorState<V>(Ballot promised, LastAccepted<V> lastAccepted) {
   /** Returns the state after accepting {@code proposal}. */
   public AcceptorState<V> accepting(Proposal<V> proposal) {
     if (!mayAccept(proposal.ballot())) {
-      throw new IllegalStateException("accept " + proposal + " after " + this);
+      throw new IllegalStateException(
+          "an acceptor cannot accept " + proposal + " in the state " + this);
     }
     if (lastAccepted.ballot().equals(proposal.ballot()) && !lastAccepted.equals(proposal)) {
       throw new IllegalStateException(

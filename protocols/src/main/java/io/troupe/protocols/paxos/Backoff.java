@@ -23,7 +23,11 @@ public final class Backoff {
   public Backoff(long minNanos, long maxNanos, RandomGenerator random) {
     if (minNanos < 1 || maxNanos < 2 * minNanos || minNanos > Long.MAX_VALUE / 4) {
       throw new IllegalArgumentException(
-          "pauses between " + minNanos + " ns and " + maxNanos + " ns leave nothing to draw");
+          "invalid back-off from "
+              + minNanos
+              + " ns to "
+              + maxNanos
+              + " ns: the minimum must be positive, and the maximum at least twice as long");
     }
     this.minNanos = minNanos;
     this.maxNanos = maxNanos;

@@ -27,7 +27,7 @@ public record Ballot(long round, NodeId node, long incarnation) implements Compa
   public Ballot {
     if (round < 0 || round > MAX_ROUND || incarnation < 0 || (round == 0) != (incarnation == 0)) {
       throw new IllegalArgumentException(
-          "no such ballot: round " + round + " of " + node + " in incarnation " + incarnation);
+          "invalid ballot: round " + round + " of " + node + " in incarnation " + incarnation);
     }
   }
 

@@ -78,7 +78,7 @@ public final class Joining {
               + quorums.members()
               + " are configured, but the journal of "
               + self
-              + " is of "
+              + " has the members "
               + remembered.members().keySet());
     }
   }
@@ -265,14 +265,16 @@ public final class Joining {
     String from = "heard from " + new TreeMap<>(heard).keySet() + " of " + quorums.members();
     for (Map.Entry<NodeId, Standing> each : heard.entrySet()) {
       if (isOfOthers(each.getValue())) {
-        return each.getKey() + " began with other members: " + each.getValue().members().keySet();
+        return each.getKey()
+            + " was started with other members: "
+            + each.getValue().members().keySet();
       }
     }
     if (standing.isMember()) {
-      return from + ", which is no quorum";
+      return from + ", which is not a quorum";
     }
     return ballot.equals(Ballot.NONE)
-        ? from + ". To begin, all must run at the same time once"
-        : from + ", and takes over what they have accepted";
+        ? from + ". At the first start, all members must run at the same time"
+        : from + ", and is copying what they have accepted";
   }
 }

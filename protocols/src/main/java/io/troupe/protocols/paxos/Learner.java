@@ -66,7 +66,12 @@ public final class Learner {
       wakeAtNanos = Long.MAX_VALUE;
       outbox.emit(new PaxosOutput.Decided(proposal));
     } else if (!chosen.value().equals(proposal.value())) {
-      throw new IllegalStateException(self + " learns " + proposal + " after " + chosen);
+      throw new IllegalStateException(
+          self
+              + " learned "
+              + proposal
+              + ", but had already learned the different value "
+              + chosen);
     }
   }
 

@@ -41,7 +41,12 @@ public final class OwnBallots {
       Reserving reserving) {
     if (incarnation <= reserved.incarnation()) {
       throw new IllegalArgumentException(
-          "incarnation " + incarnation + " of " + self + " after " + reserved);
+          "incarnation "
+              + incarnation
+              + " of "
+              + self
+              + " is not later than that of the stored reservation: "
+              + reserved);
     }
     if (reservation < 1) {
       throw new IllegalArgumentException("reservation must be positive: " + reservation);

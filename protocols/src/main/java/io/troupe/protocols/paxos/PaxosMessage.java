@@ -61,7 +61,10 @@ public sealed interface PaxosMessage {
     public Promise {
       if (lastAccepted.ballot().isAbove(ballot)) {
         throw new IllegalArgumentException(
-            "promise of " + ballot + " by one that has accepted " + lastAccepted);
+            "invalid promise of "
+                + ballot
+                + ": the acceptor has accepted the higher "
+                + lastAccepted);
       }
     }
 

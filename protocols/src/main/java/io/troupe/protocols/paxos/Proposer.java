@@ -159,7 +159,8 @@ public final class Proposer {
   private void decide(Proposal<Bytes> decided, String why) {
     if (chosen != null) {
       if (!chosen.value().equals(decided.value())) {
-        throw new IllegalStateException(decided + " is chosen after " + chosen);
+        throw new IllegalStateException(
+            "two different values were chosen: " + decided + " and " + chosen);
       }
       return;
     }

@@ -13,7 +13,7 @@ public record ReservedRounds(long incarnation, long upTo) {
   public ReservedRounds {
     if (incarnation < 0 || upTo < 0 || upTo > Ballot.MAX_ROUND) {
       throw new IllegalArgumentException(
-          "no such rounds: up to " + upTo + " in incarnation " + incarnation);
+          "invalid reservation of rounds: up to " + upTo + " in incarnation " + incarnation);
     }
   }
 

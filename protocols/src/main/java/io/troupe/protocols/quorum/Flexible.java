@@ -6,12 +6,12 @@ import java.util.List;
 
 /**
  * Quorums of one size for phase 1 and of another for phase 2 (FPaxos §4). A small phase 2 makes
- * each decision cheap, and fewer nodes may fail before nobody can finish phase 1 any more.
+ * each decision cheap, but then phase 1 tolerates fewer failures.
  *
  * @param members at least one, sorted, no duplicates
- * @param phase1Size any so many members are a quorum of phase 1
- * @param phase2Size any so many members are a quorum of phase 2; both sizes together are more than
- *     there are members
+ * @param phase1Size the number of members that make a quorum of phase 1
+ * @param phase2Size the number of members that make a quorum of phase 2; both sizes together are
+ *     more than there are members
  */
 public record Flexible(List<NodeId> members, int phase1Size, int phase2Size)
     implements QuorumSystem {
@@ -25,7 +25,9 @@ public record Flexible(List<NodeId> members, int phase1Size, int phase2Size)
     }
     if (phase1Size + phase2Size <= all) {
       throw new IllegalArgumentException(
-          sizes + " acceptors may have nobody in common; together they must be more than " + all);
+          sizes
+              + " acceptors may have no acceptor in common; together they must be more than "
+              + all);
     }
   }
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Quorums that are named one by one. Only trying tells whether they meet, so there are at most
- * {@link #MEMBERS_MAX} members.
+ * Quorums that are named one by one. Whether they intersect is checked by trying all sets, so there
+ * are at most {@link #MEMBERS_MAX} members.
  *
  * @param members at least one, sorted, no duplicates
  * @param phase1 at least one set; whatever contains one of them is a quorum of phase 1
@@ -41,7 +41,7 @@ public record Listed(List<NodeId> members, List<Set<NodeId>> phase1, List<Set<No
     for (Set<NodeId> quorum : quorums) {
       for (NodeId node : quorum) {
         if (!members.contains(node)) {
-          throw new IllegalArgumentException(node + " is in a quorum, and no acceptor");
+          throw new IllegalArgumentException(node + " is in a quorum, but is not an acceptor");
         }
       }
     }
@@ -62,7 +62,7 @@ public record Listed(List<NodeId> members, List<Set<NodeId>> phase1, List<Set<No
       }
       if (isQuorum(phase1, some) && isQuorum(phase2, others)) {
         throw new IllegalArgumentException(
-            "quorum " + some + " of phase 1 misses one of phase 2 entirely");
+            "quorum " + some + " of phase 1 has no acceptor in common with some quorum of phase 2");
       }
     }
   }

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * Any majority of the members is a quorum, in both phases. Two majorities always meet, as together
- * they have more places than there are members.
+ * Any majority of the members is a quorum, in both phases. Two majorities always have a member in
+ * common.
  *
  * @param members at least one, sorted, no duplicates
  */
@@ -56,7 +56,10 @@ public record Majority(List<NodeId> members) implements QuorumSystem {
     return isPhase1Quorum(nodes);
   }
 
-  /** Sorts numbers instead of trying sets, since a leader asks for each acknowledgement. */
+  /**
+   * {@inheritDoc} It sorts the values instead of trying sets, since a leader calls it for each
+   * acknowledgement.
+   */
   @Override
   public long reachedByQuorum(ToLongFunction<NodeId> reached) {
     long[] values = new long[members.size()];

@@ -13,11 +13,11 @@ import java.util.function.ToLongFunction;
  * Raft's replication of log entries.
  *
  * <p>Every quorum of phase 1 has a node in common with every quorum of phase 2 (Howard, Malkhi and
- * Spiegelman, "Flexible Paxos", 2016, §3). Two quorums of the same phase need not meet. A system
- * that does not hold this cannot be made: its constructor throws.
+ * Spiegelman, "Flexible Paxos", 2016, §3). Two quorums of the same phase need not intersect. The
+ * constructors throw if a system would break this rule.
  */
 public sealed interface QuorumSystem permits Majority, Joint, Weighted, Flexible, Grid, Listed {
-  /** Returns all nodes that count, in a fixed order and without duplicates. */
+  /** Returns all members, in a fixed order and without duplicates. */
   List<NodeId> members();
 
   /** Returns whether the members among {@code nodes} are a quorum of phase 1. */
@@ -53,7 +53,7 @@ public sealed interface QuorumSystem permits Majority, Joint, Weighted, Flexible
         return reached.applyAsLong(node);
       }
     }
-    throw new IllegalStateException("all members together are no quorum of " + this);
+    throw new IllegalStateException("all members together are not a quorum of " + this);
   }
 
   /** Returns whether {@code node} is a member. */
@@ -70,7 +70,7 @@ public sealed interface QuorumSystem permits Majority, Joint, Weighted, Flexible
     return members().stream().filter(member -> !some.contains(member)).toList();
   }
 
-  /** Any majority of {@code members}, in both phases. */
+  /** Returns a system in which any majority of {@code members} is a quorum, in both phases. */
   static Majority majority(Collection<NodeId> members) {
     return new Majority(List.copyOf(members));
   }

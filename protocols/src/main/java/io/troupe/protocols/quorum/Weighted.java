@@ -9,10 +9,11 @@ import java.util.TreeMap;
 
 /**
  * Nodes that have more than half of all weight are a quorum, in both phases (Gifford, "Weighted
- * Voting for Replicated Data", 1979). A node of weight 0 is asked and decides nothing.
+ * Voting for Replicated Data", 1979). A node of weight 0 takes part, but never counts towards a
+ * quorum.
  */
 public final class Weighted implements QuorumSystem {
-  /** The most that one node may weigh. */
+  /** The largest weight of one node. */
   public static final int MAX_WEIGHT = 1_000_000;
 
   private final SortedMap<NodeId, Integer> weights;
@@ -36,7 +37,7 @@ public final class Weighted implements QuorumSystem {
         });
     this.total = weightOf(members);
     if (total == 0) {
-      throw new IllegalArgumentException("nobody has any weight: " + weights);
+      throw new IllegalArgumentException("at least one weight must be above 0: " + weights);
     }
   }
 
@@ -45,7 +46,7 @@ public final class Weighted implements QuorumSystem {
     return members;
   }
 
-  /** More than half: a sum of longs, so nothing is rounded (P16). */
+  /** Returns whether the nodes have more than half of all weight. Nothing is rounded (P16). */
   @Override
   public boolean isPhase1Quorum(Collection<NodeId> nodes) {
     return 2 * weightOf(nodes) > total;

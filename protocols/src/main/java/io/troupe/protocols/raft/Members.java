@@ -18,16 +18,17 @@ import java.util.stream.Stream;
  * The members of a group, as an entry of its log says. A replica uses the last such entry of its
  * log, whether committed or not (§6).
  *
- * <p>A change goes through three entries, and whoever leads continues it. While {@link
- * Stage#LEARNING}, nodes that are new get the log and do not count. Then, {@link Stage#JOINT},
- * whatever is decided takes a majority of the old voters and one of the new. At last the new voters
- * are {@link Stage#SETTLED}. There is no change after {@link Stage#DESTROYED}.
+ * <p>A change goes through three entries, and a new leader continues it. While {@link
+ * Stage#LEARNING}, new nodes receive the log but do not vote. Then, {@link Stage#JOINT}, every
+ * decision needs a majority of the old voters and one of the new. At last the new voters are {@link
+ * Stage#SETTLED}. There is no change after {@link Stage#DESTROYED}.
  *
- * @param group drawn when the group began, and never changed; 0 before
- * @param voters who counts; at least one, sorted
- * @param next who shall count after the change, sorted; the same as {@code voters} if there is none
- * @param logs which log each member has, see {@link RaftHeader#log}. A member without one is new:
- *     it may come with any log, and its answers count when it has caught up
+ * @param group a random id that the group gets when it is created, and keeps; 0 before
+ * @param voters the nodes that vote; at least one, sorted
+ * @param next the nodes that will vote after the change, sorted; the same as {@code voters} if
+ *     there is none
+ * @param logs the id of each member's log, which changes when the member loses its data. A member
+ *     without one is new: it may come with any log, and its answers count when it has caught up
  */
 public record Members(
     long group, Stage stage, List<NodeId> voters, List<NodeId> next, SortedMap<NodeId, Long> logs) {
@@ -36,7 +37,7 @@ public record Members(
     SETTLED,
     LEARNING,
     JOINT,
-    /** The group was destroyed. The voters still tell it to those who were away. */
+    /** The group was destroyed. The voters still tell members that were unreachable. */
     DESTROYED
   }
 
@@ -122,23 +123,23 @@ public record Members(
         : settled(group, next, logs);
   }
 
-  /** Returns which log {@code node} has as a member; 0 if that is open. */
+  /** Returns the id of the log of the member {@code node}; 0 if it is not known yet. */
   public long logOf(NodeId node) {
     return logs.getOrDefault(node, 0L);
   }
 
-  /** Returns who decides at this stage. */
+  /** Returns the quorums that decide at this stage. */
   public QuorumSystem quorums() {
     QuorumSystem now = QuorumSystem.majority(voters);
     return stage == Stage.JOINT ? new Joint(now, QuorumSystem.majority(next)) : now;
   }
 
-  /** Returns all who get the log: those who count, and those who will; sorted. */
+  /** Returns the voters and the learners, sorted. */
   public List<NodeId> all() {
     return Stream.concat(voters.stream(), next.stream()).distinct().sorted().toList();
   }
 
-  /** Returns the nodes that get the log and do not count yet. */
+  /** Returns the nodes that receive the log but do not vote yet. */
   public List<NodeId> learners() {
     return stage == Stage.LEARNING
         ? next.stream().filter(node -> !voters.contains(node)).toList()

@@ -19,7 +19,7 @@ public final class BoundedLoads {
   private BoundedLoads() {}
 
   /**
-   * VirtualNodes all keys.
+   * Assigns each key to a node.
    *
    * @param keys all keys there are
    * @param epsilonPercent how much more than its share a node may hold, in percent, at least 0

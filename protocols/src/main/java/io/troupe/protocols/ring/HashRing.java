@@ -44,13 +44,16 @@ public final class HashRing implements PlacementRule, Placement {
     this.preferenceLists = new PreferenceLists(members, places);
   }
 
-  /** Returns a ring of today's hash with {@link #VIRTUAL_NODES} for each unit of weight. */
+  /**
+   * Returns a ring with the default hash function, and with {@link #VIRTUAL_NODES} for each unit of
+   * weight.
+   */
   public static HashRing of(Collection<? extends WeightedNode> members) {
     return of(TokenHash.MURMUR3_X64_128, members, VIRTUAL_NODES);
   }
 
   /**
-   * Returns a ring of any hash and any number of virtual nodes.
+   * Returns a ring with the given hash function and number of virtual nodes.
    *
    * @param hash what makes the tokens of keys and of virtual nodes
    * @param members at least one, each node once
@@ -118,14 +121,12 @@ public final class HashRing implements PlacementRule, Placement {
   public List<NodeId> preferenceList(long token, int n) {
     if (n < 1 || n > members.size()) {
       throw new IllegalArgumentException(
-          "a preference list of " + n + " nodes from a ring of " + members.size());
+          "cannot make a preference list of " + n + " nodes from a ring of " + members.size());
     }
     return preferenceLists.from(places.successorOf(token), n);
   }
 
-  /**
-   * Returns all virtual nodes, clockwise from token 0, for looking at. Made anew with each call.
-   */
+  /** Returns all virtual nodes, clockwise from token 0. Each call builds a new list. */
   public List<VirtualNode> virtualNodes() {
     return IntStream.range(0, places.size())
         .mapToObj(place -> new VirtualNode(places.tokenAt(place), memberAt(place).node()))

@@ -29,7 +29,7 @@ public record KeySpace(TokenHash hash, int shards) {
     }
   }
 
-  /** Returns a key space of today's hash. */
+  /** Returns a key space with the default hash function. */
   public static KeySpace of(int shards) {
     return new KeySpace(TokenHash.MURMUR3_X64_128, shards);
   }

@@ -31,7 +31,7 @@ public final class ModuloPlacement implements PlacementRule, Placement {
   public List<NodeId> preferenceList(long token, int n) {
     if (n < 1 || n > nodes.size()) {
       throw new IllegalArgumentException(
-          "a preference list of " + n + " nodes out of " + nodes.size());
+          "cannot make a preference list of " + n + " nodes out of " + nodes.size());
     }
     int first = (int) Long.remainderUnsigned(token, nodes.size());
     return IntStream.range(first, first + n).mapToObj(i -> nodes.get(i % nodes.size())).toList();

@@ -11,7 +11,10 @@ public sealed interface Move {
   /** Returns whether a node gets a copy of the shard that it does not have. */
   boolean copies();
 
-  /** A node that does not hold the shard gets it, then another gives it up; it may be gone. */
+  /**
+   * A node that does not hold the shard gets it, then another gives it up. That other node may have
+   * left already.
+   */
   record MoveReplica(int shard, NodeId from, NodeId to) implements Move {
     @Override
     public boolean copies() {

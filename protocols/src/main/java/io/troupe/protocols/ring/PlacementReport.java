@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * Lists what a plan could not do as asked. It should be shown with the plan, as each finding is a
- * loss of safety or of speed that only the operator can make good.
+ * loss of safety or of speed that only the operator can remedy.
  *
  * @param findings empty if all was possible
  */
@@ -38,7 +38,7 @@ public record PlacementReport(List<Finding> findings) {
   }
 
   /**
-   * The racks do not suffice for a rack of its own for each replica.
+   * There are too few racks to put each replica of a shard into a different one.
    *
    * @param replicasPerRack how many replicas of one shard the loss of a rack may take
    */
@@ -59,7 +59,7 @@ public record PlacementReport(List<Finding> findings) {
    * node holds a shard once, and a rack only as many replicas of it as there must be.
    *
    * @param replicasByWeight its share by weight alone, rounded down
-   * @param replicasPlanned its share as far as it can be had, rounded down
+   * @param replicasPlanned the share that it gets, rounded down
    */
   public record UnevenShare(NodeId node, int replicasByWeight, int replicasPlanned)
       implements Finding {

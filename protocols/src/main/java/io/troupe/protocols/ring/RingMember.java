@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A node that takes part, as far as placement cares. It has no address: a node that comes back
- * under another host and port is the same node, and keeps what it holds.
+ * A node, as placement sees it. It has no address: a node that comes back under another host and
+ * port is the same node, and keeps what it holds.
  *
  * @param node its durable identity
  * @param weight its capacity in relation to the other members, 1 to {@link #WEIGHT_MAX}
- * @param rack what it fails together with
+ * @param rack the rack, zone or other unit with which it fails
  */
 public record RingMember(NodeId node, int weight, Rack rack) implements WeightedNode {
   public static final int WEIGHT_MAX = 100;
@@ -25,7 +25,7 @@ public record RingMember(NodeId node, int weight, Rack rack) implements Weighted
               + WEIGHT_MAX
               + ", not "
               + weight
-              + "; leave a node out that shall hold nothing");
+              + "; leave out a node that should hold nothing");
     }
   }
 

@@ -50,20 +50,20 @@ public record ShardPlanner(KeySpace keys, int replicas) {
   }
 
   /**
-   * Returns the table after {@code current}, or {@code current} itself if it is as good as can be.
+   * Returns the table after {@code current}, or {@code current} itself if it cannot be improved.
    *
-   * @param members who takes part from now on; whoever is not among them loses all it holds
+   * @param members the members from now on; any other node loses all its replicas
    * @throws IllegalArgumentException if {@code current} is of another key space
    */
   public ShardPlan next(Collection<? extends WeightedNode> members, ShardTable current) {
     if (!current.keys().equals(keys)) {
       throw new IllegalArgumentException(
-          "a table over " + current.keys() + " cannot become one over " + keys);
+          "the key space of a table cannot change from " + current.keys() + " to " + keys);
     }
     return plan(RingMember.sorted(members), Optional.of(current), current.replicas());
   }
 
-  /** Returns what no plan for these members can do as asked. */
+  /** Returns the requirements that no plan for these members can meet. */
   public PlacementReport report(Collection<? extends WeightedNode> members) {
     List<RingMember> sorted = RingMember.sorted(members);
     int placed = Math.min(replicas, sorted.size());

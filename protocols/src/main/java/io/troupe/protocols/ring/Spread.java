@@ -9,9 +9,9 @@ import java.util.Map;
 /**
  * Tells how evenly something is spread over members.
  *
- * @param counts by node, how many it has; 0 for a member that has none
- * @param maxToShare of the node that has most in relation to its weighted share, how many times
- *     that share; 1 is perfect. With equal weights it is max/mean
+ * @param counts how many items each node has; 0 for a member that has none
+ * @param maxToShare the largest ratio of a node's count to its weighted share; 1 is perfect. With
+ *     equal weights it is max/mean
  */
 public record Spread(Map<NodeId, Integer> counts, double maxToShare) {
   public Spread {

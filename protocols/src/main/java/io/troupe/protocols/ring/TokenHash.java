@@ -1,9 +1,9 @@
 package io.troupe.protocols.ring;
 
 /**
- * A function from bytes to a 64-bit token, the same on every machine and for ever: what is placed
- * by one may not be looked up by another. So tables name the function they were made with, and a
- * new function is a new constant here, never a change to an old one.
+ * A function from bytes to a 64-bit token, the same on every machine and in every release. Keys
+ * that were placed with one function cannot be found with another. So tables name the function they
+ * were made with, and a new function is a new constant here, never a change to an old one.
  *
  * <p>Tokens are unsigned: the ring's order runs from {@code 0} to {@code 0xffff_ffff_ffff_ffff}.
  * Not cryptographic: whoever chooses keys freely can make them collide.

@@ -11,7 +11,7 @@ public record Beat(long count, long heard, long number) {
   public Beat {
     if (count < 1 || heard < 0 || number < 1) {
       throw new IllegalArgumentException(
-          "no such beat: " + count + ", heard " + heard + ", number " + number);
+          "invalid heartbeat: count " + count + ", heard " + heard + ", number " + number);
     }
   }
 }

@@ -144,7 +144,9 @@ class JoiningRulesTest {
     of(A).hear(B, late, Optional.empty());
 
     assertThat(of(A))
-        .hasToString("heard from [] of [a, b, c]. To begin, all must run at the same time once");
+        .hasToString(
+            "heard from [] of [a, b, c]. At the first start, all members must run at the same"
+                + " time");
   }
 
   @Test
@@ -159,7 +161,7 @@ class JoiningRulesTest {
     letAsk(A, A, B);
 
     assertThat(of(A).ballot()).isEqualTo(Ballot.NONE);
-    assertThat(of(A)).hasToString("b began with other members: [b]");
+    assertThat(of(A)).hasToString("b was started with other members: [b]");
   }
 
   @Test
@@ -169,7 +171,7 @@ class JoiningRulesTest {
 
     assertThatThrownBy(() -> new Joining(A, QuorumSystem.majority(List.of(A)), standing, 9))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("[a] are configured, but the journal of a is of [a, b, c]");
+        .hasMessageContaining("[a] are configured, but the journal of a has the members [a, b, c]");
   }
 
   private void beginTogether() {

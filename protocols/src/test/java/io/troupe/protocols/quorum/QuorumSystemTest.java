@@ -104,9 +104,9 @@ class QuorumSystemTest {
     assertThat(meets.isPhase2Quorum(left)).isFalse();
     assertThatThrownBy(() -> new Listed(members, List.of(left), List.of(right)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("misses");
+        .hasMessageContaining("has no acceptor in common");
     assertThatThrownBy(() -> new Listed(members, List.of(Set.of(node(7))), List.of(left)))
-        .hasMessageContaining("no acceptor");
+        .hasMessageContaining("is not an acceptor");
   }
 
   @Test

@@ -166,7 +166,7 @@ class FurtherTrapsTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> leader.propose(1, "x"))
-        .withMessageContaining("no such frame");
+        .withMessageContaining("invalid frame");
     assertThat(leader.last().index()).isEqualTo(Long.MAX_VALUE - 1);
     assertThatIllegalStateException().isThrownBy(candidate::winPreVote);
     assertThat(candidate.term()).isEqualTo(Long.MAX_VALUE);

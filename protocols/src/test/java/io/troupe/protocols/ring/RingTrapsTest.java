@@ -82,7 +82,7 @@ class RingTrapsTest {
             () ->
                 new ShardPlanner(KeySpace.of(263), 3)
                     .next(Members.equal(3), PLANNER.first(Members.equal(3)).table()))
-        .withMessageContaining("cannot become");
+        .withMessageContaining("cannot change");
   }
 
   /** riak_core#913: 16 partitions on 5 nodes. At every place of the ring, the last one included. */

@@ -5,12 +5,12 @@ package io.troupe.testkit.certifier;
  *
  * @param seed of the first log
  * @param commands in all logs together
- * @param queries asked, each of several instances
+ * @param queries how many were asked, each of several instances
  * @param restores of snapshots, after each of which the rest of the log was applied
  * @param fingerprint 16 hexadecimal digits over all replies, answers and final snapshots. Compare
- *     it with a constant in your test: it then also finds what is the same in one JVM and not in
- *     the next (the order of {@code Set.of} and {@code Map.of}), and any change of behaviour, which
- *     two releases that run side by side must not differ by
+ *     it with a constant in your test: the test then also finds behaviour that differs between JVMs
+ *     (the order of {@code Set.of} and {@code Map.of}), and changes of behaviour, which would make
+ *     replicas differ during an upgrade
  */
 public record Certificate(
     long seed, int logs, int commands, int queries, int restores, String fingerprint) {}

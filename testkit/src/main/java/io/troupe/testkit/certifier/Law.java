@@ -19,7 +19,7 @@ public enum Law {
       Advice.CODEC),
 
   DAMAGED_BYTES(
-      "bytes that are no encoding are refused with an IllegalArgumentException",
+      "bytes that are not a valid encoding are refused with an IllegalArgumentException",
       "Catch what the decoder throws at the end of the bytes, and check each length against the"
           + " bytes that are left before you allocate for it."),
 
@@ -31,7 +31,7 @@ public enum Law {
   COMMANDS_DO_NOT_THROW(
       "every command is answered by a reply, whatever the state",
       "Make an expected failure a value of the reply type. A command that throws stops the group on"
-          + " every node as it gets there, and again after each restart."),
+          + " every node that applies it, and again after each restart."),
 
   SNAPSHOTS_CAN_BE_WRITTEN(
       "a snapshot can be taken and written in every state",
@@ -59,8 +59,8 @@ public enum Law {
           + " command."),
 
   RESTORE_INTO_FRESH(
-      "a new instance that is restored from a snapshot is equal to the one that wrote it, and goes"
-          + " on as it does",
+      "a new instance that is restored from a snapshot is equal to the one that wrote it, and"
+          + " behaves the same afterwards",
       "Write every field to the snapshot, also counters; flush what you wrap around the stream;"
           + " read with readFully or readNBytes; write hash tables sorted."),
 
@@ -76,7 +76,7 @@ public enum Law {
     this.advice = advice;
   }
 
-  /** Returns a sentence that is true of a good machine. */
+  /** Returns the law as a sentence. */
   public String statement() {
     return statement;
   }

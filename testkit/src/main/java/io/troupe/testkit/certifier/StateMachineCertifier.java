@@ -47,24 +47,30 @@ public final class StateMachineCertifier<C, Q, R> {
         LOGS);
   }
 
-  /** Commands are drawn; {@code draw} takes what is random from its argument only. */
+  /** Sets a generator of commands. {@code draw} must take all randomness from its argument. */
   public StateMachineCertifier<C, Q, R> commands(
       Function<? super RandomGenerator, ? extends C> draw) {
     return with(new Logs<>(Source.drawn(draw), source.queries(), source.length()));
   }
 
-  /** These, in their order, are a log of their own, tried first; all others are drawn from them. */
+  /**
+   * Sets example commands. The first log is these in their order; all other logs pick from them at
+   * random.
+   */
   public StateMachineCertifier<C, Q, R> commands(List<? extends C> examples) {
     return with(new Logs<>(Source.of(examples), source.queries(), source.length()));
   }
 
-  /** Up to two queries are drawn after each command. */
+  /** Sets a generator of queries. Up to two are asked after each command. */
   public StateMachineCertifier<C, Q, R> queries(
       Function<? super RandomGenerator, ? extends Q> draw) {
     return with(new Logs<>(source.commands(), Source.drawn(draw), source.length()));
   }
 
-  /** Up to two of these are asked after each command, and all after the examples of commands. */
+  /**
+   * Sets example queries. Up to two are asked after each command, and all after the example
+   * commands.
+   */
   public StateMachineCertifier<C, Q, R> queries(List<? extends Q> examples) {
     return with(new Logs<>(source.commands(), Source.of(examples), source.length()));
   }
@@ -74,7 +80,7 @@ public final class StateMachineCertifier<C, Q, R> {
     return new StateMachineCertifier<>(subject, source, first, logs);
   }
 
-  /** Sets how many logs are drawn. */
+  /** Sets how many logs are generated. */
   public StateMachineCertifier<C, Q, R> logs(int count) {
     return new StateMachineCertifier<>(subject, source, seed, atLeastOne("logs", count));
   }
@@ -101,7 +107,7 @@ public final class StateMachineCertifier<C, Q, R> {
    */
   public Certificate certify() {
     if (source.commands().draw().isEmpty()) {
-      throw new IllegalStateException("give commands(...) to certify with");
+      throw new IllegalStateException("there are no commands: call commands(...) before certify()");
     }
     List<List<LogStep<C, Q>>> tried = new ArrayList<>();
     Fingerprint fingerprint = new Fingerprint();

@@ -21,7 +21,7 @@ public record Bounds(Duration time, long maxCachedStates) {
     }
   }
 
-  /** 30 s, and 2 million states: at most about 400 MB. */
+  /** Returns bounds of 30 s and 2 million states, which take at most about 400 MB. */
   public static Bounds standard() {
     return new Bounds(Duration.ofSeconds(30), 2_000_000);
   }

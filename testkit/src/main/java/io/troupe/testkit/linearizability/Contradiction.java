@@ -57,7 +57,7 @@ public record Contradiction<I, O>(
     explanations = List.copyOf(explanations);
   }
 
-  /** Returns one sentence for a person. */
+  /** Returns the contradiction in one sentence. */
   public String summary() {
     String possible =
         explanations.stream()

@@ -51,7 +51,7 @@ public final class HistoryFormat<I, O> {
     this.outputs = new Vocabulary<>(outputs);
   }
 
-  /** Throws {@link MalformedHistoryException} at the first line that is not as it should be. */
+  /** Parses a history. Throws {@link MalformedHistoryException} at the first malformed line. */
   public History<I, O> read(List<String> lines) {
     HistoryRecorder<I, O> recorder = new HistoryRecorder<>();
     Map<Long, Long> open = new HashMap<>();
@@ -83,7 +83,7 @@ public final class HistoryFormat<I, O> {
         throw new IllegalArgumentException(
             "process "
                 + process
-                + " has an operation already; end it first, or use another number");
+                + " already has a pending operation; end it first, or use another number");
       }
       open.put(process, recorder.invoke(process, inputs.read(rest)));
       return;
@@ -110,9 +110,9 @@ public final class HistoryFormat<I, O> {
   private record Event(long at, boolean ends, String line) {}
 
   /**
-   * Returns the lines of {@code history}, which {@link #read} makes an equivalent one of: the same
-   * operations precede the same. Throws {@link IllegalArgumentException} if a process has two
-   * operations at once.
+   * Returns the lines of {@code history}, from which {@link #read} makes a history with the same
+   * order of operations. Throws {@link IllegalArgumentException} if a process has two operations at
+   * once.
    */
   public List<String> write(History<I, O> history) {
     List<Event> events = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class HistoryFormat<I, O> {
         throw new IllegalArgumentException(
             "process "
                 + process
-                + "has two operations at once: "
+                + " has two operations at once: "
                 + Vocabulary.show(before.input())
                 + " and "
                 + Vocabulary.show(operation.input()));

@@ -63,19 +63,21 @@ public final class HistoryRecorder<I, O> {
     return calls.size() - 1L;
   }
 
-  /** The operation answered {@code output}. */
+  /** Records that the operation returned {@code output}. */
   public synchronized void returned(long id, O output) {
     Call<I, O> call = close(id);
     call.recorded =
         Operation.returned(call.process, call.input, output, call.invoked, clock.getAsLong());
   }
 
-  /** The operation certainly did not happen and never will: it leaves the history. */
+  /**
+   * Records that the operation did not happen and never will, which removes it from the history.
+   */
   public synchronized void failed(long id) {
     close(id).recorded = null;
   }
 
-  /** Nobody knows whether the operation happened, or will. */
+  /** Records that it is unknown whether the operation happened, or will. */
   public synchronized void unknown(long id) {
     close(id);
   }
@@ -91,7 +93,7 @@ public final class HistoryRecorder<I, O> {
     }
     Call<I, O> call = calls.get((int) id);
     if (!call.open) {
-      throw new IllegalStateException("operation " + id + " has ended before: " + call.input);
+      throw new IllegalStateException("operation " + id + " has already ended: " + call.input);
     }
     call.open = false;
     return call;

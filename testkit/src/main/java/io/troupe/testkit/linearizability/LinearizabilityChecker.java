@@ -65,8 +65,8 @@ public final class LinearizabilityChecker {
         + (end == Search.End.OUT_OF_TIME
             ? "the time of " + bounds.time().toMillis() + " ms ran out; allow more"
             : "more than " + bounds.maxCachedStates() + " states to remember; allow more")
-        + ", split the history by finer keys, or let fewer clients work at once. Explained were the"
-        + " operations that returned before return number "
+        + ", split the history by finer keys, or let fewer clients work at once. The history is"
+        + " linearizable up to return number "
         + (explained + 1);
   }
 }

@@ -7,7 +7,7 @@ public final class MalformedHistoryException extends RuntimeException {
   private final int line;
 
   /**
-   * {@code text} is wrong in what {@code problem} says.
+   * Creates the exception for the line {@code text}.
    *
    * @param line counted from 1
    */
@@ -16,7 +16,7 @@ public final class MalformedHistoryException extends RuntimeException {
     this.line = line;
   }
 
-  /** Counted from 1. */
+  /** Returns the number of the line, counted from 1. */
   public int line() {
     return line;
   }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /**
  * The behavior of an object whose operations come one after another: the specification that a
- * concurrent history is held against.
+ * concurrent history is checked against.
  *
  * <p>A model is deterministic and total: every input can be applied in every state. States are
  * immutable and have {@code equals} and {@code hashCode}; the checker keeps many of them. Inputs
@@ -44,7 +44,7 @@ public interface Model<S, I, O> {
   }
 
   /**
-   * Is asked if the other {@code isObserver} is not overridden.
+   * Called if the other {@code isObserver} is not overridden.
    *
    * @deprecated Override {@link #isObserver(Object, OperationOutcome)}.
    */
@@ -54,23 +54,23 @@ public interface Model<S, I, O> {
   }
 
   /**
-   * Returns what operations of unknown outcome can do in {@code part}, which saves the checker the
-   * search through what comes to the same: for each input another that may stand for it, or nothing
-   * if the operation may as well be left out.
+   * Simplifies the operations of unknown outcome in {@code part}, so that the checker need not try
+   * equivalent ones. The result maps each input to an input that may replace it, or to empty if the
+   * operation may be left out.
    *
-   * <p>That is allowed if each linearization of the part stays one when every operation of unknown
-   * outcome in it is replaced so, or left out, perhaps together with others of unknown outcome. An
-   * input that stands for itself is always correct.
+   * <p>This is correct if every linearization of the part stays valid when its operations of
+   * unknown outcome are replaced or left out in this way, perhaps together with others of unknown
+   * outcome. Mapping each input to itself is always correct.
    */
   default Function<I, Optional<I>> standIns(List<Operation<I, O>> part) {
     return Optional::of;
   }
 
   /**
-   * Returns an input that leads <em>every</em> state to one and the same, which is the one that
-   * {@code input} leads to wherever it changes anything: for a compare-and-set the write of the new
-   * value, for a write itself. Nothing is always correct; such an input helps to find
-   * contradictions soon.
+   * Returns the unconditional form of {@code input}: an input that leads from <em>every</em> state
+   * to the state that {@code input} leads to when it changes anything. For a compare-and-set that
+   * is a write of the new value; for a write, the write itself. Empty is always correct; a result
+   * helps to find contradictions sooner.
    */
   default Optional<I> unconditional(I input) {
     return Optional.empty();

@@ -62,7 +62,7 @@ public final class DiskAgent {
       Waiting.pause(SLOW_NANOS);
     }
     if (is(Fault.FULL)) {
-      throw new IOException("No space left on device, as a test wants it");
+      throw new IOException("No space left on device, injected by a test");
     }
     channel.force(metaData);
   }

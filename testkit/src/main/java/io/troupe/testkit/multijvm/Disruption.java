@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Something that goes wrong with some nodes, and is mended some time later. Not thread-safe.
+ * A fault of some nodes, which begins and later ends. Not thread-safe.
  *
- * <p>Two faults may overlap if they have different victims. The exception are links between the
- * victims: they are mended by the fault that ends first.
+ * <p>Two faults may overlap if they have different victims. But links between the victims are
+ * restored by the fault that ends first.
  */
 public final class Disruption {
   private final Kind kind;
@@ -25,7 +25,7 @@ public final class Disruption {
   public enum Kind {
     /** The process is killed, and started again at the end. */
     KILL,
-    /** The process stands still. */
+    /** The process is paused. */
     PAUSE,
     /** No byte arrives over the links; connections stay open. */
     CUT,
@@ -33,7 +33,7 @@ public final class Disruption {
     RESET,
     /** Every byte arrives later. */
     DELAY,
-    /** The links carry little. */
+    /** The bandwidth of the links is limited. */
     THROTTLE,
     /** The disk makes nothing durable, and does not say so: a sync does not return. */
     HANGING_DISK,
@@ -55,13 +55,13 @@ public final class Disruption {
     return ofProcesses(Kind.KILL, jvms, JvmProcess::kill, JvmProcess::start);
   }
 
-  /** Has processes stand still, and go on. */
+  /** Pauses processes, and resumes them at the end. */
   public static Disruption pause(List<JvmProcess> jvms) {
     return ofProcesses(Kind.PAUSE, jvms, JvmProcess::pause, JvmProcess::resume);
   }
 
   /**
-   * Lets no byte arrive over these links.
+   * Blocks all traffic over these links.
    *
    * @param victim the node whose links these are
    */
@@ -81,7 +81,7 @@ public final class Disruption {
   }
 
   /**
-   * Lets every byte arrive later over these links.
+   * Delays all traffic over these links.
    *
    * @param victim the node whose links these are
    */
@@ -90,7 +90,7 @@ public final class Disruption {
   }
 
   /**
-   * Lets each of these links carry only so much.
+   * Limits the bandwidth of each of these links.
    *
    * @param victim the node whose links these are
    */
@@ -99,20 +99,21 @@ public final class Disruption {
   }
 
   /**
-   * Breaks the disk of a process that was made for it by {@link JvmSpec#withDiskFaults}.
+   * Breaks the disk of a process that was created with {@link JvmSpec#withDiskFaults}.
    *
-   * @param kind one of those of disks
+   * @param kind {@code HANGING_DISK}, {@code SLOW_DISK} or {@code FULL_DISK}
    */
   public static Disruption disk(Kind kind, JvmProcess jvm) {
     if (!jvm.spec().hasDiskFaults()) {
-      throw new IllegalArgumentException(jvm.name() + " was made without disk faults");
+      throw new IllegalArgumentException(
+          jvm.name() + " was not created with JvmSpec.withDiskFaults");
     }
     DiskAgent.Fault fault =
         switch (kind) {
           case HANGING_DISK -> DiskAgent.Fault.HANG;
           case SLOW_DISK -> DiskAgent.Fault.SLOW;
           case FULL_DISK -> DiskAgent.Fault.FULL;
-          default -> throw new IllegalArgumentException(kind + " is no fault of a disk");
+          default -> throw new IllegalArgumentException(kind + " is not a disk fault");
         };
     Path control = DiskAgent.controlOf(jvm.spec().diskControl(), fault);
     return new Disruption(
@@ -158,12 +159,12 @@ public final class Disruption {
     return victims;
   }
 
-  /** Does the damage. Call it once. */
+  /** Starts the fault. Call it once. */
   public void begin() {
     begin.run();
   }
 
-  /** Mends what {@link #begin} has done. */
+  /** Ends the fault, undoing {@link #begin}. */
   public void end() {
     end.run();
   }

@@ -21,7 +21,7 @@ public final class FreePorts {
   private FreePorts() {}
 
   /**
-   * That many different ports, free a moment ago.
+   * Returns that many different ports, which were free a moment ago.
    *
    * @throws TrialFailure if so many cannot be found
    */

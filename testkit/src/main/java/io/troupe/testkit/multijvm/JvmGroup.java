@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * Some JVMs of one trial. When this is closed, or this JVM ends in whatever way, they are gone.
- * Nothing is started before it is asked for.
+ * The JVMs of one test. They are killed when this is closed, or when this JVM ends in any way.
+ * Creating the group starts none of them.
  */
 public final class JvmGroup implements AutoCloseable {
   private final List<JvmProcess> members;
@@ -47,7 +47,7 @@ public final class JvmGroup implements AutoCloseable {
   }
 
   /**
-   * {@code kill -9} for all of them.
+   * Kills all of them with {@code kill -9}.
    *
    * @throws TrialFailure if one had ended by itself
    */

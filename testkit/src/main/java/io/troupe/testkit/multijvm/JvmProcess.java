@@ -69,7 +69,7 @@ public final class JvmProcess {
   }
 
   /**
-   * {@code kill -9}, paused or not, and waits until the process is gone.
+   * Kills it with {@code kill -9}, paused or not, and waits until the process is gone.
    *
    * @throws TrialFailure if it had ended by itself
    */
@@ -88,7 +88,7 @@ public final class JvmProcess {
   }
 
   /**
-   * Asks it to stop, with SIGTERM, and waits until it has. A paused process goes on first.
+   * Asks it to stop, with SIGTERM, and waits until it has. A paused process is resumed first.
    *
    * @return its exit code; a JVM that ends well on SIGTERM returns 143
    * @throws TrialFailure if it had ended by itself, or does not within {@code timeout}
@@ -102,7 +102,7 @@ public final class JvmProcess {
     try {
       if (!running.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         throw new TrialFailure(
-            name() + " does not stop within " + timeout + "; the end of its log:\n" + logTail());
+            name() + " did not stop within " + timeout + "; the end of its log:\n" + logTail());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -112,9 +112,9 @@ public final class JvmProcess {
   }
 
   /**
-   * Has it stand still, with SIGSTOP, as a virtual machine that is being moved or a host that swaps
-   * does: connections stay open, the system takes what is sent to it, nobody answers. Returns when
-   * it stands still. Does nothing if it does already.
+   * Pauses it with SIGSTOP, like a long garbage collection: connections stay open and the operating
+   * system accepts data, but nothing is answered. Returns when it is paused. Does nothing if it
+   * already is.
    *
    * @throws TrialFailure if it had ended by itself
    */
@@ -129,7 +129,7 @@ public final class JvmProcess {
     return isAlive() && pause != null;
   }
 
-  /** Lets it go on, with SIGCONT; does nothing if it is not paused. */
+  /** Resumes it with SIGCONT; does nothing if it is not paused. */
   public void resume() {
     if (pause != null && isAlive()) {
       pause.end();

@@ -15,7 +15,7 @@ import java.util.jar.Manifest;
  * A JVM to start: always the same, so that a restart finds the same ports and directories in its
  * arguments. It runs on this JVM's Java and, unless told otherwise, with this JVM's class path.
  *
- * @param name for people: in messages, and to find it in a {@link JvmGroup}
+ * @param name identifies it in messages, and in a {@link JvmGroup}
  * @param mainClass its {@code main} need not be public
  * @param arguments of {@code main}
  * @param options of the JVM, such as {@code -Xmx256m}
@@ -60,7 +60,7 @@ public record JvmSpec(
    * Returns the same JVM with a disk that can be broken: see {@link Disruption#disk}. Its class
    * path must have ASM on it, as that of this JVM has.
    *
-   * @param packages whose classes are concerned when they sync a {@code FileChannel}, such as
+   * @param packages whose classes see the faults when they sync a {@code FileChannel}, such as
    *     {@code io.troupe.persistence}
    */
   public JvmSpec withDiskFaults(String packages) {

@@ -3,9 +3,9 @@ package io.troupe.testkit.multijvm;
 import java.time.Duration;
 
 /**
- * The traffic from one node to another: one direction between the two. What is done to it holds
- * when the method returns, and until it is done otherwise or {@link #heal}. A link can be slow and
- * cut. Thread-safe.
+ * The traffic from one node to another: one direction between the two. A fault is in effect when
+ * its method returns, and lasts until it is changed or {@link #heal} is called. A link can be slow
+ * and cut at once. Thread-safe.
  */
 public final class Link {
   private final String from;
@@ -32,9 +32,9 @@ public final class Link {
   }
 
   /**
-   * A black hole: connections stay open, no byte arrives, and neither does a new connection, which
-   * its opener takes for open nevertheless. After {@link #heal}, what was sent meanwhile arrives,
-   * unless its connection has been closed by then.
+   * Blocks all traffic. Connections stay open, and new ones seem to open, but nothing arrives.
+   * After {@link #heal}, what was sent meanwhile arrives, unless its connection has been closed by
+   * then.
    */
   public void cut() {
     loop.call(() -> traffic.become(Traffic.Passage.CUT));
@@ -55,19 +55,19 @@ public final class Link {
   }
 
   /**
-   * Every byte arrives so much later.
+   * Delays all traffic.
    *
    * @param delay exact to a few milliseconds; zero for none
    */
   public void delay(Duration delay) {
     if (delay.isNegative()) {
-      throw new IllegalArgumentException("a negative delay: " + delay);
+      throw new IllegalArgumentException("the delay must not be negative: " + delay);
     }
     loop.call(() -> traffic.delay(delay.toNanos()));
   }
 
   /**
-   * All connections together carry no more than that.
+   * Limits the bandwidth of all connections together.
    *
    * @param bytesPerSecond at least 1
    */

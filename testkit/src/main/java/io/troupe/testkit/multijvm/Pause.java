@@ -48,7 +48,7 @@ final class Pause {
       if (said.readLine() == null) {
         throw new TrialFailure("cannot pause process " + pid + ": it does not run");
       }
-      Waiting.until("process " + pid + " stands still", STOP_TIMEOUT, () -> standsStill(pid));
+      Waiting.until("process " + pid + " is paused", STOP_TIMEOUT, () -> standsStill(pid));
       return new Pause(guard);
     } catch (IOException e) {
       throw new TrialFailure("cannot pause process " + pid + ": " + e.getMessage(), e);
@@ -91,7 +91,8 @@ final class Pause {
       in.write((word + "\n").getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {
       if (guard.isAlive()) {
-        throw new TrialFailure("cannot tell the guard of a paused process: " + e.getMessage(), e);
+        throw new TrialFailure(
+            "cannot reach the shell that resumes a paused process: " + e.getMessage(), e);
       }
     }
     guard.onExit().join();

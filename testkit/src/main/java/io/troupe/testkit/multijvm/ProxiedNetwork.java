@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * broken by itself.
  *
  * <p>In front of every node is a TCP proxy. Others know the node by the proxy's port; the node
- * itself listens on a port of its own. Who has connected to a proxy shows in the connection's
- * source address, so every node must bind its outgoing connections to a loopback address of its
- * own. {@link Endpoint#config} says that to a node of Troupe; it has a second port behind a proxy,
- * for its direct connections.
+ * itself listens on a port of its own. A proxy tells nodes apart by the source address of their
+ * connections, so every node must bind its outgoing connections to a loopback address of its own.
+ * {@link Endpoint#config} says that to a node of Troupe; it has a second port behind a proxy, for
+ * its direct connections.
  *
  * <p>A {@link Link} from a to b governs every byte that a sends to b, on connections that either
  * has opened. Bytes are never lost, repeated or reordered within a connection, as TCP promises;
@@ -91,7 +91,8 @@ public final class ProxiedNetwork implements AutoCloseable {
    */
   public static ProxiedNetwork between(List<String> nodes) {
     if (nodes.size() > NODES_MAX || new HashSet<>(nodes).size() < nodes.size()) {
-      throw new IllegalArgumentException("at most 200 nodes, all different: " + nodes);
+      throw new IllegalArgumentException(
+          "a network takes at most 200 nodes, with different names: " + nodes);
     }
     try {
       ProxiedNetwork network = new ProxiedNetwork(ProxyLoop.start());
@@ -154,7 +155,7 @@ public final class ProxiedNetwork implements AutoCloseable {
   public Endpoint endpoint(String node) {
     Endpoint endpoint = endpoints.get(node);
     if (endpoint == null) {
-      throw new IllegalArgumentException(node + " is none of " + endpoints.keySet());
+      throw new IllegalArgumentException(node + " is not one of " + endpoints.keySet());
     }
     return endpoint;
   }
@@ -187,15 +188,14 @@ public final class ProxiedNetwork implements AutoCloseable {
         .orElseThrow(() -> new IllegalArgumentException("no link from " + from + " to " + to));
   }
 
-  /** Mends every link. */
+  /** Ends all faults of all links. */
   public void heal() {
     links.forEach(Link::heal);
   }
 
   /**
    * Returns how many connections were reset because their source is no node's client address. More
-   * than 0 means that a node is configured wrongly, and that nothing would be learnt from cutting
-   * its links.
+   * than 0 means that a node is configured wrongly, and that cutting its links would test nothing.
    */
   public long strangers() {
     return loop.strangers();

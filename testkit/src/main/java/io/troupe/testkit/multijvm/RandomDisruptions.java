@@ -9,7 +9,7 @@ import java.util.Random;
 
 /**
  * Draws faults of all kinds for some JVMs and the network between them. The same seed draws the
- * same faults; what comes of them depends on the machine.
+ * same faults; their effects depend on the machine.
  */
 public final class RandomDisruptions {
   private static final int DELAY_MILLIS_MAX = 250;
@@ -36,7 +36,7 @@ public final class RandomDisruptions {
     return next(jvms.members().get(random.nextInt(jvms.members().size())));
   }
 
-  /** Returns a fault for this node; some concern others, too. */
+  /** Returns a fault for this node; some faults affect other nodes, too. */
   public Disruption next(JvmProcess victim) {
     String name = victim.name();
     return switch (random.nextInt(victim.spec().hasDiskFaults() ? 18 : 14)) {

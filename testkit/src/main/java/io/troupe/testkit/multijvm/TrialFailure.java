@@ -1,6 +1,6 @@
 package io.troupe.testkit.multijvm;
 
-/** A trial could not go on, or found what must not be; the message is for a person. */
+/** A test with real processes could not continue, or found an error. The message explains which. */
 public final class TrialFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Asking again until there is an answer, for a bounded time. */
+/** Polls for a result, for a limited time. */
 public final class Waiting {
   private static final long PAUSE_NANOS = Duration.ofMillis(25).toNanos();
 
   private Waiting() {}
 
   /**
-   * Asks until there is an answer.
+   * Polls until there is a result.
    *
    * @param what is waited for, for the error
    * @throws TrialFailure if there is none within {@code timeout}
@@ -32,7 +32,7 @@ public final class Waiting {
   }
 
   /**
-   * Lets time pass, at least that much.
+   * Sleeps for at least that long.
    *
    * @throws TrialFailure if this thread is interrupted
    */

@@ -89,7 +89,7 @@ class StateMachineCertifierTest {
                         ReplicatedGroup.of(
                             "tally", Tally::new, Codec.utf8(), Codec.utf8(), Codec.utf8()))
                     .certify())
-        .withMessage("give commands(...) to certify with");
+        .withMessage("there are no commands: call commands(...) before certify()");
   }
 
   @Test

@@ -151,7 +151,7 @@ class HistoryFormatTest {
         "0 invoke write; expected <write value>, found 0 words after the first",
         "0 invoke write 1 2; expected <write value>, found 2 words after the first",
         "0 invoke write \"1; the quotes are wrong near <\"1>",
-        "7 invoke read; process 7 has an operation already; end it first",
+        "7 invoke read; process 7 already has a pending operation; end it first",
         "0 return written; process 0 has no operation; its line <0 invoke ...> is missing",
         "7 ok value 1; <ok> is not one of: invoke | return | fail | unknown",
         "7 return swapped yes; <yes> must be true or false"

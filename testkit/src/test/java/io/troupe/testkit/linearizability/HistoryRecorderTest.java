@@ -52,7 +52,7 @@ class HistoryRecorderTest {
     recorder.unknown(id);
 
     assertThatThrownBy(() -> recorder.returned(id, "A"))
-        .hasMessage("operation 0 has ended before: a");
+        .hasMessage("operation 0 has already ended: a");
     assertThatThrownBy(() -> recorder.failed(1)).hasMessage("operation 1 was never invoked here");
   }
 

@@ -36,8 +36,8 @@ final class JoiningLog {
     isOver = joining.votes();
     if (isOver && !wasMember && joining.standing().hasTakenOver()) {
       LOG.warn(
-          "{}: the acceptor on node {} had lost its memory. It has taken over what the others had"
-              + " accepted, and votes again",
+          "{}: the acceptor on node {} had lost its stored state. It has copied what the other"
+              + " acceptors had accepted, and votes again",
           context.id(),
           context.self());
     } else if (!isOver

@@ -58,7 +58,11 @@ public final class LearnerActor extends SynodRole {
     } catch (RuntimeException | Error broken) {
       RoleContext context = setup.context();
       context.mail().close(PaxosRole.LEARNER);
-      context.keeper().tell(new SupervisorCommand.Failed(self, "the learner broke", broken, true));
+      context
+          .keeper()
+          .tell(
+              new SupervisorCommand.Failed(
+                  self, "the learner failed with an internal error", broken, true));
       return Behaviors.stopped();
     }
   }
@@ -83,7 +87,7 @@ public final class LearnerActor extends SynodRole {
       implements Shell<PaxosEvent> {
     @Override
     public void persist(long write, List<PaxosEvent> events) {
-      throw new IllegalStateException("a learner remembers nothing: " + events);
+      throw new IllegalStateException("a learner must not persist events: " + events);
     }
 
     @Override

@@ -88,7 +88,10 @@ public final class ProposerActor extends SynodRole {
   public void tick() {
     long since = now() - setup.requestTimeoutNanos();
     while (!waiting.isEmpty() && waiting.element().askedNanos() - since <= 0) {
-      waiting.remove().waiting().unknown("nothing was chosen in time; the proposal goes on");
+      waiting
+          .remove()
+          .waiting()
+          .unknown("no value was chosen in time; this value may still be chosen");
     }
     super.tick();
   }

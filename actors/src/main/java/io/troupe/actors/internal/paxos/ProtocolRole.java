@@ -54,7 +54,7 @@ abstract class ProtocolRole<I, O> implements Role {
     if (inputs.isInstance(message)) {
       step(inputs.cast(message));
     } else {
-      LOG.error("{}: no {} expects {}", context.id(), role, message);
+      LOG.error("{}: the {} received an unexpected message: {}", context.id(), role, message);
     }
   }
 

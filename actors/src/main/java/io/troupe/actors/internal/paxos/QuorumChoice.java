@@ -48,7 +48,7 @@ public final class QuorumChoice {
     String path = all + "." + ConfigUtil.quoteString(id.name().value());
     if (!system.hasPath(path + ".members")) {
       throw new TroupeConfigurationException(
-          key + ".members is missing: list the node-ids of those who accept there");
+          key + ".members is missing: list the node-ids of the acceptors");
     }
     try {
       return new QuorumChoice(key, system.getConfig(path)).read();
@@ -69,7 +69,7 @@ public final class QuorumChoice {
     if (!Set.copyOf(quorums.members()).equals(Set.copyOf(members))) {
       throw new TroupeConfigurationException(
           key
-              + ".quorums is of "
+              + ".quorums names the nodes "
               + quorums.members()
               + ", but "
               + key
@@ -86,7 +86,7 @@ public final class QuorumChoice {
       if (word.equals("majority")) {
         return QuorumSystem.majority(members);
       }
-      throw new IllegalArgumentException("there is no \"" + word + "\"; " + WAYS);
+      throw new IllegalArgumentException("unknown kind of quorums \"" + word + "\"; " + WAYS);
     }
     Config quorums = section.getConfig("quorums");
     Set<String> keys = quorums.root().keySet();
@@ -99,7 +99,8 @@ public final class QuorumChoice {
           ? new Listed(members, sets(quorums, "phase-1"), sets(quorums, "phase-2"))
           : new Flexible(members, quorums.getInt("phase-1"), quorums.getInt("phase-2"));
     }
-    throw new IllegalArgumentException("there is no choice of " + keys + "; " + WAYS);
+    throw new IllegalArgumentException(
+        "the keys " + keys + " describe no kind of quorums; " + WAYS);
   }
 
   private static Map<NodeId, Integer> weights(Config weights) {

@@ -30,7 +30,8 @@ final class RegisterRecall {
    */
   RegisterMemory memory() {
     if (memory == null && restating != null) {
-      throw new IllegalStateException("the journal ends amid a compaction that it begins with");
+      throw new IllegalStateException(
+          "the journal of the registers holds only the first parts of a compaction");
     }
     return memory == null ? new RegisterMemory() : memory;
   }
@@ -54,7 +55,8 @@ final class RegisterRecall {
     } else if (event instanceof RegisterRestated restated) {
       restate(restated);
     } else {
-      throw new IllegalStateException("no event of registers: " + event);
+      throw new IllegalStateException(
+          "the journal of the registers holds an unknown event: " + event);
     }
   }
 

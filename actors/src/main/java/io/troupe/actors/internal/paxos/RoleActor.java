@@ -161,7 +161,10 @@ final class RoleActor<M, E> {
       } catch (OutOfMemoryError memory) {
         throw memory;
       } catch (RuntimeException | Error broken) {
-        fail("the " + name() + " of " + persistenceId() + " broke", broken, true);
+        fail(
+            "the " + name() + " of " + persistenceId() + " failed with an internal error",
+            broken,
+            true);
         getContext().stop(getSelf());
       }
     }

@@ -55,7 +55,7 @@ public final class RoleMail implements Recipient {
           List.of(register.message().receiver()),
           new RegisterInput.Received(from, register.message()));
     } else {
-      throw new IllegalArgumentException("no role of Paxos takes " + item);
+      throw new IllegalArgumentException("not a Paxos message: " + item);
     }
   }
 

@@ -57,11 +57,11 @@ class QuorumChoiceTest {
         "members = [a, a] | troupe.registers.seats.members: duplicate voter",
         "members = [a, ^b c^] | troupe.registers.seats.members: node-id",
         "members = [a, b], quorums = most | there is no \"most\"; write majority",
-        "members = [a, b], quorums { columns = 2 } | there is no choice of [columns]",
+        "members = [a, b], quorums { columns = 2 } | the keys [columns] describe no kind",
         "members = [a, b, c], quorums { phase-1 = 1, phase-2 = 2 } | together they must be more",
         "members = [a, b, c], quorums { weights { a = 1, b = 1 } } | name the same nodes",
         "members = [a, b], quorums { grid = [[a], [b, c]] } | must be equally long",
-        "members = [a, b], quorums { phase-1 = [[a]], phase-2 = [[b]] } | misses one of phase 2"
+        "members = [a, b], quorums { phase-1 = [[a]], phase-2 = [[b]] } | has no acceptor in common"
       })
   void a_choice_that_makes_no_sense_is_refused_by_its_key(String lines, String part) {
     assertThatExceptionOfType(TroupeConfigurationException.class)

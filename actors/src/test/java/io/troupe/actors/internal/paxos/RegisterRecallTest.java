@@ -97,7 +97,7 @@ class RegisterRecallTest {
     unfinished.apply(new RegisterRestated(1, false, List.of()));
     assertThatThrownBy(unfinished::memory)
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("ends amid a compaction");
+        .hasMessageContaining("only the first parts of a compaction");
   }
 
   /** Values are so large that a compaction takes several parts. */

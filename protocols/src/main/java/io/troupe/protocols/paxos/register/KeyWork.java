@@ -71,7 +71,7 @@ final class KeyWork {
 
   void tick(long nowNanos) {
     if (nowNanos >= task.deadlineNanos) {
-      giveUp(Reason.TIMED_OUT, "too few have answered in time");
+      giveUp(Reason.TIMED_OUT, "too few acceptors answered in time");
     } else if (nowNanos < dueNanos) {
       return;
     } else if (phase == RegisterPhase.BACKING_OFF) {
@@ -155,7 +155,7 @@ final class KeyWork {
     if (isWaiting() && isOfThisAttempt(from, message.ballot()) && !granted.contains(from)) {
       refused.add(from);
       if (isHopeless()) {
-        giveUp(Reason.FULL, "no room at " + refused);
+        giveUp(Reason.FULL, "these acceptors have no room for the key: " + refused);
       }
     }
   }
@@ -178,7 +178,7 @@ final class KeyWork {
     if (own.isPresent()) {
       accept(own.get(), "finishes what it began under " + found.ballot(), nowNanos);
     } else if (task.isObscuredBy(found)) {
-      giveUp(Reason.TIMED_OUT, "another change came between its attempts");
+      giveUp(Reason.TIMED_OUT, "another change to the key came between two attempts");
     } else {
       propose(found, "found " + found, nowNanos);
     }

@@ -214,7 +214,7 @@ public final class RegisterMemory {
     public void onErased(Erased event) {
       HeldKey held = keys.remove(event.key());
       if (held == null) {
-        throw new IllegalStateException(event + ", which is not held");
+        throw new IllegalStateException(event + ": the acceptor does not hold this key");
       }
       totalBytes -= held.sizeBytes(event.key());
       floor = Ballot.max(floor, held.state().promised());

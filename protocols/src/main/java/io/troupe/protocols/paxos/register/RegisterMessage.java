@@ -65,7 +65,10 @@ public sealed interface RegisterMessage {
     public Promise {
       if (lastAccepted.ballot().isAbove(ballot)) {
         throw new IllegalArgumentException(
-            "promise of " + ballot + " by one that has accepted " + lastAccepted);
+            "invalid promise of "
+                + ballot
+                + ": the acceptor has accepted the higher "
+                + lastAccepted);
       }
     }
 
@@ -90,7 +93,8 @@ public sealed interface RegisterMessage {
   record Accept(RegisterKey key, Proposal<RegisterState> proposal, Ballot next) implements OfKey {
     public Accept {
       if (!next.isAtLeast(proposal.ballot())) {
-        throw new IllegalArgumentException("accept " + proposal + " and promise only " + next);
+        throw new IllegalArgumentException(
+            "invalid request to accept " + proposal + ": the next ballot " + next + " is lower");
       }
     }
 

@@ -62,8 +62,8 @@ public record FifoQueue<V>() implements Model<List<V>, FifoQueue.Input<V>, FifoQ
   }
 
   /**
-   * Returns what nobody was seen to dequeue can be left out, with the dequeue of unknown outcome
-   * that took it, if there was one: all others find the same values in the same order.
+   * Leaves out values that nobody was seen to dequeue, each with the dequeue of unknown outcome
+   * that took it, if any. All other operations find the same values in the same order.
    */
   @Override
   public Function<Input<V>, Optional<Input<V>>> standIns(

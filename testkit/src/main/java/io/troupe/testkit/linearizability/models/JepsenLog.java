@@ -42,7 +42,7 @@ public final class JepsenLog {
 
   private JepsenLog() {}
 
-  /** Throws {@link MalformedHistoryException} at the first line that is not as it should be. */
+  /** Parses a history. Throws {@link MalformedHistoryException} at the first malformed line. */
   public static History<Register.Input<String>, Register.Output<String>> read(List<String> lines) {
     JepsenLog log = new JepsenLog();
     int number = 0;
