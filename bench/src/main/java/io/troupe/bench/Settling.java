@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Settling {
   /** The longest wait is so many times the shortest. */
-  private static final int PATIENCE = 8;
+  private static final int MAX_WAIT_FACTOR = 8;
 
   private static final double LOOK_SECONDS = 5;
   private static final double QUIET_SHARE = 0.05;
@@ -20,7 +20,9 @@ final class Settling {
   static void underLoad(double seconds) throws InterruptedException {
     double look = Math.min(seconds, LOOK_SECONDS);
     boolean isQuiet = false;
-    for (double waited = 0; waited < (isQuiet ? seconds : PATIENCE * seconds); waited += look) {
+    for (double waited = 0;
+        waited < (isQuiet ? seconds : MAX_WAIT_FACTOR * seconds);
+        waited += look) {
       ResourceUse before = ResourceUse.now();
       TimeUnit.NANOSECONDS.sleep((long) (look * 1e9));
       isQuiet = ResourceUse.now().minus(before).shareOfCompiler() < QUIET_SHARE;

@@ -21,7 +21,7 @@ import org.apache.pekko.stream.javadsl.Sink;
  * same id, is harmless. Thread-safe.
  */
 public final class Bank {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
 
   private final ActorSystem<?> system;
   private final ClusterSharding sharding;
@@ -45,7 +45,7 @@ public final class Bank {
 
   /** Returns the balance after everything that was acknowledged before. */
   public CompletionStage<AccountBalance> balance(String account) {
-    return account(account).ask(GetBalance::new, PATIENCE);
+    return account(account).ask(GetBalance::new, ASK_TIMEOUT);
   }
 
   /**
@@ -54,7 +54,7 @@ public final class Bank {
    * @param id of this deposit, among all deposits and transfers of the account
    */
   public CompletionStage<Receipt> deposit(String account, String id, long amount) {
-    return account(account).ask(replyTo -> new Deposit(id, amount, replyTo), PATIENCE);
+    return account(account).ask(replyTo -> new Deposit(id, amount, replyTo), ASK_TIMEOUT);
   }
 
   /**
@@ -63,7 +63,7 @@ public final class Bank {
    * @param id of this transfer, among all deposits and transfers of the account that pays
    */
   public CompletionStage<Receipt> transfer(String from, String id, String to, long amount) {
-    return account(from).ask(replyTo -> new Transfer(id, to, amount, replyTo), PATIENCE);
+    return account(from).ask(replyTo -> new Transfer(id, to, amount, replyTo), ASK_TIMEOUT);
   }
 
   /** Returns all that ever happened to an account, oldest first, from the replicated journal. */

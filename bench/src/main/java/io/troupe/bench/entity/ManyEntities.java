@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ManyEntities {
   private static final int OUTSTANDING = 768;
   private static final int SAMPLES = 1_000;
-  private static final int MOST_REPEATED = 10_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final int MAX_REPEATED = 10_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final int entities;
   private final int bytes;
@@ -84,19 +84,19 @@ public final class ManyEntities {
   }
 
   private static void requireAnswers(AtomicInteger repeated) {
-    if (repeated.get() > MOST_REPEATED) {
+    if (repeated.get() > MAX_REPEATED) {
       throw new IllegalStateException(
-          "more than " + MOST_REPEATED + " requests had no answer: do the nodes still run?");
+          "more than " + MAX_REPEATED + " requests had no answer: do the nodes still run?");
     }
   }
 
   private void store(
       TallyCluster cluster, String entity, Semaphore places, AtomicInteger repeated) {
     cluster
-        .ask(entity, true, bytes, PATIENCE)
+        .ask(entity, true, bytes, TIMEOUT)
         .whenComplete(
             (answer, failure) -> {
-              if (failure != null && repeated.incrementAndGet() <= MOST_REPEATED) {
+              if (failure != null && repeated.incrementAndGet() <= MAX_REPEATED) {
                 store(cluster, entity, places, repeated);
               } else {
                 places.release();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class PostgresServer implements AutoCloseable {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path directory;
   private final int port = FreePorts.take(1).get(0);
@@ -55,7 +55,7 @@ final class PostgresServer implements AutoCloseable {
                 "-p",
                 String.valueOf(port)),
             ProcessBuilder.Redirect.DISCARD);
-    Waiting.until("PostgreSQL answers", PATIENCE, this::connect);
+    Waiting.until("PostgreSQL answers", TIMEOUT, this::connect);
   }
 
   private static Path programs() {
@@ -117,7 +117,7 @@ final class PostgresServer implements AutoCloseable {
   public void close() {
     server.destroy();
     try {
-      if (!server.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!server.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         server.destroyForcibly();
       }
     } catch (InterruptedException e) {

@@ -39,7 +39,7 @@ public final class StoredEvents implements AutoCloseable {
           "nothing-3",
           new Store(ShardingContestant.PEKKO, 3));
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final ShardingContestant contestant;
   private final List<ActorSystem<Void>> nodes = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class StoredEvents implements AutoCloseable {
   }
 
   private CompletionStage<Tally.Answer> ask(int entity, boolean isMore) {
-    return ask(entity, isMore, PATIENCE);
+    return ask(entity, isMore, TIMEOUT);
   }
 
   CompletionStage<Tally.Answer> ask(int entity, boolean isMore, Duration timeout) {

@@ -32,7 +32,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class GroupFailover implements AutoCloseable {
   private static final int VALUE_BYTES = 128;
   private static final int WRITERS = 16;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Executor A_MOMENT_LATER =
       CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
@@ -127,7 +127,7 @@ public final class GroupFailover implements AutoCloseable {
   private void awaitSpread() {
     Waiting.until(
         "each node leads a third of the groups",
-        PATIENCE,
+        TIMEOUT,
         () -> {
           CompletableFuture.allOf(
                   misplaced().mapToObj(this::answer).toArray(CompletableFuture[]::new))

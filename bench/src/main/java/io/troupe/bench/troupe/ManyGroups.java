@@ -32,7 +32,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * group after the other, and to whoever led it when the load began.
  */
 public final class ManyGroups implements ReplicatedGroups {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final TroupeNodes nodes;
   private final List<List<Group<ByteBuffer, ByteBuffer, ByteBuffer>>> groups = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class ManyGroups implements ReplicatedGroups {
 
   /** Waits until each group has a leader, and writes to that from now on. */
   public void findLeaders() {
-    findLeaders(PATIENCE);
+    findLeaders(TIMEOUT);
   }
 
   private void findLeaders(Duration patience) {

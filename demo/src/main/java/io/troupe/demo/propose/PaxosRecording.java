@@ -37,7 +37,7 @@ public final class PaxosRecording {
   private static final Duration MEETING = Duration.ofSeconds(1);
 
   private static final Duration REST = Duration.ofMillis(300);
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final RunSettings settings;
   private final PaxosRecorder recorder = new PaxosRecorder(this::injectFaults);
@@ -167,7 +167,7 @@ public final class PaxosRecording {
       return false;
     }
     long quietNanos = stage.nowNanos() - Math.max(answeredNanos, faults.healedNanos());
-    return quietNanos >= (notInformed().isEmpty() ? REST : PATIENCE).toNanos();
+    return quietNanos >= (notInformed().isEmpty() ? REST : TIMEOUT).toNanos();
   }
 
   /** Returns the nodes that are left and do not know the chosen value. */

@@ -31,7 +31,7 @@ public final class RaftRecording {
   private static final Duration BETWEEN_VALUES = Duration.ofMillis(60);
   private static final Duration BEFORE_RETRY = Duration.ofMillis(200);
   private static final Duration REST = Duration.ofMillis(300);
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ATTEMPTS_MAX = 10;
 
   private final RunSettings settings;
@@ -131,7 +131,7 @@ public final class RaftRecording {
     }
     long quietNanos = stage.nowNanos() - Math.max(answeredNanos, faults.healedNanos());
     boolean equal = faults.survivors().map(this::values).distinct().count() == 1;
-    return quietNanos >= (equal ? REST : PATIENCE).toNanos();
+    return quietNanos >= (equal ? REST : TIMEOUT).toNanos();
   }
 
   private List<String> values(NodeId node) {

@@ -20,7 +20,7 @@ final class Accounts {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration FIRST_PROBE = Duration.ofMillis(50);
   private static final int PROBES_MAX = 60;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final LocalCluster cluster;
   private final List<String> names;
@@ -48,7 +48,7 @@ final class Accounts {
             .resolve("accounts/" + account + "/deposits/opening?amount=" + OPENING);
     Waiting.until(
         "the first deposit of " + account,
-        PATIENCE,
+        TIMEOUT,
         () ->
             Optional.of(cluster.api().put(deposit, ANSWER_TIMEOUT).join())
                 .filter(result -> result == Result.DONE));
@@ -58,7 +58,7 @@ final class Accounts {
   JsonNode ask(NodeProcess node, String account) {
     return Waiting.until(
         node.name() + " answers GET /accounts/" + account,
-        PATIENCE,
+        TIMEOUT,
         () -> cluster.api().json(at(node, account)));
   }
 

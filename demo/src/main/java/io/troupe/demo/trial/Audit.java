@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Compares what clients were told with the accounts' balances and histories. */
 final class Audit {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final LocalCluster cluster;
   private final Accounts accounts;
@@ -58,7 +58,7 @@ final class Audit {
   private long settledBalance(String account) {
     return Waiting.until(
             account + " has no money underway",
-            PATIENCE,
+            TIMEOUT,
             () ->
                 Optional.of(accounts.ask(cluster.alive().get(0), account))
                     .filter(answer -> answer.path("underway").asLong() == 0))
@@ -72,7 +72,7 @@ final class Audit {
     JsonNode events =
         Waiting.until(
             node.name() + " answers GET /accounts/" + account + "/history",
-            PATIENCE,
+            TIMEOUT,
             () -> cluster.api().json(node.url().resolve("accounts/" + account + "/history")));
     for (JsonNode event : events) {
       Movement movement =

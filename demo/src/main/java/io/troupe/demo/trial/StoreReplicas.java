@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Asks the nodes of a cluster about their replicas of the key-value store. */
 final class StoreReplicas {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final LocalCluster cluster;
 
@@ -29,7 +29,7 @@ final class StoreReplicas {
 
   /** Waits until all nodes that run answer and agree on a leader among them, and returns it. */
   NodeProcess awaitLeader() {
-    return Waiting.until("a leader that all nodes know", PATIENCE, this::agreedLeader);
+    return Waiting.until("a leader that all nodes know", TIMEOUT, this::agreedLeader);
   }
 
   private Optional<NodeProcess> agreedLeader() {
@@ -49,7 +49,7 @@ final class StoreReplicas {
    * @throws TrialFailure if two replicas differ where they have applied the same
    */
   long awaitEqual() {
-    return Waiting.until("equal replicas", PATIENCE, this::equalDigest).path("entries").asLong();
+    return Waiting.until("equal replicas", TIMEOUT, this::equalDigest).path("entries").asLong();
   }
 
   private Optional<JsonNode> equalDigest() {

@@ -37,7 +37,7 @@ final class Clients implements AutoCloseable {
   private static final Duration SAME_KEYS = Duration.ofSeconds(10);
   private static final int PACE_MILLIS_MAX = 12;
   private static final double ANOTHER_NODE = 0.05;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final List<URI> nodes;
   private final StoreClient store = new StoreClient();
@@ -179,7 +179,7 @@ final class Clients implements AutoCloseable {
       long process = processes.incrementAndGet();
       Waiting.until(
           "an answer to get " + key,
-          PATIENCE,
+          TIMEOUT,
           () ->
               Optional.of(
                       ask(

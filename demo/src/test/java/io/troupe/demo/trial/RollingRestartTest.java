@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RollingRestartTest {
   private static final Path HOME = Path.of("..");
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final long WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
   private static final long WARM_UP_NANOS = Duration.ofSeconds(20).toNanos();
   private static final int NODES = 3;
@@ -96,7 +96,7 @@ class RollingRestartTest {
 
   private long restartLeader(StoreReplicas replicas) {
     NodeProcess leader = replicas.awaitLeader();
-    long longest = longest(() -> leader.jvm().stop(PATIENCE));
+    long longest = longest(() -> leader.jvm().stop(TIMEOUT));
     leader.jvm().start();
     leaving.clear();
     replicas.awaitLeader();
@@ -154,7 +154,7 @@ class RollingRestartTest {
   private String read(LocalCluster cluster, int client) {
     return Waiting.until(
         "what client " + client + " wrote",
-        PATIENCE,
+        TIMEOUT,
         () ->
             store.ask(cluster.node(client).url(), new Get("client-" + client), 0)
                         instanceof Answered answered

@@ -20,7 +20,7 @@ final class Tally {
   private static final Duration REMARKABLE = Duration.ofSeconds(2);
 
   private static final Duration OUTAGE_MAX = Duration.ofSeconds(10);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private long startNanos = System.nanoTime();
   private final Map<Disruption.Kind, Integer> faults = new TreeMap<>();
@@ -85,7 +85,7 @@ final class Tally {
   void awaitWrites(int more) {
     int before = writes();
     awaitWrites(before + Clients.COUNT + 1, OUTAGE_MAX); // each client has at most one under way
-    awaitWrites(before + more, PATIENCE);
+    awaitWrites(before + more, TIMEOUT);
   }
 
   private void awaitWrites(int goal, Duration timeout) {

@@ -48,7 +48,7 @@ final class CommitLog implements AutoCloseable {
    * A file gets no more entries than this. Each takes some 120 bytes of heap as long as it is
    * young.
    */
-  private static final int ENTRIES_MOST = 16 << 10;
+  private static final int MAX_ENTRIES = 16 << 10;
 
   /**
    * Zeros that are written ahead of the log's end in a new file. A write over them changes nothing
@@ -198,8 +198,8 @@ final class CommitLog implements AutoCloseable {
    */
   void append(List<Puts> changes, int entries, long logBytes) throws IOException {
     mover.requireSound();
-    mover.keepPace(Math.max((double) logBytes / fileBytes, (double) entries / ENTRIES_MOST));
-    if (end >= fileBytes || lastNumber - first >= ENTRIES_MOST) {
+    mover.keepPace(Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES));
+    if (end >= fileBytes || lastNumber - first >= MAX_ENTRIES) {
       beginNext();
     }
     long at = writer.begin(LogFile.BATCH_HEADER_BYTES + logBytes);

@@ -33,7 +33,7 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
    * The entries of two journals are further apart than this, since each begins at a random number.
    * No journal gets so many.
    */
-  static final long MOST_ENTRIES = 1L << 40;
+  static final long MAX_ENTRIES = 1L << 40;
 
   private static final int NEWEST_ENTRY_BYTES =
       CheckedValue.ofNumbers(CommitLog.NEWEST_ENTRY, 0).length;
@@ -100,7 +100,7 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
    */
   void requireFits(long entry) {
     long behind = entry - lastNumber();
-    if (Math.abs(behind) > MOST_ENTRIES || (behind > 0 && mark.isSynced())) {
+    if (Math.abs(behind) > MAX_ENTRIES || (behind > 0 && mark.isSynced())) {
       throw JournalDamage.of(
           directory,
           String.format(

@@ -37,9 +37,9 @@ public final class GroupCommit {
   private static final int MANY_WRITES = 4;
 
   /** The next batch waits for its writes for so many times as long as the last took. */
-  private static final int PATIENCE = 2;
+  private static final int GATHER_FACTOR = 2;
 
-  private static final long MOST_PATIENCE_NANOS = 3_000_000;
+  private static final long MAX_GATHER_NANOS = 3_000_000;
 
   private final Log log;
   private final JournalSettings settings;
@@ -243,7 +243,7 @@ public final class GroupCommit {
       return;
     }
     expectedWrites = lastWrites;
-    long left = Math.min(MOST_PATIENCE_NANOS, PATIENCE * lastNanos);
+    long left = Math.min(MAX_GATHER_NANOS, GATHER_FACTOR * lastNanos);
     try {
       while (!isWorthASync() && left > 0 && !closing) {
         left = work.awaitNanos(left);

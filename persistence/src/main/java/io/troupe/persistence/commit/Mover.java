@@ -48,7 +48,7 @@ final class Mover {
   private static final long SECONDS_HUNG = 60;
 
   /** A batch is not held up for longer, also if LevelDB hangs. */
-  private static final long NANOS_SLOWED_MOST = 100_000_000;
+  private static final long MAX_SLOWDOWN_NANOS = 100_000_000;
 
   /**
    * LevelDB may have got so many files of full size without making a table of them. If most of what
@@ -159,7 +159,7 @@ final class Mover {
     if (tooMany > 0) {
       long nanosForFile = Math.max(lastMoveNanos, System.nanoTime() - moveBegan);
       double files = partOfFile * tooMany / WAITING_FILES_USUAL;
-      LockSupport.parkNanos(Math.min(NANOS_SLOWED_MOST, (long) (files * nanosForFile)));
+      LockSupport.parkNanos(Math.min(MAX_SLOWDOWN_NANOS, (long) (files * nanosForFile)));
     }
   }
 

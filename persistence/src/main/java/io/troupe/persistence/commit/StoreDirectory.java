@@ -114,7 +114,7 @@ public final class StoreDirectory implements AutoCloseable {
    * number of the first entry is drawn, so that no file of another journal fits.
    */
   private static void fill(DataDirectory directory, JournalSettings settings) throws IOException {
-    long first = ThreadLocalRandom.current().nextLong(FoundLog.MOST_ENTRIES, Long.MAX_VALUE / 2);
+    long first = ThreadLocalRandom.current().nextLong(FoundLog.MAX_ENTRIES, Long.MAX_VALUE / 2);
     Path log = directory.resolve(CommitLog.DIRECTORY);
     Directories.deleteAll(log);
     CommitLog.create(log, first);

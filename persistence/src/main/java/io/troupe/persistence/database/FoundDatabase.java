@@ -34,7 +34,7 @@ public final class FoundDatabase {
    */
   private static final int JAVA_SURPLUS_BYTES = 4;
 
-  private static final int MOST_EDITS_BACK = 200;
+  private static final int MAX_EDITS_BACK = 200;
 
   private final Path database;
   private final Path manifestFile;
@@ -186,7 +186,7 @@ public final class FoundDatabase {
     if (isWhole(newest)) {
       return newest;
     }
-    int least = Math.max(1, newest.edits() - MOST_EDITS_BACK);
+    int least = Math.max(1, newest.edits() - MAX_EDITS_BACK);
     for (int edits = newest.edits() - 1; edits >= least; edits--) {
       Manifest earlier = Manifest.read(manifestFile, edits);
       if (isWhole(earlier)) {

@@ -33,7 +33,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private static final int MANY_NEW_TABLES = 7;
 
   private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-  private static final int MOST_PAUSES = 1_000;
+  private static final int MAX_PAUSES = 1_000;
   private static final long WAIT_FOR_TABLE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** A replica that meets damage still leads while the file is looked for. */
@@ -148,7 +148,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   public void writePatiently(Changes changes) {
     write(changes);
     int pauses = 0;
-    while (pauses < MOST_PAUSES && database.newTables() >= MANY_NEW_TABLES) {
+    while (pauses < MAX_PAUSES && database.newTables() >= MANY_NEW_TABLES) {
       LockSupport.parkNanos(PAUSE_NANOS);
       pauses++;
     }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 final class SnapshotDirectory implements Leases.Shared {
   private static final Map<String, String> OWNER = Map.of("holds", "snapshots");
   private static final Pattern NAME = Pattern.compile("(\\d+)-(\\d+)\\.snapshot");
-  private static final int NAME_LENGTH_MOST = 180;
+  private static final int MAX_NAME_LENGTH = 180;
   private static final int PREFIX_LENGTH = 100;
 
   private final DataDirectory directory;
@@ -99,7 +99,7 @@ final class SnapshotDirectory implements Leases.Shared {
       boolean isPlain = c < 128 && (Character.isLetterOrDigit(c) || c == '-' || c == '_');
       name.append(isPlain ? String.valueOf(c) : "%" + HexFormat.of().toHexDigits(b));
     }
-    return name.length() <= NAME_LENGTH_MOST
+    return name.length() <= MAX_NAME_LENGTH
         ? name.toString()
         : name.substring(0, PREFIX_LENGTH) + "~" + digest(persistenceId);
   }

@@ -26,7 +26,7 @@ import scala.concurrent.duration.Duration;
 final class DeletedEventsPurge {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventsPurge.class);
   private static final int CHUNK_KEYS = 256;
-  private static final double MOST_OF_QUEUE = 0.02;
+  private static final double MAX_SHARE_OF_QUEUE = 0.02;
 
   private final Database database;
   private final GroupCommit commits;
@@ -146,7 +146,7 @@ final class DeletedEventsPurge {
 
   /** Returns whether a chunk ends here. It must fit into the queue, however short that is. */
   private boolean isFull(Puts deletes) {
-    return deletes.size() >= CHUNK_KEYS || commits.shareOf(deletes) >= MOST_OF_QUEUE;
+    return deletes.size() >= CHUNK_KEYS || commits.shareOf(deletes) >= MAX_SHARE_OF_QUEUE;
   }
 
   private void deleteTags(byte[] key, Puts deletes) {
@@ -161,7 +161,7 @@ final class DeletedEventsPurge {
       try {
         commits.append(puts);
         shareOfQueue += commits.shareOf(puts);
-        if (shareOfQueue >= MOST_OF_QUEUE) {
+        if (shareOfQueue >= MAX_SHARE_OF_QUEUE) {
           awaitCommits();
         }
         return;

@@ -45,7 +45,7 @@ import scala.concurrent.duration.FiniteDuration;
 class CommitLogTest {
   private static final String WRITER = "w";
   private static final int AT_A_TIME = 8;
-  private static final FiniteDuration PATIENCE = FiniteDuration.create(2, TimeUnit.MINUTES);
+  private static final FiniteDuration TIMEOUT = FiniteDuration.create(2, TimeUnit.MINUTES);
 
   @TempDir Path parent;
   private ActorSystem serializers = ActorSystem.create("unused", ConfigFactory.load());
@@ -86,7 +86,7 @@ class CommitLogTest {
     for (int i = from; i <= to; i++) {
       last = store.write(JournalDriver.atomic(id, WRITER, i, "x".repeat(1_024)), codec);
       if (i == to || i % AT_A_TIME == 0) {
-        Await.result(last, PATIENCE);
+        Await.result(last, TIMEOUT);
       }
     }
   }
@@ -101,7 +101,7 @@ class CommitLogTest {
             Long.MAX_VALUE,
             event -> numbers.add(event.sequenceNr()),
             scala.concurrent.ExecutionContext.parasitic$.MODULE$),
-        PATIENCE);
+        TIMEOUT);
     return numbers;
   }
 
@@ -167,7 +167,7 @@ class CommitLogTest {
       int most = 0;
       for (int i = 0; i < 20; i++) {
         write(store, "id", 1 + 50 * i, 50 + 50 * i);
-        Await.result(store.delete("id", 40 + 50 * i), PATIENCE);
+        Await.result(store.delete("id", 40 + 50 * i), TIMEOUT);
         most = Math.max(most, files(journal).size());
       }
       assertThat(most).isLessThan(25);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KillTest {
   private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
-  private static final int ACKNOWLEDGED_MOST = 2_000;
+  private static final int MAX_ACKNOWLEDGED = 2_000;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -56,7 +56,7 @@ class KillTest {
       if (random.nextInt(4) == 0) {
         KilledWriter.killSoon(random, directory, engines, this::note);
       } else {
-        int writes = 1 + random.nextInt(ACKNOWLEDGED_MOST);
+        int writes = 1 + random.nextInt(MAX_ACKNOWLEDGED);
         KilledWriter.killAfter(writes, directory, engines, this::note);
       }
       for (String engine : engines) {

@@ -37,8 +37,8 @@ final class KilledWriter {
 
   private static final int ACTORS_EACH = 5;
   private static final int KEPT_EVENTS = 60;
-  private static final int PATIENCE_SECONDS = 30;
-  private static final long STARTING_MILLIS_MOST = 2_500;
+  private static final int TIMEOUT_SECONDS = 30;
+  private static final long MAX_STARTING_MILLIS = 2_500;
 
   private KilledWriter() {}
 
@@ -78,7 +78,7 @@ final class KilledWriter {
       RandomGenerator random, Path directory, List<String> engines, Consumer<String> said)
       throws IOException, InterruptedException {
     Process writer = start(command(List.of(), directory, engines));
-    if (!writer.waitFor(random.nextLong(STARTING_MILLIS_MOST), TimeUnit.MILLISECONDS)) {
+    if (!writer.waitFor(random.nextLong(MAX_STARTING_MILLIS), TimeUnit.MILLISECONDS)) {
       writer.toHandle().destroyForcibly();
     }
     read(writer, Integer.MAX_VALUE, said);
@@ -94,8 +94,7 @@ final class KilledWriter {
       throws IOException {
     Process writer = start(command(before, directory, List.of(engine)));
     AtomicBoolean late = new AtomicBoolean();
-    CompletableFuture<Process> ended =
-        writer.onExit().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    CompletableFuture<Process> ended = writer.onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     CompletableFuture<?> killed =
         ended.exceptionally(
             timeout -> {

@@ -24,7 +24,7 @@ import scala.concurrent.duration.Duration;
  */
 public final class Workload implements Runnable {
   private static final int IDS = 5;
-  private static final int OUTSTANDING_MOST = 12;
+  private static final int MAX_OUTSTANDING = 12;
   private static final int WRITE_BUFFER_BYTES = 64 << 10;
 
   private final ActorSystem serializers;
@@ -107,7 +107,7 @@ public final class Workload implements Runnable {
       } catch (RejectedException e) {
         throw new IllegalStateException(e);
       }
-      while (outstanding.size() > random.nextInt(OUTSTANDING_MOST)) {
+      while (outstanding.size() > random.nextInt(MAX_OUTSTANDING)) {
         await(outstanding.remove());
       }
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class DurableStateContract {
-  private static final long PATIENCE_SECONDS = 20;
+  private static final long TIMEOUT_SECONDS = 20;
 
   protected Path directory;
 
@@ -81,7 +81,7 @@ public abstract class DurableStateContract {
   /** Waits; throws what the stage failed with. */
   protected static <T> T get(CompletionStage<T> stage) throws Exception {
     try {
-      return stage.toCompletableFuture().get(PATIENCE_SECONDS, SECONDS);
+      return stage.toCompletableFuture().get(TIMEOUT_SECONDS, SECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof Exception cause ? cause : e;
     }
@@ -95,7 +95,7 @@ public abstract class DurableStateContract {
 
   protected static void requireRefused(CompletionStage<?> change) {
     assertThatExceptionOfType(ExecutionException.class)
-        .isThrownBy(() -> change.toCompletableFuture().get(PATIENCE_SECONDS, SECONDS))
+        .isThrownBy(() -> change.toCompletableFuture().get(TIMEOUT_SECONDS, SECONDS))
         .havingCause()
         .isNotInstanceOf(TimeoutException.class);
   }
@@ -179,7 +179,7 @@ public abstract class DurableStateContract {
             change
                 .handle((done, failure) -> failure == null ? 1 : 0)
                 .toCompletableFuture()
-                .get(PATIENCE_SECONDS, SECONDS);
+                .get(TIMEOUT_SECONDS, SECONDS);
       }
       assertThat(won).isEqualTo(1);
     }

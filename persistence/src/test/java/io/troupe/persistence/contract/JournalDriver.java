@@ -21,7 +21,7 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** Speaks Pekko's journal protocol with the journal, as a persistent actor would. */
 public final class JournalDriver implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final ActorSystem system;
   private final ActorRef journal;
@@ -101,7 +101,7 @@ public final class JournalDriver implements AutoCloseable {
     }
     List<Object> answers = new ArrayList<>();
     for (int i = 0; i < events + 1; i++) {
-      answers.add(probe.expectMsgAnyClassOf(PATIENCE, Object.class));
+      answers.add(probe.expectMsgAnyClassOf(TIMEOUT, Object.class));
     }
     return new Answers(answers);
   }
@@ -110,7 +110,7 @@ public final class JournalDriver implements AutoCloseable {
   public Object delete(String id, long to) {
     TestKit probe = new TestKit(system);
     journal.tell(new JournalProtocol.DeleteMessagesTo(id, to, probe.getRef()), probe.getRef());
-    return probe.expectMsgAnyClassOf(PATIENCE, Object.class);
+    return probe.expectMsgAnyClassOf(TIMEOUT, Object.class);
   }
 
   /**
@@ -147,7 +147,7 @@ public final class JournalDriver implements AutoCloseable {
         new JournalProtocol.ReplayMessages(from, to, max, id, probe.getRef()), probe.getRef());
     List<PersistentRepr> events = new ArrayList<>();
     while (true) {
-      Object answer = probe.expectMsgAnyClassOf(PATIENCE, Object.class);
+      Object answer = probe.expectMsgAnyClassOf(TIMEOUT, Object.class);
       if (answer instanceof JournalProtocol.ReplayedMessage replayed) {
         events.add(replayed.persistent());
       } else {

@@ -35,7 +35,7 @@ import scala.jdk.javaapi.OptionConverters;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class SnapshotStoreContract {
   protected static final SnapshotSelectionCriteria LATEST = SnapshotSelectionCriteria.latest();
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   protected Path directory;
 
@@ -87,7 +87,7 @@ public abstract class SnapshotStoreContract {
   protected final Object ask(Object request) {
     TestKit probe = new TestKit(system);
     store.tell(request, probe.getRef());
-    return probe.expectMsgAnyClassOf(PATIENCE, Object.class);
+    return probe.expectMsgAnyClassOf(TIMEOUT, Object.class);
   }
 
   protected final SnapshotMetadata save(String id, long sequenceNr, Object state) {

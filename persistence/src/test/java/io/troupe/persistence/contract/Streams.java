@@ -15,7 +15,7 @@ import org.apache.pekko.stream.javadsl.Source;
 
 /** What queries give, in the hands of a test. */
 public final class Streams {
-  private static final long PATIENCE_SECONDS = 20;
+  private static final long TIMEOUT_SECONDS = 20;
 
   private Streams() {}
 
@@ -27,7 +27,7 @@ public final class Streams {
   /** Waits; throws what the stage failed with. */
   public static <T> T get(CompletionStage<T> stage) {
     try {
-      return stage.toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return stage.toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
         throw cause;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stock Cluster Sharding, whose own records of what is to be started are on the journal too. */
 class RememberedEntitiesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final EntityTypeKey<String> KEY = EntityTypeKey.create(String.class, "Word");
 
   @TempDir Path directory;
@@ -109,7 +109,7 @@ class RememberedEntitiesTest {
   }
 
   private static List<String> receive(TestProbe<String> observed, int messages) {
-    return observed.receiveSeveralMessages(messages, PATIENCE);
+    return observed.receiveSeveralMessages(messages, TIMEOUT);
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeSnapshotTest {
   private static final int MEBIBYTES = Integer.getInteger("troupe.snapshot.mebibytes", 64);
   private static final int PEKKO_MEBIBYTES = 24;
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   @TempDir Path directory;
 
@@ -52,7 +52,7 @@ class LargeSnapshotTest {
             .start();
     try {
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(output).endsWith("saved and loaded " + (MEBIBYTES << 20) + " bytes\n");
     } finally {
       process.destroyForcibly();
@@ -86,7 +86,7 @@ class LargeSnapshotTest {
       store.tell(
           new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata("large", 1, 0), state),
           probe.getRef());
-      probe.expectMsgClass(PATIENCE, SaveSnapshotSuccess.class);
+      probe.expectMsgClass(TIMEOUT, SaveSnapshotSuccess.class);
     }
 
     private static int load(ActorSystem system, ActorRef store) {
@@ -98,7 +98,7 @@ class LargeSnapshotTest {
       byte[] state =
           (byte[])
               probe
-                  .expectMsgClass(PATIENCE, SnapshotProtocol.LoadSnapshotResult.class)
+                  .expectMsgClass(TIMEOUT, SnapshotProtocol.LoadSnapshotResult.class)
                   .snapshot()
                   .get()
                   .snapshot();

@@ -42,7 +42,7 @@ public final class Joining {
    * ballot of this kind is above an earlier one, and above what proposers have made of that, also
    * if nobody who is asked knows of it.
    */
-  private static final int NUMBERS_OF_A_LIFE_BITS = 20;
+  private static final int QUESTION_NUMBER_BITS = 20;
 
   private final NodeId self;
   private final QuorumSystem quorums;
@@ -69,7 +69,7 @@ public final class Joining {
     this.self = self;
     this.quorums = quorums;
     this.life = life;
-    this.question = life << NUMBERS_OF_A_LIFE_BITS;
+    this.question = life << QUESTION_NUMBER_BITS;
     this.outdated = question;
     this.standing = remembered.log() > 0 ? remembered : Standing.outside(2 * life);
     if (isOfOthers(remembered)) {
@@ -195,7 +195,7 @@ public final class Joining {
     } else if (quorums.isPhase2Lost(voters.keySet())) {
       standing = Standing.outside(standing.log() | 1);
       Ballot highest = voters.values().stream().reduce(Ballot.NONE, Ballot::max);
-      long round = Math.max(highest.round() + LEAP, life << NUMBERS_OF_A_LIFE_BITS);
+      long round = Math.max(highest.round() + LEAP, life << QUESTION_NUMBER_BITS);
       ballot = new Ballot(round, self, standing.log());
       asksAgain = true;
     }

@@ -23,13 +23,13 @@ final class ActorOperator {
   private static final long BETWEEN_TRIES_NANOS = Duration.ofMillis(200).toNanos();
 
   /** Longer than a request may take; a node that has crashed never answers. */
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The group has moved away from a node whose disk was lost: nobody misses it. */
   private static final String NO_VOTER = "only another voter can be renewed";
 
   /** With fewer, one lost disk could be a majority. */
-  private static final int FEWEST_VOTERS = 3;
+  private static final int MIN_VOTERS = 3;
 
   private final ActorSimulation world;
   private final RandomGenerator random;
@@ -84,7 +84,7 @@ final class ActorOperator {
         ask("renew " + any, group -> group.renewMember(any), refusal -> {}, () -> {});
       } else if (lost.isEmpty()) {
         List<NodeId> voters = new ArrayList<>(world.nodes());
-        for (int left = random.nextInt(voters.size() - FEWEST_VOTERS + 1); left > 0; left--) {
+        for (int left = random.nextInt(voters.size() - MIN_VOTERS + 1); left > 0; left--) {
           voters.remove(random.nextInt(voters.size()));
         }
         ask("move to " + voters, group -> group.changeMembers(voters), refusal -> {}, () -> {});
@@ -147,6 +147,6 @@ final class ActorOperator {
               }
               end.run();
             });
-    world.time().after(PATIENCE_NANOS, end);
+    world.time().after(TIMEOUT_NANOS, end);
   }
 }

@@ -19,7 +19,7 @@ final class EntityClients {
 
   private static final int BURST = 6;
   private static final long BURST_NANOS = Duration.ofMillis(10).toNanos();
-  private static final long MOST_BETWEEN_BURSTS_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long MAX_BETWEEN_BURSTS_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final EntitySimulation world;
   private final RandomGenerator random;
@@ -68,7 +68,7 @@ final class EntityClients {
           .after(BURST_NANOS / 3, () -> world.all().forEach(node -> handOver(node, entity)));
       world
           .time()
-          .after(random.nextLong(MOST_BETWEEN_BURSTS_NANOS), () -> keepMeetingHandOvers(endNanos));
+          .after(random.nextLong(MAX_BETWEEN_BURSTS_NANOS), () -> keepMeetingHandOvers(endNanos));
     }
   }
 

@@ -23,7 +23,7 @@ final class RegisterEntity extends EventSourcedBehavior<String, Long, Long> {
   private static final int EVENTS_PER_SNAPSHOT = 7;
 
   /** After so many requests it leaves the memory, and comes back with the next one. */
-  private static final int REQUESTS_PER_LIFE = 40;
+  private static final int REQUESTS_BEFORE_STOP = 40;
 
   /** The surroundings of an entity on its node. */
   interface Place {
@@ -59,7 +59,7 @@ final class RegisterEntity extends EventSourcedBehavior<String, Long, Long> {
   public CommandHandler<String, Long, Long> commandHandler() {
     return (before, request) -> {
       place.begins(request, before);
-      if (++requests == REQUESTS_PER_LIFE) {
+      if (++requests == REQUESTS_BEFORE_STOP) {
         entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
       }
       String[] parts = request.split("/", -1);

@@ -50,7 +50,7 @@ public final class Stage implements AutoCloseable {
   private static final Duration ACQUAINTANCE = Duration.ofSeconds(1);
 
   /** The longest real time of a play: one that does not end is a mistake of ours. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final RunQueue turns = new RunQueue();
   private final VirtualTime time = new VirtualTime();
@@ -64,7 +64,7 @@ public final class Stage implements AutoCloseable {
   private final Network network;
   private final SplittableRandom chance;
   private final Path directory;
-  private final long givenUpNanos = System.nanoTime() + PATIENCE.toNanos();
+  private final long givenUpNanos = System.nanoTime() + TIMEOUT.toNanos();
   private long startedNanos;
 
   /**
@@ -143,7 +143,7 @@ public final class Stage implements AutoCloseable {
     turns.runAll();
     while (!done.getAsBoolean()) {
       if (System.nanoTime() - givenUpNanos > 0) {
-        throw new IllegalStateException("no end within " + PATIENCE.toSeconds() + " s");
+        throw new IllegalStateException("no end within " + TIMEOUT.toSeconds() + " s");
       } else if (!time.runNext(end)) {
         return false;
       }

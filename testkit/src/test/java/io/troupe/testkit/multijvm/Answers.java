@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /** Asks a {@link ChildMain} how often it has been started. */
 final class Answers {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private Answers() {}
 
   /** Waits until it answers. */
   static int await(int port) {
-    return Waiting.until("an answer on port " + port, PATIENCE, () -> ask(port, PATIENCE));
+    return Waiting.until("an answer on port " + port, TIMEOUT, () -> ask(port, TIMEOUT));
   }
 
   /** Empty if there is nobody, or no answer within that time. */

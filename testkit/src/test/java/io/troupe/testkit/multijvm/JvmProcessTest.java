@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Real JVMs that are started, stopped, paused and killed. */
 @Timeout(120)
 class JvmProcessTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration MOMENT = Duration.ofMillis(200);
   private static final int SIGTERM_EXIT = 143;
 
@@ -63,7 +63,7 @@ class JvmProcessTest {
 
   @Test
   void asked_to_stop_it_ends_in_order() {
-    assertThat(child.stop(PATIENCE)).isEqualTo(SIGTERM_EXIT);
+    assertThat(child.stop(TIMEOUT)).isEqualTo(SIGTERM_EXIT);
 
     assertThat(child.logTail()).contains("stopped in order");
     assertThat(child.isAlive()).isFalse();
@@ -97,13 +97,13 @@ class JvmProcessTest {
   void paused_it_can_be_asked_to_stop() {
     child.pause();
 
-    assertThat(child.stop(PATIENCE)).isEqualTo(SIGTERM_EXIT);
+    assertThat(child.stop(TIMEOUT)).isEqualTo(SIGTERM_EXIT);
   }
 
   @Test
   void one_that_ended_by_itself_is_reported_with_the_end_of_its_log() {
     ProcessHandle.of(child.pid()).orElseThrow().destroy();
-    Waiting.until("the end", PATIENCE, () -> Optional.of(0).filter(zero -> !child.isAlive()));
+    Waiting.until("the end", TIMEOUT, () -> Optional.of(0).filter(zero -> !child.isAlive()));
 
     assertThatThrownBy(child::kill)
         .isInstanceOf(TrialFailure.class)
@@ -130,14 +130,14 @@ class JvmProcessTest {
             .withArguments(theirs.toString(), String.valueOf(paused));
     try (JvmGroup parents = JvmGroup.of(List.of(spec))) {
       parents.startAll();
-      long grandchild = Waiting.until("a grandchild", PATIENCE, () -> pidIn(theirs.resolve("pid")));
+      long grandchild = Waiting.until("a grandchild", TIMEOUT, () -> pidIn(theirs.resolve("pid")));
       assertThat(isGone(grandchild)).isFalse();
 
       parents.killAll();
 
       Waiting.until(
           "the grandchild dies",
-          PATIENCE,
+          TIMEOUT,
           () -> Optional.of(grandchild).filter(JvmProcessTest::isGone));
     }
   }

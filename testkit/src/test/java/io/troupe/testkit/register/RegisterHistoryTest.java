@@ -45,7 +45,7 @@ class RegisterHistoryTest {
   private static final long SEED = Long.getLong("troupe.seed", 20_261_125);
   private static final int CLIENTS = 6;
   private static final int OPERATIONS = 60;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -70,14 +70,14 @@ class RegisterHistoryTest {
             work(registers.get(client % 3), client, new Random(SEED + client), operations)
                 .toCompletableFuture();
       }
-      CompletableFuture.allOf(clients[2], clients[5]).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      CompletableFuture.allOf(clients[2], clients[5]).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       stop(nodes.get(2));
       nodes.set(2, start(2));
       ReplicatedRegister<String> back = register(nodes.get(2));
       CompletableFuture<?> again =
           work(back, 6, new Random(SEED + 6), OPERATIONS).toCompletableFuture();
-      CompletableFuture.allOf(clients).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-      again.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      CompletableFuture.allOf(clients).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      again.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } finally {
       for (ActorSystem<Void> node : nodes) {
         stop(node);
@@ -184,6 +184,6 @@ class RegisterHistoryTest {
 
   private static void stop(ActorSystem<Void> node) throws Exception {
     node.terminate();
-    node.getWhenTerminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    node.getWhenTerminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 }

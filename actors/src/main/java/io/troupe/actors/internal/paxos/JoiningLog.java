@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 final class JoiningLog {
   private static final Logger LOG = LoggerFactory.getLogger(JoiningLog.class);
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long WARN_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final RoleContext context;
   private final boolean wasMember;
@@ -42,7 +42,7 @@ final class JoiningLog {
           context.self());
     } else if (!isOver
         && !isImpatient
-        && context.surroundings().nanoTime() - startedNanos >= PATIENCE_NANOS) {
+        && context.surroundings().nanoTime() - startedNanos >= WARN_AFTER_NANOS) {
       isImpatient = true;
       LOG.warn(
           "{}: the acceptor on node {} does not vote yet: {}",
