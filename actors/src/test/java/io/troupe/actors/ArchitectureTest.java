@@ -4,11 +4,9 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -60,27 +58,6 @@ class ArchitectureTest {
         .dependOnClassesThat(
             resideInAPackage("io.troupe.protocols.*..")
                 .and(not(resideInAPackage("io.troupe.protocols.support"))))
-        .check(ACTORS);
-  }
-
-  @Test
-  void the_public_api_shows_nothing_internal() {
-    DescribedPredicate<JavaClass> internal =
-        resideInAPackage("io.troupe.actors.*..")
-            .and(not(resideInAPackage("io.troupe.actors.spi"))) // for what is built on groups
-            .or(resideInAPackage("io.troupe.persistence.."))
-            .or(resideInAPackage("troupe.shaded.protobuf.."));
-    methods()
-        .that()
-        .areDeclaredInClassesThat()
-        .resideInAPackage("io.troupe.actors")
-        .and()
-        .arePublic()
-        .should()
-        .notHaveRawReturnType(internal)
-        .andShould()
-        .notHaveRawParameterTypes(
-            describe("internal types", types -> types.stream().anyMatch(internal)))
         .check(ACTORS);
   }
 

@@ -16,21 +16,21 @@ import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.common.TroupeDispatcher;
-import io.troupe.actors.internal.paxos.AcceptorActor;
-import io.troupe.actors.internal.paxos.LearnerActor;
 import io.troupe.actors.internal.paxos.PaxosSettings;
-import io.troupe.actors.internal.paxos.ProposerActor;
 import io.troupe.actors.internal.paxos.QuorumChoice;
-import io.troupe.actors.internal.paxos.RegisterAcceptorActor;
-import io.troupe.actors.internal.paxos.RegisterHandle;
-import io.troupe.actors.internal.paxos.RegisterProposerActor;
-import io.troupe.actors.internal.paxos.RegisterSetup;
 import io.troupe.actors.internal.paxos.RoleContext;
 import io.troupe.actors.internal.paxos.RoleJournal;
 import io.troupe.actors.internal.paxos.RoleMail;
-import io.troupe.actors.internal.paxos.RolePart;
-import io.troupe.actors.internal.paxos.SynodHandle;
-import io.troupe.actors.internal.paxos.SynodSetup;
+import io.troupe.actors.internal.paxos.SupervisedRole;
+import io.troupe.actors.internal.paxos.register.RegisterAcceptorActor;
+import io.troupe.actors.internal.paxos.register.RegisterHandle;
+import io.troupe.actors.internal.paxos.register.RegisterProposerActor;
+import io.troupe.actors.internal.paxos.register.RegisterSetup;
+import io.troupe.actors.internal.paxos.synod.AcceptorActor;
+import io.troupe.actors.internal.paxos.synod.LearnerActor;
+import io.troupe.actors.internal.paxos.synod.ProposerActor;
+import io.troupe.actors.internal.paxos.synod.SynodHandle;
+import io.troupe.actors.internal.paxos.synod.SynodSetup;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Surroundings;
@@ -161,7 +161,7 @@ final class PaxosStart {
         String persistenceId = id.persistenceId(role.toString(), self);
         Props actor = props.apply(new RoleJournal(persistenceId, plugin));
         parts.add(
-            new RolePart(
+            new SupervisedRole(
                 role,
                 callers,
                 (keeper, name) -> Adapter.toTyped(Adapter.actorOf(keeper, actor, name))));
@@ -170,7 +170,7 @@ final class PaxosStart {
 
     private void typed(PaxosRole role, Behavior<Object> actor) {
       parts.add(
-          new RolePart(
+          new SupervisedRole(
               role,
               callers,
               (keeper, name) -> keeper.spawn(actor, name, TroupeDispatcher.SELECTOR)));

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
  * Tells people when an acceptor does not vote for long after its start, and when it had lost its
  * disk.
  */
-final class JoiningLog {
+public final class JoiningLog {
   private static final Logger LOG = LoggerFactory.getLogger(JoiningLog.class);
   private static final long WARN_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -22,14 +22,14 @@ final class JoiningLog {
   /**
    * @param wasMember whether the acceptor is a member by its own memory
    */
-  JoiningLog(RoleContext context, boolean wasMember) {
+  public JoiningLog(RoleContext context, boolean wasMember) {
     this.context = context;
     this.wasMember = wasMember;
     this.startedNanos = context.surroundings().nanoTime();
   }
 
   /** Looks at an acceptor. To be called from time to time until it votes, and once after. */
-  void look(Joining joining) {
+  public void look(Joining joining) {
     if (isOver) {
       return;
     }

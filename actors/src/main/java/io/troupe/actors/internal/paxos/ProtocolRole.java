@@ -12,15 +12,15 @@ import org.slf4j.LoggerFactory;
  * @param <I> the inputs
  * @param <O> the outputs
  */
-abstract class ProtocolRole<I, O> implements Role {
+public abstract class ProtocolRole<I, O> implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(ProtocolRole.class);
 
-  final RoleContext context;
-  final PaxosRole role;
+  protected final RoleContext context;
+  protected final PaxosRole role;
   private final Class<I> inputs;
   private final Shell<?> shell;
 
-  ProtocolRole(RoleContext context, PaxosRole role, Class<I> inputs, Shell<?> shell) {
+  protected ProtocolRole(RoleContext context, PaxosRole role, Class<I> inputs, Shell<?> shell) {
     this.context = context;
     this.role = role;
     this.inputs = inputs;
@@ -28,24 +28,24 @@ abstract class ProtocolRole<I, O> implements Role {
   }
 
   /** Gives the protocol an input. */
-  abstract List<O> on(I input, long nowNanos);
+  protected abstract List<O> on(I input, long nowNanos);
 
   /** Returns by when the next tick is due. */
-  abstract long wakeAtNanos();
+  protected abstract long wakeAtNanos();
 
   /** Carries out what came of {@code input}, in this order. */
-  abstract void carryOut(I input, List<O> outputs);
+  protected abstract void carryOut(I input, List<O> outputs);
 
-  final void step(I input) {
+  protected final void step(I input) {
     carryOut(input, on(input, now()));
     wakeUp();
   }
 
-  final long now() {
+  protected final long now() {
     return context.surroundings().nanoTime();
   }
 
-  final void wakeUp() {
+  protected final void wakeUp() {
     shell.wakeAt(wakeAtNanos());
   }
 

@@ -3,8 +3,11 @@ package io.troupe.actors.internal.paxos;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** A role in one life, as the actor sees it that it lives in. Its methods never overlap. */
-interface Role {
+/** A running role of Paxos, as its actor drives it. Calls never overlap. */
+public interface Role {
+  /** Writes that the journal has not confirmed, before an acceptor drops messages. */
+  int MAX_WRITES_IN_FLIGHT = 1024;
+
   /** Takes a message to the role. */
   void receive(Object message);
 

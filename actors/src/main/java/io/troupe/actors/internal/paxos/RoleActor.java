@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the memory
  * @param <E> the events that it is the fold of
  */
-final class RoleActor<M, E> {
+public final class RoleActor<M, E> {
   /** Events that may lie in the journal before one that includes them. */
   private static final int KEPT_EVENTS = 100;
 
@@ -59,7 +59,7 @@ final class RoleActor<M, E> {
     this.context = context;
   }
 
-  static <M, E> Props props(Plan<M, E> plan, RoleJournal journal, RoleContext context) {
+  public static <M, E> Props props(Plan<M, E> plan, RoleJournal journal, RoleContext context) {
     RoleActor<M, E> actor = new RoleActor<>(plan, journal, context);
     return Props.create(JournallingActor.class, () -> actor.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
@@ -145,7 +145,8 @@ final class RoleActor<M, E> {
       if (nanos < wakeAtNanos) {
         wakeAtNanos = nanos;
         timers()
-            .startSingleTimer(Tick.TICK, Tick.TICK, Waking.after(context.surroundings(), nanos));
+            .startSingleTimer(
+                Tick.TICK, Tick.TICK, TimerDelay.after(context.surroundings(), nanos));
       }
     }
 
@@ -181,7 +182,7 @@ final class RoleActor<M, E> {
     @Override
     protected void fail(String what, Throwable cause, boolean isFinal) {
       context
-          .keeper()
+          .supervisor()
           .tell(new SupervisorCommand.Failed(Adapter.toTyped(getSelf()), what, cause, isFinal));
     }
 

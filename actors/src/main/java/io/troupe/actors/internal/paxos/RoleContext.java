@@ -8,19 +8,19 @@ import io.troupe.protocols.paxos.Standing;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The parts that all roles of one node in one synod, or in registers of one name, share.
+ * The values that all roles of one node in one synod, or in registers of one name, share.
  *
  * @param id of the synod or the registers
- * @param keeper is told when a role cannot go on
+ * @param supervisor is told when a role cannot go on
  */
 public record RoleContext(
     GroupId id,
     NodeId self,
     Surroundings surroundings,
     RoleMail mail,
-    ActorRef<SupervisorCommand> keeper) {
-  /** Returns a number for the life of an acceptor, larger than that of any earlier one. */
-  long newLife(Standing remembered) {
+    ActorRef<SupervisorCommand> supervisor) {
+  /** Returns a number for this start of an acceptor, larger than that of any earlier one. */
+  public long newIncarnation(Standing remembered) {
     return Math.max(remembered.log() / 2 + 1, surroundings.currentTimeMillis());
   }
 }

@@ -29,16 +29,16 @@ public final class RoleMail implements Recipient {
   }
 
   /** Delivers messages for {@code role} to {@code actor} from now on. */
-  void open(PaxosRole role, ActorRef<Object> actor) {
+  public void open(PaxosRole role, ActorRef<Object> actor) {
     roles.put(role, actor);
   }
 
   /** Drops messages for {@code role} from now on. */
-  void close(PaxosRole role) {
+  public void close(PaxosRole role) {
     roles.remove(role);
   }
 
-  void send(NodeId to, Item item) {
+  public void send(NodeId to, Item item) {
     if (to.equals(self)) {
       receive(self, item);
     } else {

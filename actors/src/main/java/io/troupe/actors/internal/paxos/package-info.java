@@ -1,8 +1,6 @@
 /**
- * The roles of Paxos as actors (internal): thin shells around {@link io.troupe.protocols.paxos}.
- * Start at {@link io.troupe.actors.internal.paxos.ProposerActor}, {@link
- * io.troupe.actors.internal.paxos.AcceptorActor} and {@link
- * io.troupe.actors.internal.paxos.LearnerActor}.
+ * Runs the roles of {@link io.troupe.protocols.paxos} as actors. This package has the code that the
+ * roles in {@code synod} and {@code register} share.
  *
  * <p>A role with a memory is event-sourced through Pekko Persistence: {@link
  * io.troupe.actors.internal.paxos.RoleActor} reads the memory back, and what the role says leaves

@@ -56,7 +56,7 @@ class QuorumChoiceTest {
         "members = node-1 | troupe.registers.seats.members = [node-1, node-2, node-3]",
         "members = [a, a] | troupe.registers.seats.members: duplicate voter",
         "members = [a, ^b c^] | troupe.registers.seats.members: node-id",
-        "members = [a, b], quorums = most | there is no \"most\"; write majority",
+        "members = [a, b], quorums = most | unknown kind of quorums \"most\"; write majority",
         "members = [a, b], quorums { columns = 2 } | the keys [columns] describe no kind",
         "members = [a, b, c], quorums { phase-1 = 1, phase-2 = 2 } | together they must be more",
         "members = [a, b, c], quorums { weights { a = 1, b = 1 } } | name the same nodes",

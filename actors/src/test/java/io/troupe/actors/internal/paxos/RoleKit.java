@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** One ActorSystem for roles by themselves, with a journal in memory and one that is broken. */
-final class RoleKit implements AutoCloseable {
+public final class RoleKit implements AutoCloseable {
   private static final String INMEM = "pekko.persistence.journal.inmem";
 
   private final ActorTestKit kit =
@@ -24,29 +24,29 @@ final class RoleKit implements AutoCloseable {
                   """)
               .withFallback(ConfigFactory.load()));
 
-  ActorTestKit kit() {
+  public ActorTestKit kit() {
     return kit;
   }
 
   /** A journal in memory, where each name has one. */
-  static RoleJournal journal(String persistenceId) {
+  public static RoleJournal journal(String persistenceId) {
     return new RoleJournal(persistenceId, new JournalPlugin(INMEM, ConfigFactory.empty()));
   }
 
   /** A journal that can write nothing. */
-  static RoleJournal brokenJournal(String persistenceId) {
+  public static RoleJournal brokenJournal(String persistenceId) {
     return new RoleJournal(persistenceId, new JournalPlugin("broken", ConfigFactory.empty()));
   }
 
   /** Starts a role. What it is told is kept until it has read its journal back. */
-  ActorRef<Object> start(Props props) {
+  public ActorRef<Object> start(Props props) {
     return Adapter.toTyped(
         ((ExtendedActorSystem) Adapter.toClassic(kit.system()))
             .systemActorOf(props, UUID.randomUUID().toString()));
   }
 
   /** Ends a life, and begins the next. */
-  ActorRef<Object> restart(ActorRef<Object> role, Props props) {
+  public ActorRef<Object> restart(ActorRef<Object> role, Props props) {
     Adapter.toClassic(kit.system()).stop(Adapter.toClassic(role));
     kit.createTestProbe().expectTerminated(role);
     return start(props);

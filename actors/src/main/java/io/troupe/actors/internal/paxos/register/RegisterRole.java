@@ -1,5 +1,6 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
+import io.troupe.actors.internal.paxos.ProtocolRole;
 import io.troupe.actors.internal.wire.RegisterItem;
 import io.troupe.protocols.paxos.PaxosRole;
 import io.troupe.protocols.paxos.register.RegisterInput;
@@ -23,7 +24,7 @@ abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput>
   }
 
   @Override
-  final void carryOut(RegisterInput input, List<RegisterOutput> outputs) {
+  protected final void carryOut(RegisterInput input, List<RegisterOutput> outputs) {
     context.surroundings().stepped(context.id(), context.self(), role, input, outputs);
     outputs.forEach(output -> output.accept(this));
   }

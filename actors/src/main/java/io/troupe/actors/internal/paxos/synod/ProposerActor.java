@@ -1,6 +1,8 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
 import io.troupe.actors.internal.common.Awaited;
+import io.troupe.actors.internal.paxos.RoleActor;
+import io.troupe.actors.internal.paxos.RoleJournal;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.paxos.PaxosEvent;
 import io.troupe.protocols.paxos.PaxosInput;
@@ -103,12 +105,12 @@ public final class ProposerActor extends SynodRole {
   }
 
   @Override
-  List<PaxosOutput> on(PaxosInput input, long nowNanos) {
+  protected List<PaxosOutput> on(PaxosInput input, long nowNanos) {
     return proposer.on(input, nowNanos);
   }
 
   @Override
-  long wakeAtNanos() {
+  protected long wakeAtNanos() {
     return waiting.isEmpty()
         ? proposer.wakeAtNanos()
         : Math.min(

@@ -1,5 +1,8 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
+import io.troupe.actors.internal.paxos.JoiningLog;
+import io.troupe.actors.internal.paxos.RoleActor;
+import io.troupe.actors.internal.paxos.RoleJournal;
 import io.troupe.protocols.paxos.PaxosRole;
 import io.troupe.protocols.paxos.register.RegisterAcceptor;
 import io.troupe.protocols.paxos.register.RegisterInput;
@@ -31,7 +34,7 @@ public final class RegisterAcceptorActor extends RegisterRole {
             setup.quorums(),
             setup.settings(),
             memory,
-            setup.context().newLife(memory.standing()),
+            setup.context().newIncarnation(memory.standing()),
             now());
     this.shell = shell;
     this.log = new JoiningLog(setup.context(), memory.standing().isMember());
@@ -59,18 +62,18 @@ public final class RegisterAcceptorActor extends RegisterRole {
 
   @Override
   public void receive(Object message) {
-    if (shell.writesInFlight() < AcceptorActor.MAX_WRITES_IN_FLIGHT) {
+    if (shell.writesInFlight() < MAX_WRITES_IN_FLIGHT) {
       super.receive(message);
     }
   }
 
   @Override
-  List<RegisterOutput> on(RegisterInput input, long nowNanos) {
+  protected List<RegisterOutput> on(RegisterInput input, long nowNanos) {
     return acceptor.on(input, nowNanos);
   }
 
   @Override
-  long wakeAtNanos() {
+  protected long wakeAtNanos() {
     return acceptor.wakeAtNanos();
   }
 

@@ -1,9 +1,13 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.SystemClock;
+import io.troupe.actors.internal.paxos.RoleContext;
+import io.troupe.actors.internal.paxos.RoleJournal;
+import io.troupe.actors.internal.paxos.RoleKit;
+import io.troupe.actors.internal.paxos.RoleMail;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.protocols.Bytes;
@@ -41,12 +45,16 @@ class RolesTest {
   private static final Ballot LOW = new Ballot(3, PEER, 1);
   private static final Ballot HIGH = new Ballot(5, PEER, 1);
 
-  private final TestProbe<SupervisorCommand> keeper = KIT.kit().createTestProbe();
+  private final TestProbe<SupervisorCommand> supervisor = KIT.kit().createTestProbe();
   private final TestProbe<GatewayCommand> gateway = KIT.kit().createTestProbe();
   private final SynodSetup setup =
       new SynodSetup(
           new RoleContext(
-              ID, SELF, new SystemClock(), new RoleMail(SELF, gateway.getRef()), keeper.getRef()),
+              ID,
+              SELF,
+              new SystemClock(),
+              new RoleMail(SELF, gateway.getRef()),
+              supervisor.getRef()),
           SYNOD,
           ProposerSettings.defaults(),
           Duration.ofSeconds(5).toNanos());
@@ -105,12 +113,12 @@ class RolesTest {
 
     acceptor.tell(received(new PaxosMessage.Prepare(HIGH)));
 
-    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
+    SupervisorCommand.Failed failed = supervisor.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.actor()).isEqualTo(acceptor);
     assertThat(failed.what()).contains("the journal could not write event 1 of acceptor");
     assertThat(failed.cause()).hasMessageContaining("told to");
     assertThat(failed.isFinal()).isFalse();
-    keeper.expectTerminated(acceptor);
+    supervisor.expectTerminated(acceptor);
     gateway.expectNoMessage(Duration.ofMillis(1));
   }
 
@@ -123,10 +131,10 @@ class RolesTest {
     proposer.tell(
         new ProposerActor.Propose(bytes("12A"), new Caller(caller.getRef()), System.nanoTime()));
 
-    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
+    SupervisorCommand.Failed failed = supervisor.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.what()).contains("the journal could not write event 1 of proposer");
     assertThat(caller.receiveMessage()).isEqualTo("unknown: the proposer stopped");
-    keeper.expectTerminated(proposer);
+    supervisor.expectTerminated(proposer);
     gateway.expectNoMessage(Duration.ofMillis(1));
   }
 
@@ -139,10 +147,10 @@ class RolesTest {
 
     acceptor.tell(received(new PaxosMessage.Accept(new Proposal<>(LOW, bytes("12B")))));
 
-    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
+    SupervisorCommand.Failed failed = supervisor.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.isFinal()).isTrue();
     assertThat(failed.cause()).hasMessageContaining("two values under one ballot");
-    keeper.expectTerminated(acceptor);
+    supervisor.expectTerminated(acceptor);
   }
 
   @Test

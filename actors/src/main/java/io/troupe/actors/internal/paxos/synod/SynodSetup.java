@@ -1,5 +1,6 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
+import io.troupe.actors.internal.paxos.RoleContext;
 import io.troupe.protocols.paxos.ProposerSettings;
 import io.troupe.protocols.paxos.SynodMembers;
 

@@ -1,5 +1,6 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
+import io.troupe.actors.internal.paxos.RoleContext;
 import io.troupe.protocols.paxos.register.RegisterSettings;
 import io.troupe.protocols.quorum.QuorumSystem;
 

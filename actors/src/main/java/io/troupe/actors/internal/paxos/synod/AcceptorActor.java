@@ -1,5 +1,8 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
+import io.troupe.actors.internal.paxos.JoiningLog;
+import io.troupe.actors.internal.paxos.RoleActor;
+import io.troupe.actors.internal.paxos.RoleJournal;
 import io.troupe.protocols.paxos.Acceptor;
 import io.troupe.protocols.paxos.PaxosEvent;
 import io.troupe.protocols.paxos.PaxosInput;
@@ -17,9 +20,6 @@ import org.apache.pekko.actor.Props;
  * grows without bound.
  */
 public final class AcceptorActor extends SynodRole {
-  /** Writes that the journal has not confirmed, before messages are dropped. */
-  static final int MAX_WRITES_IN_FLIGHT = 1024;
-
   private final Acceptor acceptor;
   private final Shell<PaxosEvent> shell;
   private final JoiningLog log;
@@ -32,7 +32,7 @@ public final class AcceptorActor extends SynodRole {
             setup.synod(),
             setup.settings(),
             memory,
-            setup.context().newLife(memory.standing()),
+            setup.context().newIncarnation(memory.standing()),
             now());
     this.shell = shell;
     this.log = new JoiningLog(setup.context(), memory.standing().isMember());
@@ -59,12 +59,12 @@ public final class AcceptorActor extends SynodRole {
   }
 
   @Override
-  List<PaxosOutput> on(PaxosInput input, long nowNanos) {
+  protected List<PaxosOutput> on(PaxosInput input, long nowNanos) {
     return acceptor.on(input, nowNanos);
   }
 
   @Override
-  long wakeAtNanos() {
+  protected long wakeAtNanos() {
     return acceptor.wakeAtNanos();
   }
 

@@ -1,9 +1,13 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.SystemClock;
+import io.troupe.actors.internal.paxos.RoleContext;
+import io.troupe.actors.internal.paxos.RoleJournal;
+import io.troupe.actors.internal.paxos.RoleKit;
+import io.troupe.actors.internal.paxos.RoleMail;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.RegisterItem;
 import io.troupe.protocols.Bytes;
@@ -44,7 +48,7 @@ class RegisterRolesTest {
   private static final Ballot LOW = new Ballot(3, PEER, 1);
   private static final Ballot HIGH = new Ballot(5, PEER, 1);
 
-  private final TestProbe<SupervisorCommand> keeper = KIT.kit().createTestProbe();
+  private final TestProbe<SupervisorCommand> supervisor = KIT.kit().createTestProbe();
   private final TestProbe<GatewayCommand> gateway = KIT.kit().createTestProbe();
   private final RegisterSetup setup =
       new RegisterSetup(
@@ -53,7 +57,7 @@ class RegisterRolesTest {
               SELF,
               new SystemClock(),
               new RoleMail(SELF, gateway.getRef()),
-              keeper.getRef()),
+              supervisor.getRef()),
           QuorumSystem.majority(List.of(SELF, PEER)),
           RegisterSettings.defaults());
 
@@ -83,10 +87,10 @@ class RegisterRolesTest {
 
     acceptor.tell(received(new RegisterMessage.Prepare(KEY, HIGH)));
 
-    SupervisorCommand.Failed failed = keeper.expectMessageClass(SupervisorCommand.Failed.class);
+    SupervisorCommand.Failed failed = supervisor.expectMessageClass(SupervisorCommand.Failed.class);
     assertThat(failed.actor()).isEqualTo(acceptor);
     assertThat(failed.what()).contains("the journal could not write event 1 of r-acceptor");
-    keeper.expectTerminated(acceptor);
+    supervisor.expectTerminated(acceptor);
     gateway.expectNoMessage(Duration.ofMillis(1));
   }
 

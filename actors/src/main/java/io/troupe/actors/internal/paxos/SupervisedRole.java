@@ -9,12 +9,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * A role as its keeper needs it. Callers talk to the proposer; to them, a failure of any role
+ * A role as its supervisor needs it. Callers talk to the proposer; to them, a failure of any role
  * counts.
  *
- * @param start starts the role's actor as a child of the keeper, under a name
+ * @param start starts the role's actor as a child of the supervisor, under a name
  */
-public record RolePart(
+public record SupervisedRole(
     PaxosRole role,
     Callers<Awaited, ?> callers,
     BiFunction<ActorContext<?>, String, ActorRef<Object>> start)
@@ -25,8 +25,8 @@ public record RolePart(
   }
 
   @Override
-  public ActorRef<?> start(ActorContext<?> keeper, String actorName) {
-    ActorRef<Object> started = start.apply(keeper, actorName);
+  public ActorRef<?> start(ActorContext<?> supervisor, String actorName) {
+    ActorRef<Object> started = start.apply(supervisor, actorName);
     if (role == PaxosRole.PROPOSER) {
       callers.started(started.narrow());
     }

@@ -1,5 +1,6 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
+import io.troupe.actors.internal.paxos.ProtocolRole;
 import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.protocols.paxos.PaxosEvent;
 import io.troupe.protocols.paxos.PaxosInput;
@@ -24,7 +25,7 @@ abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput>
   }
 
   @Override
-  final void carryOut(PaxosInput input, List<PaxosOutput> outputs) {
+  protected final void carryOut(PaxosInput input, List<PaxosOutput> outputs) {
     context.surroundings().stepped(context.id(), context.self(), role, input, outputs);
     outputs.forEach(output -> output.accept(this));
   }

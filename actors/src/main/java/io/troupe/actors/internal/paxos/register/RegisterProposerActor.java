@@ -1,6 +1,8 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
 import io.troupe.actors.internal.common.Awaited;
+import io.troupe.actors.internal.paxos.RoleActor;
+import io.troupe.actors.internal.paxos.RoleJournal;
 import io.troupe.protocols.paxos.PaxosRole;
 import io.troupe.protocols.paxos.register.Change;
 import io.troupe.protocols.paxos.register.ChangeOutcome;
@@ -119,12 +121,12 @@ public final class RegisterProposerActor extends RegisterRole {
   }
 
   @Override
-  List<RegisterOutput> on(RegisterInput input, long nowNanos) {
+  protected List<RegisterOutput> on(RegisterInput input, long nowNanos) {
     return proposer.on(input, nowNanos);
   }
 
   @Override
-  long wakeAtNanos() {
+  protected long wakeAtNanos() {
     return Math.min(proposer.wakeAtNanos(), tombstones.dueNanos());
   }
 }

@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
 import io.troupe.actors.Codec;
 import io.troupe.actors.Outcome;

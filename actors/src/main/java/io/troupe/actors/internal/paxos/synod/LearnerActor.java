@@ -1,6 +1,8 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
 import io.troupe.actors.internal.common.SupervisorCommand;
+import io.troupe.actors.internal.paxos.RoleContext;
+import io.troupe.actors.internal.paxos.TimerDelay;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.paxos.Learner;
 import io.troupe.protocols.paxos.PaxosEvent;
@@ -59,7 +61,7 @@ public final class LearnerActor extends SynodRole {
       RoleContext context = setup.context();
       context.mail().close(PaxosRole.LEARNER);
       context
-          .keeper()
+          .supervisor()
           .tell(
               new SupervisorCommand.Failed(
                   self, "the learner failed with an internal error", broken, true));
@@ -68,12 +70,12 @@ public final class LearnerActor extends SynodRole {
   }
 
   @Override
-  List<PaxosOutput> on(PaxosInput input, long nowNanos) {
+  protected List<PaxosOutput> on(PaxosInput input, long nowNanos) {
     return learner.on(input, nowNanos);
   }
 
   @Override
-  long wakeAtNanos() {
+  protected long wakeAtNanos() {
     return learner.wakeAtNanos();
   }
 
@@ -104,7 +106,7 @@ public final class LearnerActor extends SynodRole {
       if (nanos == Long.MAX_VALUE) {
         timers.cancel(tick);
       } else if (!timers.isTimerActive(tick)) {
-        timers.startSingleTimer(tick, tick, Waking.after(context.surroundings(), nanos));
+        timers.startSingleTimer(tick, tick, TimerDelay.after(context.surroundings(), nanos));
       }
     }
 

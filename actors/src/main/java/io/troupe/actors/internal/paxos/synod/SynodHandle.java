@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.synod;
 
 import io.troupe.actors.Decision;
 import io.troupe.actors.Outcome.Reason;

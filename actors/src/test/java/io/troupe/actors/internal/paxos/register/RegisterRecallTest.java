@@ -1,8 +1,9 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.troupe.actors.internal.paxos.Role;
 import io.troupe.actors.internal.wire.RegisterRestated;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;

@@ -1,6 +1,6 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
-import static io.troupe.actors.internal.paxos.Tombstones.REST_NANOS;
+import static io.troupe.actors.internal.paxos.register.Tombstones.REST_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;

@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.paxos;
+package io.troupe.actors.internal.paxos.register;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.register.RegisterKey;
