@@ -28,7 +28,7 @@ final class Adversary {
   private static final double WHOLE = 0.35;
 
   /** The end of a line that a process prints whose disk failed while it started. */
-  private static final String DISK_FAULT = "as a test wants it";
+  private static final String DISK_FAULT = "injected by a test";
 
   private final LocalCluster cluster;
   private final StoreReplicas replicas;
