@@ -2,8 +2,7 @@
  * Pekko's entities and their events, replicated on the application's own nodes. Start with {@link
  * io.troupe.sharding.ReplicatedSharding}, and the plugins named in {@code reference.conf}.
  *
- * <p>All other packages are internal: {@code entity} runs entities, {@code plugin} serves Pekko
- * Persistence, {@code store} keeps shards, {@code ring} says who has which.
+ * <p>Operators use {@link io.troupe.sharding.ShardingAdmin}.
  */
 @NullMarked
 package io.troupe.sharding;

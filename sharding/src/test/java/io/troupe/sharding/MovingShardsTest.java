@@ -84,7 +84,7 @@ class MovingShardsTest {
       deposit(nodes, fourth);
 
       NodeId leaving = idOf(nodes, 0);
-      get(get(StoreNode.get(nodes.system(1)).ring()).drain(leaving));
+      Nodes.done(ShardingAdmin.get(nodes.system(1)).drain(leaving));
       awaitShards(nodes, fourth, all -> heldBy(leaving, all) == 0);
       deposit(nodes, 0);
       nodes.stop(0);
@@ -173,7 +173,7 @@ class MovingShardsTest {
       }
       for (int node = 0; node < 3; node++) {
         NodeId leaving = idOf(nodes, node);
-        get(get(StoreNode.get(nodes.system(3)).ring()).drain(leaving));
+        Nodes.done(ShardingAdmin.get(nodes.system(3)).drain(leaving));
         awaitShards(nodes, 3, all -> heldBy(leaving, all) == 0);
       }
       for (int node = 0; node < 3; node++) {

@@ -98,7 +98,7 @@ class NeighboursTest {
 
         StoreNode store = StoreNode.get(nodes.system(0));
         NodeId leaving = StoreNode.get(nodes.system(2)).self();
-        get(store.ring().thenCompose(ring -> ring.drain(leaving)));
+        Nodes.done(ShardingAdmin.get(nodes.system(0)).drain(leaving));
         Waiting.until(
             "no shard on the drained node",
             Nodes.PATIENCE,

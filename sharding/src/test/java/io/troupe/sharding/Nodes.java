@@ -148,6 +148,15 @@ final class Nodes implements AutoCloseable {
     }
   }
 
+  /** Waits for a change, which must be done. */
+  static <T> T done(CompletionStage<AdminResult<T>> change) {
+    AdminResult<T> result = change.toCompletableFuture().join();
+    if (result instanceof AdminResult.Done<T> done) {
+      return done.value();
+    }
+    throw new AssertionError(result);
+  }
+
   /** Returns an account as a node reaches it. */
   EntityRef<Account.Command> account(int node, String id) {
     return ReplicatedSharding.get(system(node)).entityRefFor(Account.TYPE, id);

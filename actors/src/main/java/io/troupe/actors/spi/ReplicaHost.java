@@ -107,6 +107,15 @@ public interface ReplicaHost {
   CompletionStage<Done> addReplica(GroupId group, GroupOptions options, List<NodeId> members);
 
   /**
+   * Stops this node's replica of a group, keeps what it has stored, and {@linkplain #call calls}
+   * {@code members} from now on. {@link #addReplica} starts it again. {@link #deleteReplica} now
+   * deletes it even if this node is a member, which is like the loss of its disk.
+   *
+   * @return completes when the replica has stopped
+   */
+  CompletionStage<Done> stopReplica(GroupId group, GroupOptions options, List<NodeId> members);
+
+  /**
    * Deletes this node's replica of a group, if there is one, with all that it has stored, and
    * {@linkplain #call calls} {@code members} from now on. The group's handle stays valid.
    *

@@ -7,7 +7,7 @@ import io.troupe.app.kv.KvCommand;
 import io.troupe.app.kv.KvQuery;
 import io.troupe.app.kv.KvReply;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ShardingAdmin;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +55,7 @@ public final class ApiServer {
             new NodeResource(group, members),
             new AccountResource(bank),
             new GroupResource(troupe::groups, node -> isMet(troupe, node)),
-            new ShardResource(troupe, StoreNode.get(system)));
+            new ShardResource(ShardingAdmin.get(system)));
     AtomicBoolean isStopping = new AtomicBoolean();
     CoordinatedShutdown.get(system)
         .addTask(

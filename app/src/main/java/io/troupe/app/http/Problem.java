@@ -84,11 +84,14 @@ record Problem(
     if (cause instanceof MembersChangeException.Refused refused) {
       return new Problem(409, refusedTitle, String.valueOf(refused.getMessage())).toResponse();
     } else if (cause instanceof MembersChangeException unknown) {
-      String advice = "The change may have happened, now or later, or not: look at the status.";
-      return new Problem(504, "Outcome unknown", advice + " (" + unknown.getMessage() + ")")
-          .toResponse();
+      return changeUnknown(String.valueOf(unknown.getMessage()));
     }
     throw new CompletionException(cause);
+  }
+
+  static HttpResponse changeUnknown(String why) {
+    String advice = "The change may have happened, now or later, or not: look at the status.";
+    return new Problem(504, "Outcome unknown", advice + " (" + why + ")").toResponse();
   }
 
   /** The replica here is stopped, or still reads its log. */

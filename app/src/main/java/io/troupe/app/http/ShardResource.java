@@ -1,53 +1,42 @@
 package io.troupe.app.http;
 
-import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ring.Placement;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /shards}: which nodes hold them, and which shall. */
 final class ShardResource {
-  private final Troupe troupe;
-  private final StoreNode store;
+  private final ShardingAdmin admin;
 
-  ShardResource(Troupe troupe, StoreNode store) {
-    this.troupe = troupe;
-    this.store = store;
+  ShardResource(ShardingAdmin admin) {
+    this.admin = admin;
   }
 
   /** 200 once the cluster is founded. */
   CompletionStage<HttpResponse> status() {
-    return store
-        .shards()
-        .thenApply(
-            shards ->
-                Json.ok(
-                    ShardsView.of(
-                        store.placement().orElseThrow(),
-                        shards.all(),
-                        troupe,
-                        store.health().orElseThrow())));
+    return admin.status().thenApply(status -> Json.ok(ShardsView.of(status.placement(), status)));
   }
 
   /** Has a node give up its shards. 200 when that is decided, 409 if refused, 504 if unknown. */
   CompletionStage<HttpResponse> drain(String node) {
-    return answer(store.ring().thenCompose(ring -> ring.drain(new NodeId(node))));
+    return admin.drain(new NodeId(node)).thenCompose(this::answer);
   }
 
   /** Lets a node take shards again. 200 when that is decided, 409 if refused, 504 if unknown. */
   CompletionStage<HttpResponse> admit(String node) {
-    return answer(store.ring().thenCompose(ring -> ring.admit(new NodeId(node))));
+    return admin.admit(new NodeId(node)).thenCompose(this::answer);
   }
 
-  private CompletionStage<HttpResponse> answer(CompletionStage<Placement> change) {
-    return change
-        .thenCombine(
-            store.shards(),
-            (placement, shards) ->
-                Json.ok(
-                    ShardsView.of(placement, shards.all(), troupe, store.health().orElseThrow())))
-        .exceptionally(failure -> Problem.notChanged("Nothing changed", failure));
+  private CompletionStage<HttpResponse> answer(AdminResult<Placement> result) {
+    return result.match(
+        done -> admin.status().thenApply(status -> Json.ok(ShardsView.of(done.value(), status))),
+        refused ->
+            CompletableFuture.completedStage(
+                new Problem(409, "Nothing changed", refused.message()).toResponse()),
+        unknown -> CompletableFuture.completedStage(Problem.changeUnknown(unknown.message())));
   }
 }

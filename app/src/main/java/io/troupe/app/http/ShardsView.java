@@ -1,11 +1,9 @@
 package io.troupe.app.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
-import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,9 +41,9 @@ public record ShardsView(
       @JsonProperty("drained") boolean isDrained,
       @JsonProperty("reachable") boolean isReachable) {}
 
-  static ShardsView of(Placement placement, List<Shard> shards, Troupe troupe, Health health) {
+  static ShardsView of(Placement placement, ShardingStatus status) {
     Map<NodeId, Integer> leads = new HashMap<>();
-    shards.forEach(shard -> shard.leader().ifPresent(node -> leads.merge(node, 1, Integer::sum)));
+    status.leaders().values().forEach(node -> leads.merge(node, 1, Integer::sum));
     Map<NodeId, RingMember> members = new HashMap<>();
     placement.members().forEach(member -> members.put(member.node(), member));
     TreeSet<NodeId> names = new TreeSet<>(placement.nodes());
@@ -61,8 +59,12 @@ public record ShardsView(
               placement.heldBy(node),
               leads.getOrDefault(node, 0),
               placement.drained().contains(node),
-              troupe.isReachable(node)));
+              !status.unreachable().contains(node)));
     }
-    return new ShardsView(shards.size(), placement.moves().size(), nodes, health.problems());
+    return new ShardsView(
+        placement.table().keys().shards(),
+        placement.moves().size(),
+        nodes,
+        status.health().problems());
   }
 }

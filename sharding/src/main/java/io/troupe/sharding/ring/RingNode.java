@@ -2,20 +2,22 @@ package io.troupe.sharding.ring;
 
 import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingAdmin;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
-/** Drains and admits nodes. Thread-safe. */
+/**
+ * Drains and admits nodes. Thread-safe.
+ *
+ * @deprecated use {@link ShardingAdmin}
+ */
+@Deprecated
 public final class RingNode {
-  private final Function<NodeId, CompletionStage<Placement>> drain;
-  private final Function<NodeId, CompletionStage<Placement>> admit;
+  private final ShardingAdmin admin;
 
   /** Called by Troupe only. */
-  public RingNode(
-      Function<NodeId, CompletionStage<Placement>> drain,
-      Function<NodeId, CompletionStage<Placement>> admit) {
-    this.drain = drain;
-    this.admit = admit;
+  public RingNode(ShardingAdmin admin) {
+    this.admin = admin;
   }
 
   /**
@@ -27,7 +29,7 @@ public final class RingNode {
    *     MembersChangeException.Unknown} if this node cannot tell
    */
   public CompletionStage<Placement> drain(NodeId node) {
-    return drain.apply(node);
+    return admin.drain(node).thenApply(RingNode::orThrow);
   }
 
   /**
@@ -36,6 +38,17 @@ public final class RingNode {
    * @return completes when that is decided; fails as {@link #drain} does
    */
   public CompletionStage<Placement> admit(NodeId node) {
-    return admit.apply(node);
+    return admin.admit(node).thenApply(RingNode::orThrow);
+  }
+
+  private static Placement orThrow(AdminResult<Placement> result) {
+    return result.match(
+        AdminResult.Done::value,
+        refused -> {
+          throw new MembersChangeException.Refused(refused.message());
+        },
+        unknown -> {
+          throw new MembersChangeException.Unknown(unknown.message());
+        });
   }
 }

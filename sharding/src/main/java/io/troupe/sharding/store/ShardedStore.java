@@ -1,6 +1,7 @@
 package io.troupe.sharding.store;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -11,20 +12,27 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 
-/** Shows the health and the placement of shards. Thread-safe. */
+/**
+ * Shows the health and the placement of shards. Thread-safe.
+ *
+ * @deprecated use {@link ShardingAdmin}
+ */
+@Deprecated
 public final class ShardedStore implements Extension {
   private static final ExtensionId<ShardedStore> ID =
       new ExtensionId<>() {
         @Override
         public ShardedStore createExtension(ActorSystem<?> system) {
-          return new ShardedStore(StoreNode.get(system));
+          return new ShardedStore(system);
         }
       };
 
   private final StoreNode node;
+  private final ShardingAdmin admin;
 
-  private ShardedStore(StoreNode node) {
-    this.node = node;
+  private ShardedStore(ActorSystem<?> system) {
+    this.node = StoreNode.get(system);
+    this.admin = ShardingAdmin.get(system);
   }
 
   /** Returns the store of {@code system}, and starts it if need be. */
@@ -34,12 +42,12 @@ public final class ShardedStore implements Extension {
 
   /** Returns this node. */
   public NodeId self() {
-    return node.self();
+    return admin.self();
   }
 
   /** Returns the way to drain and admit nodes, once it is known which node has which shard. */
   public CompletionStage<RingNode> ring() {
-    return node.ring().thenApply(ring -> new RingNode(ring::drain, ring::admit));
+    return node.shards().thenApply(known -> new RingNode(admin));
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */
@@ -49,6 +57,6 @@ public final class ShardedStore implements Extension {
 
   /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */
   public Optional<Health> health() {
-    return node.health();
+    return admin.health();
   }
 }

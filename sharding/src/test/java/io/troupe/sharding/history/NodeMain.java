@@ -3,7 +3,9 @@ package io.troupe.sharding.history;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.ring.Placement;
@@ -120,8 +122,9 @@ final class NodeMain {
         store.health().ifPresent(health -> write(problems, String.join("\n", health.problems())));
       }
       if (!isDraining && Files.exists(directory.resolve(DRAIN + node))) {
-        store.ring().thenCompose(ring -> ring.drain(new NodeId(node))).toCompletableFuture().join();
-        isDraining = true;
+        isDraining =
+            ShardingAdmin.get(system).drain(new NodeId(node)).toCompletableFuture().join()
+                instanceof AdminResult.Done;
       }
       Waiting.pause(BETWEEN_LOOKS.toNanos());
     }

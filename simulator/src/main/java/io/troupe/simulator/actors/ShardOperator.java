@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import io.troupe.actors.Group;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.simulator.Sometimes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -55,12 +55,10 @@ final class ShardOperator {
   private void change(NodeId node, boolean drains) {
     String what = (drains ? "drain " : "admit ") + node;
     anybody()
+        .map(life -> ShardingAdmin.get(life.system()))
+        .map(admin -> drains ? admin.drain(node) : admin.admit(node))
         .ifPresent(
-            life ->
-                StoreNode.get(life.system())
-                    .ring()
-                    .thenCompose(ring -> drains ? ring.drain(node) : ring.admit(node))
-                    .whenComplete((placement, refusal) -> record(what, placement, refusal)));
+            change -> change.thenAccept(result -> world.trace().record("operator", what, result)));
   }
 
   private void record(String what, Object done, Throwable refusal) {

@@ -2,9 +2,10 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.NetworkFault;
@@ -39,11 +40,10 @@ class AbsentNodeTest {
     run(
         world -> {
           assertThat(drain(world, "n3"))
-              .failsWithin(Duration.ZERO)
-              .withThrowableThat()
-              .havingCause()
-              .isInstanceOf(MembersChangeException.class)
-              .withMessageContainingAll("n3 cannot be drained", "[n4]");
+              .succeedsWithin(Duration.ZERO)
+              .isInstanceOf(AdminResult.Refused.class)
+              .asString()
+              .contains("n3 cannot be drained", "[n4]");
           assertThat(members(world)).hasSize(4);
         });
   }
@@ -52,7 +52,9 @@ class AbsentNodeTest {
   void it_can_be_drained() {
     run(
         world -> {
-          assertThat(drain(world, "n4")).isCompleted();
+          assertThat(drain(world, "n4"))
+              .succeedsWithin(Duration.ZERO)
+              .isInstanceOf(AdminResult.Done.class);
           assertThat(members(world)).containsExactly("n1", "n2", "n3");
         });
   }
@@ -68,9 +70,9 @@ class AbsentNodeTest {
     new StoreWorld(4, "ring", settings, place -> Behaviors.ignore(), cut.andThen(test)).run();
   }
 
-  private static CompletableFuture<Placement> drain(StoreWorld world, String node) {
-    CompletableFuture<Placement> decided =
-        store(world).ring().thenCompose(ring -> ring.drain(new NodeId(node))).toCompletableFuture();
+  private static CompletableFuture<AdminResult<Placement>> drain(StoreWorld world, String node) {
+    CompletableFuture<AdminResult<Placement>> decided =
+        ShardingAdmin.get(world.life(0).system()).drain(new NodeId(node)).toCompletableFuture();
     world.pass(STEP);
     return decided;
   }

@@ -73,6 +73,14 @@ final class LocalGroups {
     return end(node, group).thenApply(ended -> begin(node, group, next));
   }
 
+  /** Calls a group from now on, and keeps what its replica has stored here. */
+  synchronized CompletionStage<Done> stopReplica(
+      RunningNode node, GroupId id, GroupSettings settings) {
+    GroupHandle<?, ?, ?> group = known(id);
+    GroupParts.Part next = caller(node, group.description(), settings);
+    return end(node, group).thenApply(ended -> begin(node, group, next));
+  }
+
   /** Calls a group from now on, and deletes what its replica has stored here. */
   synchronized CompletionStage<Done> deleteReplica(
       RunningNode node, GroupId id, GroupSettings settings) {

@@ -194,6 +194,12 @@ public final class Node implements ReplicaHost {
     return groups.addReplica(node, group, groupSettings.joining(options, members, node.self()));
   }
 
+  @Override
+  public CompletionStage<Done> stopReplica(
+      GroupId group, GroupOptions options, List<NodeId> members) {
+    return groups.stopReplica(running(), group, groupSettings.of(options, members));
+  }
+
   /** Calls a group from now on, and deletes what its replica has stored here. */
   public CompletionStage<Done> deleteReplica(GroupId group, Config section) {
     return groups.deleteReplica(running(), group, groupSettings.read(group, section));

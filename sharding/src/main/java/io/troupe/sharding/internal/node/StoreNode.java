@@ -81,6 +81,7 @@ public final class StoreNode implements Extension {
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
 
   private final RingClient ring;
+  private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
   private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
 
   /** Whether a replica here lacks its state, as last seen. */
@@ -170,12 +171,16 @@ public final class StoreNode implements Extension {
     }
   }
 
+  /** Returns this node's way to the ring group. */
+  public RingClient ring() {
+    return ring;
+  }
+
   /**
-   * Returns this node's part in the ring group, by which nodes are drained and admitted, once it is
-   * known which node has which shard.
+   * Returns this node's replicas of the shards, by number; none before {@link #shards} are known.
    */
-  public CompletionStage<RingClient> ring() {
-    return shards.thenApply(known -> ring);
+  public List<LocalReplica<?, ?, ?>> replicas() {
+    return replicas;
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */
@@ -188,7 +193,8 @@ public final class StoreNode implements Extension {
     return placement().map(this::healthOf);
   }
 
-  private Health healthOf(Placement now) {
+  /** Returns what is degraded in a placement, as this node sees it. */
+  public Health healthOf(Placement now) {
     return Health.of(now, replicaHost::isReachable)
         .with(self.node(), isRefilled || database.isRefilled(), database.problems());
   }
@@ -206,7 +212,7 @@ public final class StoreNode implements Extension {
   /** Starts the replicas of this node, and makes a way to all other shards. */
   private ActorRef<PlacementActor.Event> begin(Placement first) {
     List<Shard> all = new ArrayList<>();
-    List<LocalReplica<?, ?, ?>> replicas = new ArrayList<>();
+    List<LocalReplica<?, ?, ?>> opened = new ArrayList<>();
     List<ReplicaLink> links = new ArrayList<>();
     KeySpace keys = first.table().keys();
     for (int number = 0; number < keys.shards(); number++) {
@@ -216,8 +222,9 @@ public final class StoreNode implements Extension {
       LocalReplica<Command, Query, Reply> replica = open(number, first, link);
       links.add(link);
       all.add(new Shard(number, replica.group(), nodes, shardNews, shared));
-      replicas.add(replica);
+      opened.add(replica);
     }
+    replicas = List.copyOf(opened);
     Shards known = new Shards(keys, all);
     system.systemActorOf(
         LeaderSpreadActor.create(self.node(), known, surroundings),

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,6 +97,11 @@ public final class LocalReplica<C, Q, R> {
     return group;
   }
 
+  /** Returns whether this node has no replica, and is not starting one. */
+  public boolean isAbsent() {
+    return state.get() instanceof Calling;
+  }
+
   /** Returns whether the replica is started. */
   public boolean exists() {
     return state.get() instanceof Running;
@@ -150,6 +156,40 @@ public final class LocalReplica<C, Q, R> {
         wanted instanceof Running ? "started" : "deleted",
         cause);
     return new Uncertain();
+  }
+
+  /**
+   * Deletes a replica whose group has lost its majority, if another node has continued the group
+   * since. Such a replica does not hear the new leader, so it is stopped while this node asks. If
+   * no leader answers, it is started again as it was.
+   *
+   * @param others the nodes to ask, without this one
+   * @param members the members in the placement
+   * @param read reads linearizably from the group, and fails without an answer
+   * @return whether the replica was deleted
+   */
+  public CompletionStage<Boolean> deleteIfServedBy(
+      List<NodeId> others, List<NodeId> members, Supplier<CompletionStage<?>> read) {
+    State before = state.get();
+    if (!(before instanceof Running) || !state.compareAndSet(before, new Changing())) {
+      return CompletableFuture.failedStage(
+          new MembersChangeException.Refused(
+              "group " + group.id() + ": the replica on this node is being started or deleted"));
+    }
+    return host.stopReplica(group.id(), options, others)
+        .thenCompose(stopped -> read.get().handle((answer, failure) -> failure == null))
+        .thenCompose(
+            isServed ->
+                (isServed ? change(false, others) : change(true, members))
+                    .thenApply(done -> isServed))
+        .whenComplete(
+            (isDeleted, failure) -> {
+              if (failure != null) {
+                state.set(new Uncertain());
+              } else {
+                state.set(isDeleted ? new Calling(others) : before);
+              }
+            });
   }
 
   /**

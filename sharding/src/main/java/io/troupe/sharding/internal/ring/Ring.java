@@ -54,7 +54,7 @@ public final class Ring {
     return nodes(founding.getMembersList());
   }
 
-  static List<NodeId> nodes(List<Member> members) {
+  public static List<NodeId> nodes(List<Member> members) {
     return members.stream().map(member -> new NodeId(member.getNode())).toList();
   }
 

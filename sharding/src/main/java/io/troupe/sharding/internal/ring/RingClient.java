@@ -7,7 +7,6 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.proto.ring.Move;
@@ -116,65 +115,37 @@ public final class RingClient {
   }
 
   /**
-   * Has a node give up its shards to the others. It takes none again until it is {@linkplain #admit
-   * admitted}.
-   *
-   * @return completes when that is decided, not when it is done; fails with {@link
-   *     MembersChangeException.Refused} if nothing is changed, and with {@link
-   *     MembersChangeException.Unknown} if this node cannot tell
+   * Reads the state linearizably; fails with {@link MembersChangeException.Refused} if the ring
+   * group does not answer.
    */
-  public CompletionStage<Placement> drain(NodeId node) {
-    return replica
-        .group()
-        .read(RingQuery.getDefaultInstance())
-        .thenApply(RingClient::stateRead)
-        .thenAccept(state -> requireRoom(node, state))
-        .thenCompose(hasRoom -> write(RingCommand.newBuilder().setDrain(node.value()).build()))
-        .thenApply(
-            state -> {
-              if (state.getDrainedList().contains(node.value())) {
-                return Ring.placement(state, true);
-              }
-              throw new MembersChangeException.Refused(
-                  whyNotDrained(node, Ring.placement(state, true)));
-            });
+  public CompletionStage<RingState> readState() {
+    return replica.group().read(RingQuery.getDefaultInstance()).thenApply(RingClient::stateRead);
   }
 
-  /** Nodes that are away are no room for the shards of one that is there. */
-  private void requireRoom(NodeId node, RingState state) {
-    List<NodeId> members = Ring.nodes(state.getMembersList());
-    List<NodeId> away = members.stream().filter(member -> !host.isReachable(member)).toList();
-    int replicas = state.getFounding().getReplicas();
-    boolean isThere = members.contains(node) && !away.contains(node);
-    if (isThere && Ring.canSpareOne(state) && members.size() - away.size() <= replicas) {
-      throw new MembersChangeException.Refused(
-          ("node %s cannot be drained: a shard needs %d nodes, and %s are away. Start them, or add"
-                  + " another one first")
-              .formatted(node, replicas, away));
-    }
-  }
-
-  private static String whyNotDrained(NodeId node, Placement placement) {
-    List<NodeId> members = placement.members().stream().map(RingMember::node).toList();
-    return members.contains(node)
-        ? "node %s cannot be drained: all %d nodes are needed for the replicas of a shard. Add"
-                .formatted(node, members.size())
-            + " another one first"
-        : "there is no node " + node + " that takes shards, only " + members;
+  /** Reads the placement, as {@link #readState} does. */
+  public CompletionStage<Placement> read() {
+    return readState().thenApply(state -> Ring.placement(state, true));
   }
 
   /**
-   * Lets a node take its share of the shards again. It does so when it runs.
+   * Drains a node, unless it is no member or the others are too few.
    *
-   * @return completes when that is decided; fails as {@link #drain} does
+   * @return the placement afterwards; fails with a {@link MembersChangeException} without an answer
    */
-  public CompletionStage<Placement> admit(NodeId node) {
-    return write(RingCommand.newBuilder().setAdmit(node.value()).build())
-        .thenApply(state -> Ring.placement(state, true));
+  public CompletionStage<Placement> drain(NodeId node) {
+    return write(RingCommand.newBuilder().setDrain(node.value()).build());
   }
 
-  private CompletionStage<RingState> write(RingCommand command) {
-    return replica.group().write(command).thenApply(RingClient::stateIn);
+  /** Lets a drained node join again; returns as {@link #drain} does. */
+  public CompletionStage<Placement> admit(NodeId node) {
+    return write(RingCommand.newBuilder().setAdmit(node.value()).build());
+  }
+
+  private CompletionStage<Placement> write(RingCommand command) {
+    return replica
+        .group()
+        .write(command)
+        .thenApply(outcome -> Ring.placement(stateIn(outcome), true));
   }
 
   /** A read changes nothing, whatever its outcome. */
@@ -189,7 +160,8 @@ public final class RingClient {
     return outcome.match(
         committed -> committed.reply(),
         rejected -> {
-          throw new MembersChangeException.Refused("nothing is changed: " + rejected.message());
+          throw new MembersChangeException.Refused(
+              "group ring: " + rejected.message() + "; nothing is changed");
         },
         unknown -> {
           throw new MembersChangeException.Unknown(

@@ -1,0 +1,122 @@
+package io.troupe.sharding;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.admin.Operations;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ring.Placement;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+
+/**
+ * Shows and changes where the shards are, for operators. Any node may be asked, except by {@link
+ * #recover}. Thread-safe; results complete on internal threads, which must not be blocked.
+ *
+ * <p>A change ends with an {@link AdminResult} and never with an exception. It is done when it is
+ * decided; copying shards goes on afterwards, and shows in the {@link #status}. A change waits up
+ * to 30 seconds for this node to learn the placement.
+ */
+public final class ShardingAdmin implements Extension {
+  private static final ExtensionId<ShardingAdmin> ID =
+      new ExtensionId<>() {
+        @Override
+        public ShardingAdmin createExtension(ActorSystem<?> system) {
+          return new ShardingAdmin(system);
+        }
+      };
+
+  private final StoreNode store;
+  private final Operations operations;
+
+  private ShardingAdmin(ActorSystem<?> system) {
+    this.store = StoreNode.get(system);
+    this.operations = new Operations(system, store);
+  }
+
+  /**
+   * Returns the extension of {@code system}, and starts the store on this node if need be.
+   *
+   * @throws io.troupe.actors.TroupeConfigurationException if a setting is missing or wrong
+   */
+  public static ShardingAdmin get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /** Returns this node's id. */
+  public NodeId self() {
+    return store.self();
+  }
+
+  /**
+   * Returns the store as this node sees it. Asks no other node, but completes only once the cluster
+   * is founded and this node knows the placement.
+   */
+  public CompletionStage<ShardingStatus> status() {
+    return operations.status();
+  }
+
+  /** Returns what is degraded, as this node sees it; empty before it knows the placement. */
+  public Optional<Health> health() {
+    return store.health();
+  }
+
+  /**
+   * Moves all shards of a node to the others. It may be stopped when {@link Placement#heldBy} is 0,
+   * and takes no shards until it is {@linkplain #admit admitted}. Refused if too few nodes would be
+   * left for the replicas of a shard.
+   *
+   * @return the placement at the time of the decision
+   */
+  public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
+    return operations.drain(Objects.requireNonNull(node));
+  }
+
+  /**
+   * Lets a drained node take its share of the shards again, whenever it runs.
+   *
+   * @return the placement at the time of the decision
+   */
+  public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
+    return operations.admit(Objects.requireNonNull(node));
+  }
+
+  /**
+   * Replaces the lost disk of a node: each of its shards, and the ring group, sends it the whole
+   * state and counts it again when it has caught up. Stop no other node until then. Each group
+   * needs a majority without it, and is asked for up to 30 seconds. A node that will not come back
+   * is {@linkplain #drain drained} instead.
+   *
+   * @param node runs with its old {@code troupe.node-id}, an empty data directory and {@code
+   *     troupe.raft.begin-groups = off}
+   * @return the groups of that node
+   */
+  public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
+    return operations.replace(Objects.requireNonNull(node));
+  }
+
+  /**
+   * Restarts the groups that have lost a majority of their replicas for good, each from one
+   * remaining replica. <b>Writes that only the other replicas had are lost.</b>
+   *
+   * <p>Call it on each survivor, with the same list, until it is done on all. It changes only
+   * replicas on this node, first that of the ring group and then those of shards, and tries for up
+   * to 30 seconds in each of the two steps. The first survivor in the list that holds a group
+   * continues it alone. The other survivors delete their replicas once that one serves the group,
+   * and get the state from it. Groups that have a majority among the survivors stay as they are.
+   * Shards without a survivor stay {@linkplain Health#unavailable unavailable}.
+   *
+   * @param survivors all nodes that are left, the one with the newest {@linkplain
+   *     ShardingStatus#replicas replicas} first. Refused unless all of them run, and no other node
+   *     of the placement does
+   * @return the groups that had no majority and whose replica on this node was changed
+   */
+  public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
+    return operations.recover(List.copyOf(survivors));
+  }
+}

@@ -1,0 +1,68 @@
+package io.troupe.sharding.internal.admin;
+
+import io.troupe.actors.Group;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.ring.RingClient;
+import io.troupe.sharding.ring.Placement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/** Has the ring group and all shards of a node take it in again with an empty disk. */
+record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, NodeId node) {
+  /**
+   * The leader of a group refuses with these words if the node is that leader, and so has its log,
+   * or is no voter, and so gets the state anyway. All releases send them, and no code.
+   */
+  private static final String NOTHING_TO_RENEW = "only another voter can be renewed";
+
+  CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable) {
+    return Results.andThen(
+        Attempts.once(ring::read),
+        placement -> {
+          Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps = new LinkedHashMap<>();
+          List<Group<?, ?, ?>> groups = groupsOfNode(placement);
+          if (groups.isEmpty()) {
+            return Results.refused(
+                "there is no node %s that holds a replica, only %s"
+                    .formatted(node, placement.nodes()));
+          } else if (!isReachable.test(node)) {
+            return Results.refused(
+                ("node %s is away: start it with an empty troupe.data-dir and"
+                        + " troupe.raft.begin-groups = off, or drain it")
+                    .formatted(node));
+          }
+          groups.forEach(group -> steps.put(group.id(), attempts.repeat(() -> renew(group))));
+          return Results.ofAll(steps);
+        });
+  }
+
+  private List<Group<?, ?, ?>> groupsOfNode(Placement placement) {
+    List<Group<?, ?, ?>> groups = new ArrayList<>();
+    if (placement.ringVoters().contains(node)) {
+      groups.add(ring.replica().group());
+    }
+    shards.stream()
+        .filter(shard -> placement.needs(node, shard.number()))
+        .forEach(shard -> groups.add(shard.group()));
+    return groups;
+  }
+
+  private CompletionStage<Boolean> renew(Group<?, ?, ?> group) {
+    return group
+        .renewMember(node)
+        .thenApply(members -> true)
+        .exceptionallyCompose(
+            failure ->
+                String.valueOf(failure.getMessage()).contains(NOTHING_TO_RENEW)
+                    ? CompletableFuture.completedStage(true)
+                    : CompletableFuture.failedStage(failure));
+  }
+}

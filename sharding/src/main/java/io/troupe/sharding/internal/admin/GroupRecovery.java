@@ -1,0 +1,139 @@
+package io.troupe.sharding.internal.admin;
+
+import io.troupe.actors.GroupStatus;
+import io.troupe.actors.MembersChangeException;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.sharding.internal.replica.LocalReplica;
+import io.troupe.sharding.internal.ring.Ring;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recovers this node's replica of one group, if that has no majority among the survivors.
+ *
+ * <p>Two guards keep a group from being continued twice: only the first survivor that holds it may
+ * do so, and only after it has asked the others in vain. And no replica is deleted before a leader
+ * on another node has answered, so the last copy of a group is never lost.
+ */
+final class GroupRecovery {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
+
+  private final LocalReplica<?, ?, ?> replica;
+  private final List<NodeId> survivors;
+  private final List<NodeId> holders;
+  private final List<NodeId> nextHolders;
+  private final Supplier<CompletionStage<?>> read;
+
+  /** Whether an attempt has found the group without a majority. */
+  private volatile boolean wasLost;
+
+  /**
+   * @param holders the nodes of the group in the placement, of which at least one has survived
+   * @param nextHolders the nodes that it is moving to, if any
+   * @param read reads linearizably from the group, and fails without an answer
+   */
+  GroupRecovery(
+      LocalReplica<?, ?, ?> replica,
+      List<NodeId> survivors,
+      List<NodeId> holders,
+      List<NodeId> nextHolders,
+      Supplier<CompletionStage<?>> read) {
+    this.replica = replica;
+    this.survivors = survivors;
+    this.holders = holders;
+    this.nextHolders = nextHolders;
+    this.read = read;
+  }
+
+  /** Makes one attempt, and returns whether there was anything to recover. */
+  CompletionStage<Boolean> attempt() {
+    boolean mayBeLost =
+        !hasMajority(holders) || (!nextHolders.isEmpty() && !hasMajority(nextHolders));
+    if (!mayBeLost || replica.isAbsent()) {
+      return CompletableFuture.completedStage(wasLost);
+    }
+    return replica
+        .group()
+        .status()
+        .exceptionally(
+            stopped -> {
+              throw refusal("the replica on this node does not run: " + stopped.getMessage());
+            })
+        .thenCompose(this::recover)
+        .thenApply(done -> wasLost);
+  }
+
+  private CompletionStage<Boolean> recover(GroupStatus status) {
+    Members members = status.members();
+    if (status.leader().isPresent()) {
+      return read.get().thenApply(isServed -> false);
+    } else if (status.lastIndex() == 0 && !holders.contains(status.node())) {
+      return CompletableFuture.completedStage(false); // it will follow whoever continues the group
+    } else if (canElectLeader(status)) {
+      return CompletableFuture.completedStage(false);
+    }
+    wasLost = true;
+    List<NodeId> others =
+        Stream.of(holders, nextHolders, members.all())
+            .flatMap(List::stream)
+            .filter(node -> survivors.contains(node) && !node.equals(status.node()))
+            .distinct()
+            .toList();
+    CompletionStage<Boolean> isDeleted =
+        others.isEmpty()
+            ? CompletableFuture.completedStage(false)
+            : replica.deleteIfServedBy(others, holders, read);
+    return isDeleted.thenCompose(deleted -> deleted ? followOther() : continueAlone(status));
+  }
+
+  /** A replica that has learnt no commit since its start reports the members of an earlier time. */
+  private boolean canElectLeader(GroupStatus status) {
+    Members members = status.members();
+    if (status.commitIndex() <= status.snapshotIndex()) {
+      return hasMajority(holders);
+    }
+    return hasMajority(members.voters())
+        && (members.stage() != Members.Stage.JOINT || hasMajority(members.next()));
+  }
+
+  private CompletionStage<Boolean> followOther() {
+    LOG.warn(
+        "group {}: another node continues it, so the replica on this node was deleted",
+        replica.group().id());
+    return CompletableFuture.completedStage(true);
+  }
+
+  private CompletionStage<Boolean> continueAlone(GroupStatus status) {
+    NodeId first = survivors.stream().filter(holders::contains).findFirst().orElseThrow();
+    if (!first.equals(status.node())) {
+      throw refusal("it is to be continued by " + first + ": call recover there first");
+    }
+    return replica
+        .group()
+        .goOnAlone()
+        .thenApply(
+            members -> {
+              LOG.warn(
+                  "group {}: this node continues it alone, from entry {} in term {}. Writes that"
+                      + " only other nodes had are lost",
+                  status.group(),
+                  status.lastIndex(),
+                  status.term());
+              return true;
+            });
+  }
+
+  private boolean hasMajority(List<NodeId> voters) {
+    return Ring.hasMajority(voters, survivors::contains);
+  }
+
+  private MembersChangeException refusal(String why) {
+    return new MembersChangeException.Refused("group " + replica.group().id() + ": " + why);
+  }
+}

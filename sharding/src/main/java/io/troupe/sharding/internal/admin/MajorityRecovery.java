@@ -1,0 +1,120 @@
+package io.troupe.sharding.internal.admin;
+
+import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.Outcome;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.ring.RingClient;
+import io.troupe.sharding.ring.Placement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recovers this node's replicas of all groups that have no majority among the survivors. The ring
+ * group comes first, so that all survivors go by the same placement for the shards.
+ */
+record MajorityRecovery(
+    StoreNode store, List<Shard> shards, Attempts attempts, List<NodeId> survivors) {
+  private static final Logger LOG = LoggerFactory.getLogger(MajorityRecovery.class);
+
+  CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable) {
+    Placement known = store.placement().orElseThrow();
+    Optional<String> objection = objection(known, isReachable);
+    if (objection.isPresent()) {
+      return Results.refused(objection.get());
+    }
+    RingClient ring = store.ring();
+    GroupRecovery ofRing =
+        new GroupRecovery(ring.replica(), survivors, known.ringVoters(), List.of(), ring::read);
+    CompletionStage<AdminResult<Boolean>> ringStep = attempts.repeat(ofRing::attempt);
+    Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps = new LinkedHashMap<>();
+    steps.put(ring.replica().group().id(), ringStep);
+    return ringStep.thenCompose(
+        result ->
+            result instanceof AdminResult.Done<Boolean> done
+                ? Results.andThen(attempts.repeat(ring::read), now -> recoverShards(now, steps))
+                    .thenApply(all -> done.value() ? Results.afterChange(all) : all)
+                : Results.ofAll(steps));
+  }
+
+  /** A node that runs and is left out by mistake would go on with the old group. */
+  private Optional<String> objection(Placement placement, Predicate<NodeId> isReachable) {
+    List<NodeId> away = survivors.stream().filter(isReachable.negate()).toList();
+    List<NodeId> unnamed =
+        Stream.concat(placement.nodes().stream(), placement.ringVoters().stream())
+            .filter(node -> isReachable.test(node) && !survivors.contains(node))
+            .distinct()
+            .toList();
+    if (!survivors.contains(store.self())) {
+      return Optional.of(
+          "node %s is none of the survivors %s: ask each of those"
+              .formatted(store.self(), survivors));
+    } else if (!away.isEmpty()) {
+      return Optional.of(
+          "the survivors %s are away: start them, or leave them out".formatted(away));
+    } else if (!unnamed.isEmpty()) {
+      return Optional.of(
+          "the nodes %s run: name them as survivors, or stop them if their disks were lost"
+              .formatted(unnamed));
+    } else if (placement.ringVoters().stream().noneMatch(survivors::contains)) {
+      return Optional.of(
+          "all nodes of the group ring, %s, are lost: bring one back, or restore a backup"
+              .formatted(placement.ringVoters()));
+    }
+    return Optional.empty();
+  }
+
+  private CompletionStage<AdminResult<List<GroupId>>> recoverShards(
+      Placement placement, Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps) {
+    List<Integer> lost = new ArrayList<>();
+    for (Shard shard : shards) {
+      List<NodeId> holders = placement.nodesOf(shard.number());
+      if (holders.stream().noneMatch(survivors::contains)) {
+        lost.add(shard.number());
+        continue;
+      }
+      GroupRecovery recovery =
+          new GroupRecovery(
+              store.replicas().get(shard.number()),
+              survivors,
+              holders,
+              placement.moves().getOrDefault(shard.number(), List.of()),
+              () -> read(shard));
+      steps.put(shard.group().id(), attempts.repeat(recovery::attempt));
+    }
+    if (!lost.isEmpty()) {
+      LOG.error(
+          "The shards {} cannot be recovered, as all their nodes are lost: bring one back, or"
+              + " restore a backup",
+          lost);
+    }
+    return Results.ofAll(steps);
+  }
+
+  private static CompletionStage<?> read(Shard shard) {
+    Query any = Query.newBuilder().setNewest(ReadNewest.getDefaultInstance()).build();
+    return shard
+        .group()
+        .read(any)
+        .thenAccept(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Committed)) {
+                throw new MembersChangeException.Refused(
+                    "group " + shard.group().id() + " does not answer");
+              }
+            });
+  }
+}

@@ -1,0 +1,75 @@
+package io.troupe.sharding.internal.admin;
+
+import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Placement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Runs an operator's procedures once this node knows the placement. Thread-safe. */
+public final class Operations {
+  private final StoreNode store;
+  private final Predicate<NodeId> isReachable;
+  private final Attempts attempts;
+
+  public Operations(ActorSystem<?> system, StoreNode store) {
+    ReplicaHost host = ReplicaHost.get(system);
+    this.store = store;
+    this.isReachable = host::isReachable;
+    this.attempts =
+        new Attempts(
+            host.surroundings()::nanoTime,
+            system.scheduler(),
+            system.dispatchers().lookup(ShardingDispatcher.SELECTOR));
+  }
+
+  public CompletionStage<ShardingStatus> status() {
+    return store.shards().thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
+  }
+
+  public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
+    return whenPlaced(
+        shards -> Attempts.once(() -> Draining.drain(store.ring(), node, isReachable)));
+  }
+
+  public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
+    return whenPlaced(shards -> Attempts.once(() -> store.ring().admit(node)));
+  }
+
+  public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
+    return whenPlaced(
+        shards -> new DiskReplacement(store.ring(), shards, attempts, node).run(isReachable));
+  }
+
+  public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
+    return whenPlaced(
+        shards -> new MajorityRecovery(store, shards, attempts, survivors).run(isReachable));
+  }
+
+  private <T> CompletionStage<AdminResult<T>> whenPlaced(
+      Function<List<Shard>, CompletionStage<AdminResult<T>>> procedure) {
+    return Results.andThen(attempts.repeat(this::shardsNow), procedure);
+  }
+
+  private CompletionStage<List<Shard>> shardsNow() {
+    return store
+        .shardsNow()
+        .map(shards -> CompletableFuture.completedStage(shards.all()))
+        .orElseThrow(
+            () ->
+                new MembersChangeException.Refused(
+                    "node %s does not know where the shards are: see its log, or ask another node"
+                        .formatted(store.self())));
+  }
+}
