@@ -18,7 +18,7 @@
     <javadoc.internalSources>
       **/paxos/**,**/support/**,**/Frame.java,**/LogPosition.java,**/Outbox.java,
       **/raft/Raft*,**/LogEvent.java,**/Output.java,**/PersistentState.java,**/Refusal.java,
-      **/SnapshotFile.java,**/Vote.java
+      **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java
     </javadoc.internalSources>
   </properties>
 

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.troupe.protocols.raft.RaftMessage;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.nio.file.Files;
@@ -47,6 +48,43 @@ class ArchitectureTest {
   @Test
   void the_packages_know_each_other_one_way() {
     slices().matching("io.troupe.actors.internal.(*)..").should().beFreeOfCycles().check(ACTORS);
+  }
+
+  @Test
+  void the_packages_of_a_group_know_each_other_one_way() {
+    slices().matching("io.troupe.actors.internal.(**)").should().beFreeOfCycles().check(ACTORS);
+  }
+
+  @Test
+  void only_its_actor_holds_a_replica() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*[.]Replica(Actor|Behavior)?([$].*)?")
+        .should()
+        .dependOnClassesThat()
+        .haveFullyQualifiedName("io.troupe.actors.internal.group.replica.Replica")
+        .check(ACTORS);
+  }
+
+  /** The simulation of the protocol would never see a message that is made here. */
+  @Test
+  void raft_messages_are_made_by_the_protocol_or_decoded() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.troupe.actors.internal.wire..")
+        .should()
+        .accessTargetWhere(
+            describe(
+                "the target is a constructor or static method of a Raft message",
+                access ->
+                    access.getTargetOwner().isAssignableTo(RaftMessage.class)
+                        && (access.getName().equals("<init>")
+                            || access
+                                .getTarget()
+                                .resolveMember()
+                                .filter(it -> it.getModifiers().contains(JavaModifier.STATIC))
+                                .isPresent())))
+        .check(ACTORS);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
 import io.troupe.actors.Outcome.Unknown;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.log.LogReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ class StateMachineFailureTest {
       node.write("+a");
       ActorRefResolver.get(node.kit.system())
           .<ReplicaCommand>resolveActorRef("pekko://test/system/troupe/keeper/group-ledger:replica")
-          .tell(new ReplicaCommand.LogPersisted(1_000_000)); // a write that was never issued
+          .tell(new LogReply.Persisted(1_000_000)); // a write that was never issued
 
       assertThat(TestNode.failure(node.group))
           .contains("write 1000000 confirmed", mark.toString(), "docs/operations.md");

@@ -104,11 +104,16 @@ public final class Outbox<E, M, O> {
         hold(new Held<>(write, sent.output));
       }
     }
+    discardStep();
+    return result;
+  }
+
+  /** Forgets the events, outputs and messages of a step that was not ended. */
+  public void discardStep() {
     events.clear();
     outputs.clear();
     sends.clear();
     binds = false;
-    return result;
   }
 
   /** The journal has confirmed all writes up to {@code write}: what waited for them may leave. */

@@ -146,6 +146,16 @@ final class Follower implements RaftRole {
     return this;
   }
 
+  /**
+   * Stands soon, unless the leader is heard before: it may lead no more although its node lives.
+   * The leader of a node that is not reachable is missed anyway.
+   */
+  void suspectLeader(long nowNanos) {
+    if (leader != null && context.reachable.contains(leader)) {
+      onPeerUnreachable(leader, nowNanos);
+    }
+  }
+
   @Override
   public RaftRole onMessage(NodeId from, RaftHeader header, RaftMessage message, long nowNanos) {
     return message.accept(new Messages(from, nowNanos));
@@ -223,7 +233,7 @@ final class Follower implements RaftRole {
     leaderCommit = request.commit();
     RaftLog log = context.log();
     if (!log.contains(request.prev())) {
-      reject(from, request);
+      reject(from, request, nowNanos);
       return;
     }
     for (Frame frame : request.frames()) {
@@ -263,13 +273,21 @@ final class Follower implements RaftRole {
     return new AppendAccepted(context.term(), round, match);
   }
 
-  private void askForSnapshot(NodeId from, long round) {
+  /** Without a permit it still answers: it counts as a voter, so its leader must hear it. */
+  private void askForSnapshot(NodeId from, long round, long nowNanos) {
     context.outbox.sendInParallel(
-        from, new AppendRejected(context.term(), round, 0, context.log().snapshot()));
+        from,
+        context.catchUpPermit.tryAcquire(nowNanos)
+            ? new AppendRejected(context.term(), round, 0, context.log().snapshot())
+            : AppendRejected.ofAll(context.term(), round));
   }
 
-  private void reject(NodeId from, AppendEntries request) {
+  /** The rejection of an empty log asks for everything, so it waits for a permit. */
+  private void reject(NodeId from, AppendEntries request, long nowNanos) {
     RaftLog log = context.log();
+    if (log.last().index() == 0 && !context.catchUpPermit.tryAcquire(nowNanos)) {
+      return; // the leader asks again
+    }
     long prev = request.prev().index();
     LogPosition hint = prev > log.last().index() ? log.last() : log.beforeTermAt(prev);
     context.outbox.sendInParallel(
@@ -317,7 +335,7 @@ final class Follower implements RaftRole {
         context.answerOlderTerm(from);
       } else if (context.lacksState) {
         hear(from, nowNanos);
-        askForSnapshot(from, request.round());
+        askForSnapshot(from, request.round(), nowNanos);
       } else {
         hear(from, nowNanos);
         append(from, request, nowNanos);
@@ -343,7 +361,7 @@ final class Follower implements RaftRole {
         context.outbox.emit(
             new Output.StoreSnapshotChunk(request.file(), request.offset(), request.chunk()));
       } else if (context.lacksState) {
-        askForSnapshot(from, request.round());
+        askForSnapshot(from, request.round(), nowNanos);
       } else {
         long match = Math.min(context.commitIndex(), context.durableLog.index());
         context.outbox.sendInParallel(from, accepted(request.round(), match));

@@ -348,7 +348,7 @@ final class Leader implements RaftRole {
   }
 
   /** Followers would not miss this replica soon. A request for a pre-vote tells them. */
-  private RaftRole stepDown(String why, long nowNanos) {
+  RaftRole stepDown(String why, long nowNanos) {
     context.because(why);
     RaftMessage request = new RequestPreVote(context.term(), context.log().last());
     replication.peers().forEach(peer -> context.outbox.sendInParallel(peer.id, request));

@@ -90,6 +90,19 @@ public sealed interface Output {
   record SendSnapshotChunk(
       NodeId to, long term, LogPosition position, Members members, long offset, long round)
       implements Output {
+    /**
+     * Returns the message that carries a chunk of the snapshot.
+     *
+     * @param lengthBytes of the whole snapshot
+     * @param checksum of the whole snapshot
+     * @param chunkOffset where the chunk starts in it, in bytes
+     */
+    public RaftMessage.InstallSnapshot message(
+        long lengthBytes, int checksum, long chunkOffset, Bytes chunk) {
+      SnapshotFile file = new SnapshotFile(position, members, lengthBytes, checksum);
+      return new RaftMessage.InstallSnapshot(term, file, chunkOffset, chunk, round);
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.onSendSnapshotChunk(this);

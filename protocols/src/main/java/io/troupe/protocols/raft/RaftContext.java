@@ -44,6 +44,8 @@ final class RaftContext {
 
   final Promises promises;
 
+  final CatchUpPermit catchUpPermit;
+
   /** See {@link RaftReplica#startWithoutState}. The commit index stands still meanwhile. */
   boolean lacksState;
 
@@ -68,8 +70,10 @@ final class RaftContext {
       boolean mayBegin,
       PersistentState state,
       RandomGenerator random,
-      Promises promises) {
+      Promises promises,
+      CatchUpPermit catchUpPermit) {
     this.promises = promises;
+    this.catchUpPermit = catchUpPermit;
     this.settings = settings;
     this.self = self;
     this.state = state;

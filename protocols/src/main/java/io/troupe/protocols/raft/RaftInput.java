@@ -47,6 +47,10 @@ public sealed interface RaftInput {
     default void onPeerReachable(PeerReachable input) {}
 
     void onPeerUnreachable(PeerUnreachable input);
+
+    default void onRequestUnanswered(RequestUnanswered input) {}
+
+    default void onRequestRefused(RequestRefused input) {}
   }
 
   /**
@@ -242,6 +246,30 @@ public sealed interface RaftInput {
     @Override
     public void accept(Handler handler) {
       handler.onPeerUnreachable(this);
+    }
+  }
+
+  /**
+   * A client's request that was forwarded to the leader has had no answer for two election
+   * timeouts. A follower at rest, which expects no heartbeats, then suspects its leader.
+   */
+  record RequestUnanswered() implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onRequestUnanswered(this);
+    }
+  }
+
+  /**
+   * {@code node} refused a client's request that was forwarded to it. If it is this follower's
+   * leader and does not name itself, the follower suspects it.
+   *
+   * @param leader the node that leads according to {@code node}
+   */
+  record RequestRefused(NodeId node, Optional<NodeId> leader) implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onRequestRefused(this);
     }
   }
 }

@@ -144,6 +144,17 @@ public sealed interface RaftMessage {
       }
     }
 
+    /** Returns an equal message with all commands in memory, see {@link Bytes#moveTo}. */
+    public AppendEntries inMemory() {
+      List<Frame> loaded = frames.stream().map(AppendEntries::inMemory).toList();
+      return new AppendEntries(term, prev, loaded, commit, round, rest);
+    }
+
+    private static Frame inMemory(Frame frame) {
+      Bytes commands = Bytes.wrap(frame.commands().sharedArray());
+      return new Frame(frame.kind(), frame.term(), frame.firstIndex(), frame.count(), commands);
+    }
+
     /** Returns the index of the last entry that this message speaks of. */
     public long lastIndex() {
       return frames.isEmpty() ? prev.index() : frames.get(frames.size() - 1).lastIndex();

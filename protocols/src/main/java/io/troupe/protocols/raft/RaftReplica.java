@@ -39,6 +39,18 @@ public final class RaftReplica {
   private RaftRole role;
   private Output.RoleChanged announced;
 
+  /** Creates a replica that never waits for a {@link CatchUpPermit}. */
+  public RaftReplica(
+      RaftSettings settings,
+      NodeId self,
+      Members configured,
+      boolean mayBegin,
+      PersistentState state,
+      RandomGenerator random,
+      Promises promises) {
+    this(settings, self, configured, mayBegin, state, random, promises, CatchUpPermit.ALWAYS);
+  }
+
   /**
    * Creates a replica as its journal left it.
    *
@@ -56,13 +68,16 @@ public final class RaftReplica {
       boolean mayBegin,
       PersistentState state,
       RandomGenerator random,
-      Promises promises) {
+      Promises promises,
+      CatchUpPermit catchUpPermit) {
     RaftLog log = state.log();
     if (log.start().index() > log.snapshot().index()) {
       throw new IllegalStateException(
           "the journal begins after index " + log.start().index() + " without a snapshot for it");
     }
-    this.context = new RaftContext(settings, self, configured, mayBegin, state, random, promises);
+    this.context =
+        new RaftContext(
+            settings, self, configured, mayBegin, state, random, promises, catchUpPermit);
     this.role = Follower.withoutLeader(context, 0);
     this.announced = announcement();
   }
@@ -103,6 +118,22 @@ public final class RaftReplica {
   /** Returns whether this replica waits for a snapshot, see {@link #startWithoutState}. */
   public boolean lacksState() {
     return context.lacksState;
+  }
+
+  /**
+   * Stops this replica while its node goes on, and returns the last messages to send. A leader
+   * tells its followers, which would not miss it while the group is at rest. May be called after
+   * any failure, also after another method threw, and more than once. No input may follow.
+   */
+  public List<Output> stop(long nowNanos) {
+    boolean isTermDurable = context.outbox.isBindingDurable();
+    context.outbox.discardStep();
+    if (role instanceof Leader leader && isTermDurable) {
+      role = leader.stepDown("it stops", nowNanos);
+      return context.drain(nowNanos);
+    }
+    role = Follower.withoutLeader(context, nowNanos);
+    return List.of();
   }
 
   /** Takes one input; returns what the shell must do, in order. */
@@ -154,7 +185,7 @@ public final class RaftReplica {
 
   /**
    * Returns whether this replica relies on its leader without hearing it, because the group is at
-   * rest. If the leader does not serve a request then, give {@link RaftInput.PeerUnreachable}.
+   * rest.
    */
   public boolean isResting() {
     return role instanceof Follower follower && follower.isResting();
@@ -316,7 +347,7 @@ public final class RaftReplica {
     }
 
     private void adopt(long term, NodeId from) {
-      context.because("a larger term was seen at " + from);
+      context.because(from + " has a higher term");
       context.persist(new TermStarted(term));
       become(Follower.withoutLeader(context, nowNanos));
     }
@@ -400,11 +431,11 @@ public final class RaftReplica {
     public void onGoOnAlone(RaftInput.GoOnAlone input) {
       boolean isEmpty = context.log().last().index() == 0 || context.lacksState;
       if (isEmpty || role instanceof Leader || role.hearsLeader(nowNanos)) {
-        String why = isEmpty ? "this node has nothing of the group" : "the group has a leader";
+        String why = isEmpty ? "this node has no data of the group" : "the group has a leader";
         context.outbox.emit(new Output.ProposalRefused(input.id(), new NoSuchChange(why)));
         return;
       }
-      context.because("people say that the other members are lost");
+      context.because("the operator says that the other members are lost");
       context.persist(new TermStarted(context.term() + 1));
       long index = context.log().last().index() + 1;
       context.outbox.emit(new Output.ProposalAppended(input.id(), context.term(), index));
@@ -423,6 +454,23 @@ public final class RaftReplica {
       }
       // Only now: the rest that it had agreed to before it was lost says nothing any more.
       context.reachable.add(input.node());
+    }
+
+    @Override
+    public void onRequestUnanswered(RaftInput.RequestUnanswered input) {
+      if (role instanceof Follower follower && follower.isResting()) {
+        follower.suspectLeader(nowNanos);
+      }
+    }
+
+    @Override
+    public void onRequestRefused(RaftInput.RequestRefused input) {
+      Optional<NodeId> asked = Optional.of(input.node());
+      if (role instanceof Follower follower
+          && follower.leader().equals(asked)
+          && !input.leader().equals(asked)) {
+        follower.suspectLeader(nowNanos);
+      }
     }
 
     @Override

@@ -31,6 +31,10 @@ final class ReplicaFixture {
   static final long MS = 1_000_000;
 
   final RaftReplica replica;
+
+  /** The answer of its {@link CatchUpPermit}. */
+  boolean mayCatchUp = true;
+
   private final List<Output> all = new ArrayList<>();
   private long nowNanos;
   private long issued;
@@ -44,8 +48,15 @@ final class ReplicaFixture {
     PersistentState state = new PersistentState();
     journal.forEach(state::apply);
     this.replica =
-        new RaftReplica(settings, A, Members.of(voters), true, state, () -> 0L, promises);
+        new RaftReplica(
+            settings, A, Members.of(voters), true, state, () -> 0L, promises, now -> mayCatchUp);
     record(replica.start(state.incarnation() + 1, 0));
+  }
+
+  /** Starts the replica again, as if the snapshot that its log refers to were lost. */
+  void startWithoutState() {
+    record(replica.startWithoutState(replica.incarnation() + 1, nowNanos));
+    sync();
   }
 
   /** A follower that knows no leader, of a group with leases, with this journal, durable. */

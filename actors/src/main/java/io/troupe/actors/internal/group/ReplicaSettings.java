@@ -10,42 +10,26 @@ import java.util.Set;
  * The bounds of a group on this node, from {@code troupe.raft} and {@code troupe.client}.
  *
  * @param raft the protocol's
- * @param maxCommandBytes the largest command, encoded
- * @param maxPendingCommands requests of this node that wait for their outcome
- * @param maxPendingBytes encoded commands of this node that wait for their outcome, in bytes
+ * @param requests the bounds of this node's requests
  * @param maxFrameBytes commands in one frame, unless one alone is larger, in bytes
  * @param maxWritesInFlight frames neither durable here nor committed before a leader lets commands
  *     gather
- * @param requestTimeoutNanos how long a request may wait for its outcome
  * @param snapshotChunkBytes bytes of a snapshot in one message
  * @param mayBegin whether this node may help to begin a group, see {@link
  *     io.troupe.protocols.raft.RaftReplica}
- * @param announceLeaders whether changes of leadership are logged as news
+ * @param announceLeaders whether changes of leadership are logged at the level INFO
  * @param preferredLeader who is to lead while it can
  * @param leases whether a leader may be certain of being the only one
  * @param skippedIndexes commands that are not applied
  */
 public record ReplicaSettings(
     RaftSettings raft,
-    int maxCommandBytes,
-    int maxPendingCommands,
-    long maxPendingBytes,
+    Callers.Bounds requests,
     int maxFrameBytes,
     int maxWritesInFlight,
-    long requestTimeoutNanos,
     int snapshotChunkBytes,
     boolean mayBegin,
     boolean announceLeaders,
     Optional<NodeId> preferredLeader,
     boolean leases,
-    Set<Long> skippedIndexes) {
-  /** The bounds of what waits on this node. */
-  public Callers.Bounds callers() {
-    return new Callers.Bounds(
-        maxPendingCommands,
-        maxPendingBytes,
-        maxCommandBytes,
-        "troupe.client.max-command-bytes",
-        requestTimeoutNanos);
-  }
-}
+    Set<Long> skippedIndexes) {}

@@ -2,17 +2,17 @@ package io.troupe.actors.internal.node;
 
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
-import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.ReplicaStorage;
 import io.troupe.actors.internal.group.client.GuestActor;
 import io.troupe.actors.internal.group.client.LeadershipUsers;
-import io.troupe.actors.internal.group.log.JournalQueue;
 import io.troupe.actors.internal.group.log.LogBudget;
-import io.troupe.actors.internal.group.log.LogMemory;
+import io.troupe.actors.internal.group.replica.NodeResources;
 import io.troupe.actors.internal.group.replica.ReplicaActor;
 import io.troupe.actors.internal.group.replica.ReplicaEraser;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
@@ -42,32 +42,29 @@ final class GroupParts {
   /** The logs of all replicas take at most this part of the heap. */
   private static final int SHARE_OF_LOGS = 16;
 
-  /** The actor that a keeper starts for a group, and starts again after a failure. */
+  /** The actor that the supervisor starts for a group, and starts again after a failure. */
   interface Part {
     Behavior<ReplicaCommand> behavior(
         LeadershipUsers users,
         ActorRef<GatewayCommand> gateway,
-        ActorRef<SupervisorCommand> keeper);
+        ActorRef<SupervisorCommand> supervisor);
   }
 
   private final Surroundings surroundings;
-  private final LogBudget logBudget;
-  private final JournalQueue journalQueue;
-  private final ByteBudget snapshotBudget;
-  private final Deadlines deadlines;
-  private final ElectionStagger stagger;
-  private final CatchUpPermits refills = new CatchUpPermits();
-  private final LogMemory logMemory =
-      new LogMemory(Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS);
+  private final NodeResources resources;
 
   GroupParts(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
-    this.deadlines = new Deadlines(scheduler, surroundings::nanoTime);
-    this.stagger = new ElectionStagger(surroundings.nanoTime());
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
-    this.logBudget = new LogBudget(budget.logBytes());
-    this.snapshotBudget = new ByteBudget(budget.snapshotBytes());
-    this.journalQueue = new JournalQueue(budget.journalBytes(), budget.journalEvents());
+    long logMemory = Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS;
+    this.resources =
+        new NodeResources(
+            new LogBudget(
+                budget.logBytes(), logMemory, budget.journalBytes(), budget.journalEvents()),
+            new ByteBudget(budget.snapshotBytes()),
+            new CatchUpPermits(),
+            new Deadlines(scheduler, surroundings::nanoTime),
+            new ElectionStagger(surroundings.nanoTime()));
   }
 
   Part replica(
@@ -75,28 +72,17 @@ final class GroupParts {
       ReplicatedGroup<?, ?, ?> group,
       Members configured,
       ReplicaSettings replicaSettings) {
-    JournalPlugin journal = node.journal().plugin();
-    return (users, gateway, keeper) ->
+    ReplicaStorage storage = storageOf(node, group.id());
+    return (users, gateway, supervisor) ->
         ReplicaActor.create(
             new ReplicaActor.Setup(
+                new GroupContext(group.id(), node.self(), replicaSettings, surroundings),
                 untyped(group),
-                node.self(),
                 configured,
-                replicaSettings,
-                journal,
-                snapshotsOf(node, group.id()),
-                surroundings,
-                users,
-                refills,
-                logMemory,
-                logBudget,
-                journalQueue,
-                snapshotBudget,
-                deadlines,
-                stagger,
+                storage,
+                resources,
                 replicaSettings.leases() ? node.support() : Promises.NONE,
-                gateway,
-                keeper));
+                new ReplicaActor.Neighbors(users, gateway, supervisor)));
   }
 
   Part caller(
@@ -104,16 +90,13 @@ final class GroupParts {
       ReplicatedGroup<?, ?, ?> group,
       List<NodeId> members,
       ReplicaSettings settingsHere) {
-    return (users, gateway, keeper) ->
+    return (users, gateway, supervisor) ->
         GuestActor.create(
             new GuestActor.Setup(
-                group.id(),
-                node.self(),
+                new GroupContext(group.id(), node.self(), settingsHere, surroundings),
                 members,
-                settingsHere,
                 untyped(group).queries(),
-                surroundings,
-                deadlines,
+                resources.deadlines(),
                 users::leaderChanged,
                 gateway));
   }
@@ -121,12 +104,11 @@ final class GroupParts {
   /** Returns what deletes all that a replica has stored on this node. */
   static ReplicaEraser.Setup eraser(
       RunningNode node, ReplicatedGroup<?, ?, ?> group, CompletableFuture<Done> done) {
-    return new ReplicaEraser.Setup(
-        untyped(group),
-        ReplicaActor.persistenceId(group.id(), node.self()),
-        node.journal().plugin(),
-        snapshotsOf(node, group.id()),
-        done);
+    return new ReplicaEraser.Setup(untyped(group), storageOf(node, group.id()), done);
+  }
+
+  private static ReplicaStorage storageOf(RunningNode node, GroupId group) {
+    return ReplicaStorage.of(group, node.self(), node.journal().plugin(), snapshotsOf(node, group));
   }
 
   /** Returns the directory of a replica's snapshots, which exists as long as the replica does. */

@@ -10,6 +10,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.protocols.GroupId;
@@ -156,16 +157,17 @@ final class GroupSettingsReader {
       boolean mayBegin,
       Optional<NodeId> preferredLeader,
       Set<Long> skippedIndexes) {
+    String maxCommandKey = "troupe.client.max-command-bytes";
     return new ReplicaSettings(
         raftSettings(system),
-        options
-            .maxCommandBytes()
-            .orElseGet(() -> messageBytes(system, "troupe.client.max-command-bytes")),
-        atLeastOne(system, "troupe.client.max-pending-commands"),
-        positiveBytes(system, "troupe.client.max-pending-bytes"),
+        new Callers.Bounds(
+            atLeastOne(system, "troupe.client.max-pending-commands"),
+            positiveBytes(system, "troupe.client.max-pending-bytes"),
+            options.maxCommandBytes().orElseGet(() -> messageBytes(system, maxCommandKey)),
+            maxCommandKey,
+            nanos(system, "troupe.client.request-timeout")),
         messageBytes(system, "troupe.client.max-frame-bytes"),
         atLeastOne(system, "troupe.client.max-writes-in-flight"),
-        nanos(system, "troupe.client.request-timeout"),
         messageBytes(system, "troupe.raft.snapshot-chunk-bytes"),
         mayBegin && system.getBoolean("troupe.raft.begin-groups"),
         options.announceLeaders(),

@@ -156,7 +156,8 @@ final class LocalGroups {
         .tell(
             new NodeCommand.Start(
                 id,
-                (gateway, keeper) -> List.of(handle.part(part.behavior(handle, gateway, keeper)))));
+                (gateway, supervisor) ->
+                    List.of(handle.child(part.behavior(handle.users(), gateway, supervisor)))));
     return Done.getInstance();
   }
 

@@ -304,7 +304,7 @@ class TroupeSettingsTest {
 
     assertThat(first.voters()).containsExactly(SELF, new NodeId("node-2"));
     assertThat(first.replica().raft().maxLogBytes()).isEqualTo(3L << 30);
-    assertThat(first.replica().maxCommandBytes()).isEqualTo(777);
+    assertThat(first.replica().requests().maxRequestBytes()).isEqualTo(777);
     assertThat(first.replica().mayBegin()).isTrue();
     assertThat(joining.voters()).containsExactly(new NodeId("node-2"));
     assertThat(joining.replica().mayBegin()).isFalse();

@@ -1,62 +1,59 @@
 package io.troupe.actors.internal.group.client;
 
-import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.group.replica.Replica;
+import io.troupe.actors.Codec;
+import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes requests of what other nodes have forwarded, as if they had been asked here. */
+/** Decodes the requests that other nodes have forwarded to this one. */
 public final class ForwardedRequests {
   private static final Logger LOG = LoggerFactory.getLogger(ForwardedRequests.class);
 
-  private final Replica.Setup setup;
+  private final GroupContext context;
+  private final Codec<Object> queries;
+  private final Codec<Object> replies;
 
-  public ForwardedRequests(Replica.Setup setup) {
-    this.setup = setup;
+  public ForwardedRequests(GroupContext context, Codec<Object> queries, Codec<Object> replies) {
+    this.context = context;
+    this.queries = queries;
+    this.replies = replies;
   }
 
-  public Request of(ReplicaCommand.ForwardedWrite write) {
-    return new Request.Write(write.command(), replyTo(write.from()), now());
+  /** Returns the request; empty if it cannot be decoded, which its sender is told. */
+  public Optional<Request> decode(PeerMessage.Forwarded forwarded) {
+    RemoteReply replyTo = new RemoteReply(forwarded.from(), replies);
+    return switch (forwarded.kind()) {
+      case WRITE -> Optional.of(new Request.Write(forwarded.content(), replyTo, context.now()));
+      case READ -> read(forwarded.content(), replyTo);
+      case READ_INDEX -> Optional.of(new Request.ReadIndex(replyTo, context.now()));
+      case CHANGE_MEMBERS -> change(forwarded.content(), replyTo);
+    };
   }
 
-  public Request of(ReplicaCommand.ForwardedReadIndex asked) {
-    return new Request.ReadIndex(replyTo(asked.from()), now());
-  }
-
-  /** Returns the request for a change of members; answers one that makes no sense. */
-  public Optional<Request> of(ReplicaCommand.ForwardedChange change) {
-    RemoteReply replyTo = replyTo(change.from());
+  private Optional<Request> change(Bytes change, RemoteReply replyTo) {
     try {
-      return Optional.of(Request.Change.decode(change.change(), replyTo, now()));
+      return Optional.of(Request.Change.decode(change, replyTo, context.now()));
     } catch (IllegalArgumentException malformed) {
-      replyTo.unknown(setup.self() + " cannot read the change: " + malformed.getMessage());
+      replyTo.unknown(
+          context.self() + " cannot decode the change of members: " + malformed.getMessage());
       return Optional.empty();
     }
   }
 
-  /** Returns the request for a read; answers it if the query cannot be decoded. */
-  public Optional<Request> of(ReplicaCommand.ForwardedRead read) {
-    RemoteReply replyTo = replyTo(read.from());
+  private Optional<Request> read(Bytes encoded, RemoteReply replyTo) {
     try {
-      Object query = setup.queries().decode(read.query().asReadOnlyBuffer());
-      return Optional.of(new Request.Read(query, replyTo, now(), 0));
+      Object query = queries.decode(encoded.asReadOnlyBuffer());
+      return Optional.of(new Request.Read(query, replyTo, context.now(), 0));
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (RuntimeException | Error malformed) {
-      NodeId asker = read.from().node();
-      LOG.error("group {}: a query of {} cannot be decoded", setup.group(), asker, malformed);
-      replyTo.unknown(setup.self() + " cannot decode the query: " + malformed);
+      NodeId asker = replyTo.forwarder().node();
+      LOG.error("group {}: a query of {} cannot be decoded", context.group(), asker, malformed);
+      replyTo.unknown(context.self() + " cannot decode the query: " + malformed);
       return Optional.empty();
     }
-  }
-
-  private RemoteReply replyTo(Forwarder from) {
-    return new RemoteReply(from, setup.replies());
-  }
-
-  private long now() {
-    return setup.surroundings().nanoTime();
   }
 }

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.group.client;
 import io.troupe.actors.Codec;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.actors.internal.wire.ClientRequest;
@@ -31,31 +32,26 @@ public final class Forwarding {
   private final ActorRef<GatewayCommand> gateway;
   private final int maxBytes;
   private final long timeoutNanos;
+
+  /** The time for which a write that went to an earlier leader still waits for its answer. */
   private final long graceNanos;
+
   private final ArrayDeque<Request> held = new ArrayDeque<>();
   private final Map<Long, Forwarded> forwarded = new LinkedHashMap<>();
   private @Nullable NodeId lost;
   private long lastId;
 
   /**
-   * @param maxBytes of a command or a query
-   * @param graceNanos how long a write that went to an earlier leader still waits for its answer
-   * @param firstId far from all ids used in earlier lives of this node, whose answers may be late
+   * @param firstId far from all ids of earlier runs of this node, whose answers may be late
    */
   public Forwarding(
-      GroupId group,
-      Codec<Object> queries,
-      ActorRef<GatewayCommand> gateway,
-      int maxBytes,
-      long timeoutNanos,
-      long graceNanos,
-      long firstId) {
-    this.group = group;
+      GroupContext context, Codec<Object> queries, ActorRef<GatewayCommand> gateway, long firstId) {
+    this.group = context.group();
     this.queries = queries;
     this.gateway = gateway;
-    this.maxBytes = maxBytes;
-    this.timeoutNanos = timeoutNanos;
-    this.graceNanos = graceNanos;
+    this.maxBytes = context.settings().requests().maxRequestBytes();
+    this.timeoutNanos = context.requestTimeoutNanos();
+    this.graceNanos = context.electionTimeoutNanos();
     this.lastId = firstId;
   }
 

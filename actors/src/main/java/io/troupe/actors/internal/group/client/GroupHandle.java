@@ -9,7 +9,6 @@ import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.SupervisorActor;
-import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.spi.HostedGroup;
@@ -19,37 +18,27 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A group as its users see it. Encodes on the caller's thread, admits or refuses, and tells the
  * replica: no other actor, no ask. Thread-safe.
  */
 @SuppressWarnings("deprecation") // three methods of HostedGroup are deprecated in Group
-public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, LeadershipUsers {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupHandle.class);
-
+public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   private final ReplicatedGroup<C, Q, R> group;
   private final Callers<ReplicaCommand, Outcome<R>> callers;
   private final Surroundings surroundings;
-  private final List<Consumer<Leadership>> leaderWatchers = new ArrayList<>();
-  private final List<LeaderUser> toFinish = new ArrayList<>();
-  private final AtomicLong changes = new AtomicLong();
-  private volatile Leadership leadership = new Leadership(0, Optional.empty());
+  private final LeadershipUsers users;
 
   public GroupHandle(
       ReplicatedGroup<C, Q, R> group,
@@ -57,11 +46,12 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, Leaders
       ByteBudget budget,
       Surroundings surroundings) {
     this.group = group;
+    this.users = new LeadershipUsers(group.id());
     this.surroundings = surroundings;
     this.callers =
         new Callers<>(
             "group " + group.id(),
-            settings.callers(),
+            settings.requests(),
             budget,
             new Outcomes<>(),
             surroundings::nanoTime);
@@ -113,82 +103,46 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, Leaders
   @Override
   public CompletionStage<Outcome<R>> readLocal(Q query) {
     CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
-    admit(Bytes.EMPTY, result::complete, reply -> new ReplicaCommand.LocalRead(query, reply));
+    admit(Bytes.EMPTY, result::complete, reply -> new ClientCommand.LocalRead(query, reply));
     return result;
   }
 
   @Override
   public CompletionStage<GroupStatus> status() {
     CompletableFuture<GroupStatus> result = new CompletableFuture<>();
-    callers.tell(new ReplicaCommand.GetStatus(result));
+    callers.tell(new ClientCommand.GetStatus(result));
     return result;
   }
 
   @Override
   public void watchLeader(Consumer<Leadership> watcher) {
-    synchronized (leaderWatchers) {
-      leaderWatchers.add(watcher);
-      tell(watcher, leadership);
-    }
-  }
-
-  @Override
-  public void leaderChanged(Leadership now) {
-    synchronized (leaderWatchers) {
-      leadership = now;
-      changes.incrementAndGet();
-      leaderWatchers.forEach(watcher -> tell(watcher, now));
-    }
-  }
-
-  /** Tells one watcher. An exception from it harms neither the other watchers nor the replica. */
-  private void tell(Consumer<Leadership> watcher, Leadership now) {
-    try {
-      watcher.accept(now);
-    } catch (OutOfMemoryError memory) {
-      throw memory;
-    } catch (RuntimeException | Error thrown) {
-      LOG.error("group {}: a watcher of leaders could not take {}", id(), now, thrown);
-    }
+    users.watch(watcher);
   }
 
   @Override
   public CompletionStage<LeaderConfirmation> confirmLeader(long term) {
+    return confirmLeader(term, /* byQuorum= */ true);
+  }
+
+  /**
+   * Confirms that this node leads in {@code term}.
+   *
+   * @param byQuorum whether a quorum must be asked also by a leader with a lease
+   */
+  public CompletionStage<LeaderConfirmation> confirmLeader(long term, boolean byQuorum) {
     CompletableFuture<LeaderConfirmation> result = new CompletableFuture<>();
-    callers.tell(new ReplicaCommand.ConfirmLeader(term, result));
+    callers.tell(new ClientCommand.ConfirmLeader(term, byQuorum, result));
     return result;
   }
 
   @Override
   public void beforeHandOver(LeaderUser user) {
-    synchronized (leaderWatchers) {
-      toFinish.add(user);
-      changes.incrementAndGet();
-    }
+    users.add(user);
   }
 
-  @Override
-  public long changes() {
-    return changes.get();
-  }
-
-  @Override
-  public CompletionStage<Void> finish(boolean mayRefuse) {
-    synchronized (leaderWatchers) {
-      return CompletableFuture.allOf(
-          toFinish.stream()
-              .map(user -> finish(user, mayRefuse))
-              .toArray(CompletableFuture<?>[]::new));
-    }
-  }
-
-  private CompletableFuture<Done> finish(LeaderUser user, boolean mayRefuse) {
-    try {
-      return user.finish(mayRefuse).toCompletableFuture();
-    } catch (RuntimeException thrown) {
-      LOG.error("group {}: something could not finish before a hand-over", id(), thrown);
-      return CompletableFuture.completedFuture(Done.getInstance());
-    }
+  /** Returns the watchers and users that were registered with this handle. */
+  public LeadershipUsers users() {
+    return users;
   }
 
   @Override
@@ -198,12 +152,12 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, Leaders
 
   /** Returns who leads, as far as is known here. */
   public Optional<NodeId> leader() {
-    return leadership.leader();
+    return users.leader();
   }
 
   public CompletionStage<Done> handOver(Optional<NodeId> target) {
     CompletableFuture<Done> done = new CompletableFuture<>();
-    callers.tell(new ReplicaCommand.HandOver(target, done));
+    callers.tell(new ClientCommand.HandOver(target, done));
     return done;
   }
 
@@ -215,13 +169,13 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, Leaders
    */
   public CompletionStage<Done> retire(List<NodeId> nodes) {
     CompletableFuture<Done> done = new CompletableFuture<>();
-    callers.tell(new ReplicaCommand.Retire(nodes, done));
+    callers.tell(new ClientCommand.Retire(nodes, done));
     return done;
   }
 
   @Override
   public void offerLeadership(NodeId target) {
-    callers.tell(new ReplicaCommand.OfferLeadership(target));
+    callers.tell(new ClientCommand.OfferLeadership(target));
   }
 
   @Override
@@ -243,7 +197,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, Leaders
   public CompletionStage<Members> goOnAlone() {
     CompletableFuture<Members> result = new CompletableFuture<>();
     ReplyTo reply = new MembersReply(id(), result);
-    callers.tell(new ReplicaCommand.GoOnAlone(reply, surroundings.nanoTime()));
+    callers.tell(new ClientCommand.GoOnAlone(reply, surroundings.nanoTime()));
     return result;
   }
 
@@ -259,50 +213,15 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R>, Leaders
     return callers.failure();
   }
 
-  /**
-   * Returns the replica, or what stands in for it, as its keeper needs it.
-   *
-   * @param behavior of each life
-   */
-  public SupervisorActor.Child part(Behavior<ReplicaCommand> behavior) {
-    return new SupervisorActor.Child() {
-      @Override
-      public String name() {
-        return "replica";
-      }
-
-      @Override
-      public ActorRef<?> start(ActorContext<?> keeper, String actorName) {
-        ActorRef<ReplicaCommand> started =
-            keeper.spawn(behavior, actorName, TroupeDispatcher.SELECTOR);
-        callers.started(started);
-        return started;
-      }
-
-      @Override
-      public void stopped() {
-        callers.stopped();
-        noLeader();
-      }
-
-      @Override
-      public void failed(String what, Throwable cause) {
-        stopped();
-        callers.failed(what, cause);
-      }
-    };
+  /** Returns the child that the supervisor runs for this group, with {@code behavior}. */
+  public SupervisorActor.Child child(Behavior<ReplicaCommand> behavior) {
+    return new SupervisedGroup(behavior, callers, users);
   }
 
-  /** This node's part in the group has stopped, and another one begins at once. */
+  /** The group's actor on this node has stopped, and another one starts at once. */
   public void replaced() {
     callers.replaced();
-    noLeader();
-  }
-
-  private void noLeader() {
-    synchronized (leaderWatchers) {
-      leaderChanged(new Leadership(leadership.term(), Optional.empty()));
-    }
+    users.forgetLeader();
   }
 
   public Callers<?, ?> callers() {

@@ -3,34 +3,37 @@ package io.troupe.actors.internal.group.client;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.Recipient;
+import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.internal.wire.ClientReply;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.RaftItem;
+import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftInput;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Tells a replica, or who stands in for one, what other nodes send to its group. */
+/** Passes what other nodes send to a group on to its actor on this node. */
 public record GroupRecipient(ActorRef<ReplicaCommand> replica, ActorRef<GatewayCommand> gateway)
     implements Recipient {
+  /** Has the gateway send the messages for {@code group} to {@code replica}. */
+  public static void register(
+      GroupId group, ActorRef<ReplicaCommand> replica, ActorRef<GatewayCommand> gateway) {
+    gateway.tell(
+        new GatewayCommand.Register(Addressee.group(group), new GroupRecipient(replica, gateway)));
+  }
+
   @Override
   public void receive(NodeId from, Item item) {
     if (item instanceof RaftItem raft) {
-      replica.tell(new ReplicaCommand.FromPeer(from, raft.header(), raft.message()));
+      replica.tell(new PeerMessage.Raft(from, raft.header(), raft.message()));
     } else if (item instanceof ClientRequest request) {
       Forwarder forwarder = new Forwarder(gateway, from, request.group(), request.requestId());
-      replica.tell(
-          switch (request.kind()) {
-            case WRITE -> new ReplicaCommand.ForwardedWrite(forwarder, request.command());
-            case READ -> new ReplicaCommand.ForwardedRead(forwarder, request.command());
-            case READ_INDEX -> new ReplicaCommand.ForwardedReadIndex(forwarder);
-            case CHANGE_MEMBERS -> new ReplicaCommand.ForwardedChange(forwarder, request.command());
-          });
+      replica.tell(new PeerMessage.Forwarded(forwarder, request.kind(), request.command()));
     } else if (item instanceof ClientReply reply) {
-      replica.tell(new ReplicaCommand.ForwardedReply(from, reply.requestId(), reply.outcome()));
+      replica.tell(new PeerMessage.Reply(from, reply.requestId(), reply.outcome()));
     } else {
-      throw new IllegalArgumentException("no replica takes " + item);
+      throw new IllegalArgumentException("this is not a message for a group: " + item);
     }
   }
 

@@ -3,21 +3,18 @@ package io.troupe.actors.internal.group.client;
 import io.troupe.actors.Codec;
 import io.troupe.actors.Leadership;
 import io.troupe.actors.internal.group.Deadlines;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.transport.GatewayCommand;
-import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.internal.wire.CarriedOutcome;
-import io.troupe.actors.spi.Surroundings;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LeaderSearch;
 import io.troupe.protocols.raft.RaftInput;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,63 +26,50 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the replica on a node that has none and calls the group: forwards requests to the
- * voter that seems to lead. It hears no heartbeats, so it guesses: first the first voter, then whom
- * the last one asked takes for the leader, or else the next voter. If none of the voters can be
- * reached, the group may have moved to others: then any node may know them.
+ * Takes the place of the replica on a node that only calls the group, and forwards each request to
+ * the node that seems to lead. If none of the voters can be reached, the group may have moved to
+ * other nodes: then any node may know them.
  */
 public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
-  /** Which group is called, by whom. */
+  /**
+   * The group that is called, and the node's parts that the actor uses.
+   *
+   * @param voters the nodes that are asked first, at least one
+   */
   public record Setup(
-      GroupId group,
-      NodeId self,
+      GroupContext context,
       List<NodeId> voters,
-      ReplicaSettings settings,
       Codec<Object> queries,
-      Surroundings surroundings,
       Deadlines deadlines,
       Consumer<Leadership> onLeadership,
       ActorRef<GatewayCommand> gateway) {}
 
   private final Setup setup;
+  private final GroupContext context;
   private final Deadlines.Alarm alarm;
   private final Forwarding forwarding;
-  private boolean isAlarmSet;
-  private NodeId guess;
-  private @Nullable NodeId leader;
-
-  /** Others may still take one of these for the leader. */
-  private final Set<NodeId> silent = new HashSet<>();
-
+  private final Set<NodeId> unreachable = new HashSet<>();
   private final Set<NodeId> reachable = new LinkedHashSet<>();
+  private final LeaderSearch search = new LeaderSearch(this::candidates, unreachable::contains);
+  private Optional<NodeId> announced = Optional.empty();
+  private boolean isAlarmSet;
 
-  private GuestActor(ActorContext<ReplicaCommand> context, Setup setup) {
-    super(context);
+  private GuestActor(ActorContext<ReplicaCommand> actor, Setup setup) {
+    super(actor);
     this.setup = setup;
-    ActorRef<ReplicaCommand> self = context.getSelf();
+    this.context = setup.context();
+    ActorRef<ReplicaCommand> self = actor.getSelf();
     this.alarm = setup.deadlines().newAlarm(() -> self.tell(new ReplicaCommand.Tick()));
-    this.guess = setup.voters().get(0);
-    this.forwarding =
-        new Forwarding(
-            setup.group(),
-            setup.queries(),
-            setup.gateway(),
-            setup.settings().maxCommandBytes(),
-            setup.settings().requestTimeoutNanos(),
-            setup.settings().raft().electionTimeoutNanos(),
-            setup.surroundings().newRandom().nextLong());
-    setup
-        .gateway()
-        .tell(
-            new GatewayCommand.Register(
-                Addressee.group(setup.group()), new GroupRecipient(self, setup.gateway())));
+    long firstId = context.surroundings().newRandom().nextLong();
+    this.forwarding = new Forwarding(context, setup.queries(), setup.gateway(), firstId);
+    search.follow(Optional.of(setup.voters().get(0)));
+    GroupRecipient.register(context.group(), self, setup.gateway());
   }
 
   public static Behavior<ReplicaCommand> create(Setup setup) {
-    return Behaviors.setup(context -> new GuestActor(context, setup));
+    return Behaviors.setup(actor -> new GuestActor(actor, setup));
   }
 
   @Override
@@ -104,100 +88,95 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
 
   private Behavior<ReplicaCommand> onCommand(ReplicaCommand command) {
     if (command instanceof Request request) {
-      forwarding.forward(request, guess);
-    } else if (command instanceof ReplicaCommand.ForwardedReply reply) {
+      forwarding.forward(request, target());
+    } else if (command instanceof PeerMessage.Reply reply) {
       onReply(reply);
     } else if (command instanceof ReplicaCommand.Tick) {
       onTick();
     } else if (command instanceof ReplicaCommand.Happened happened) {
-      if (happened.input() instanceof RaftInput.PeerUnreachable lost) {
-        silent.add(lost.node());
-        reachable.remove(lost.node());
-        onLost(lost.node());
-      } else if (happened.input() instanceof RaftInput.PeerReachable found) {
-        silent.remove(found.node());
-        reachable.add(found.node());
-      }
-    } else if (command instanceof ReplicaCommand.Retire retire) {
+      onInput(happened.input());
+    } else if (command instanceof ClientCommand.Retire retire) {
       retire.done().complete(Done.getInstance());
-    } else if (command instanceof ReplicaCommand.HandOver handOver) {
-      handOver.done().complete(Done.getInstance());
-    } else if (command instanceof ReplicaCommand.Forwarded lost) {
-      lost.from().refuse(noReplica(), Optional.ofNullable(leader));
+    } else if (command instanceof PeerMessage.Forwarded misdirected) {
+      misdirected.from().refuse(noReplica(), search.confirmed());
     } else {
       command.giveUp(noReplica());
     }
+    announceLeader();
     setAlarm();
     return this;
   }
 
   private String noReplica() {
-    return "node " + setup.self() + " has no replica of group " + setup.group();
+    return "node " + context.self() + " has no replica of group " + context.group();
   }
 
   /**
    * A hint is followed at once. Where there is none, what was refused waits for the next tick:
    * while nobody leads, it would go round among the voters without a pause.
    */
-  private void onReply(ReplicaCommand.ForwardedReply reply) {
+  private void onReply(PeerMessage.Reply reply) {
     NodeId asked = reply.from();
+    boolean isCurrent = asked.equals(target());
     boolean refused = forwarding.onReply(reply.requestId(), reply.outcome());
     if (refused && reply.outcome() instanceof CarriedOutcome.Rejected refusal) {
-      Optional<NodeId> hint =
-          refusal.leader().filter(node -> !node.equals(asked) && !silent.contains(node));
-      if (asked.equals(guess)) {
-        guess(hint.orElseGet(() -> after(asked)));
+      if (isCurrent) {
+        search.refused(asked, refusal.leader());
       }
-      if (hint.isPresent()) {
-        forwarding.forwardHeld(guess);
+      if (refusal.leader().filter(hint -> search.isUsable(asked, hint)).isPresent()) {
+        forwarding.forwardHeld(target());
       }
-    } else if (reply.outcome() instanceof CarriedOutcome.Committed && asked.equals(guess)) {
-      tellLeader(asked);
+    } else if (reply.outcome() instanceof CarriedOutcome.Committed && isCurrent) {
+      search.answered(asked);
     }
   }
 
-  private void onLost(NodeId node) {
-    forwarding.onLost(node);
-    if (node.equals(guess)) {
-      guess(after(node));
-      forwarding.forwardHeld(guess);
+  private void onInput(RaftInput input) {
+    if (input instanceof RaftInput.PeerUnreachable lost) {
+      unreachable.add(lost.node());
+      reachable.remove(lost.node());
+      forwarding.onLost(lost.node());
+      if (search.lost(lost.node())) {
+        forwarding.forwardHeld(target());
+      }
+    } else if (input instanceof RaftInput.PeerReachable found) {
+      unreachable.remove(found.node());
+      reachable.add(found.node());
     }
   }
 
   private void onTick() {
     isAlarmSet = false;
-    if (forwarding.expire(setup.surroundings().nanoTime())) {
-      guess(after(guess));
+    if (forwarding.expire(context.now())) {
+      search.lost(target());
     }
-    forwarding.forwardHeld(guess);
+    forwarding.forwardHeld(target());
   }
 
-  /** Returns the next voter that may answer, or another node if no voter can be reached. */
-  private NodeId after(NodeId asked) {
-    List<NodeId> others = new ArrayList<>(setup.voters());
-    if (Collections.disjoint(others, reachable)) {
-      others.addAll(reachable);
+  private NodeId target() {
+    return search.target().orElseThrow();
+  }
+
+  /** Returns the voters, and all other nodes if no voter can be reached. */
+  private List<NodeId> candidates() {
+    List<NodeId> nodes = new ArrayList<>(setup.voters());
+    if (Collections.disjoint(nodes, reachable)) {
+      nodes.addAll(reachable);
     }
-    Collections.rotate(others, -1 - others.indexOf(asked));
-    return others.stream().filter(node -> !silent.contains(node)).findFirst().orElse(others.get(0));
+    return nodes;
   }
 
-  private void guess(NodeId next) {
-    guess = next;
-    tellLeader(next.equals(leader) ? next : null);
-  }
-
-  private void tellLeader(@Nullable NodeId now) {
-    if (!Objects.equals(now, leader)) {
-      leader = now;
-      setup.onLeadership().accept(new Leadership(0, Optional.ofNullable(now)));
+  private void announceLeader() {
+    if (!search.confirmed().equals(announced)) {
+      announced = search.confirmed();
+      setup.onLeadership().accept(new Leadership(0, announced));
     }
   }
 
   private void setAlarm() {
     if (forwarding.isBusy() && !isAlarmSet) {
       isAlarmSet = true;
-      alarm.set(setup.surroundings().nanoTime() + setup.settings().raft().heartbeatIntervalNanos());
+      alarm.set(context.now() + context.heartbeatIntervalNanos());
     }
   }
 }

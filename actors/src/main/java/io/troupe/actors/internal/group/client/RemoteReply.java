@@ -26,11 +26,20 @@ public record RemoteReply(Forwarder forwarder, Codec<Object> replies) implements
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (RuntimeException | Error thrown) {
-      unknown("done at index " + index + ", but the codec cannot encode the reply: " + thrown);
+      unknown(
+          "the request was carried out at index "
+              + index
+              + ", but the codec cannot encode the reply: "
+              + thrown);
       return;
     }
     if (encoded.size() > MAX_BYTES) {
-      unknown("the reply takes " + encoded.size() + " bytes, more than " + MAX_BYTES);
+      unknown(
+          "the reply takes "
+              + encoded.size()
+              + " bytes, more than "
+              + MAX_BYTES
+              + ", which is the limit for a reply to another node");
     } else {
       committedEncoded(encoded, index);
     }

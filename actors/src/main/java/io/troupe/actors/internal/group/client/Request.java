@@ -3,7 +3,6 @@ package io.troupe.actors.internal.group.client;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.troupe.actors.Outcome.Reason;
-import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftInput;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A request of a client, on its way to the leader. */
-public sealed interface Request extends ReplicaCommand {
+public sealed interface Request extends ClientCommand {
   ReplyTo replyTo();
 
   /** Returns when it was asked, in nanoseconds of the node's monotonic clock. */

@@ -7,12 +7,12 @@ import java.util.ArrayDeque;
  * is given too much fails a write, and that stops the replica, whichever group was the busy one. So
  * logs wait here, and take turns with one write each. Thread-safe.
  */
-public final class JournalQueue {
+final class JournalQueue {
   /** The bytes that an event counts for beyond its frame. */
   static final int EVENT_BYTES = 256;
 
-  /** The logs use one of so many parts of the journal's bounds: others write to it, too. */
-  private static final int PARTS = 4;
+  /** The logs use this fraction of the journal's bounds: others write to it, too. */
+  private static final int FRACTION = 4;
 
   private final ArrayDeque<Writer> waiting = new ArrayDeque<>();
 
@@ -20,13 +20,13 @@ public final class JournalQueue {
   private long freeBytes;
 
   /** Makes the queue for a journal that takes so many bytes and events at once. */
-  public JournalQueue(long journalBytes, int journalEvents) {
+  JournalQueue(long journalBytes, int journalEvents) {
     this.freeBytes =
-        Math.max(1, Math.min(journalBytes, (long) journalEvents * EVENT_BYTES) / PARTS);
+        Math.max(1, Math.min(journalBytes, (long) journalEvents * EVENT_BYTES) / FRACTION);
   }
 
   /**
-   * Returns the writer for one life of a log.
+   * Returns the writer for a log that is opened.
    *
    * @param onTurn runs when a write that had to wait may begin; on any thread, and must not wait
    */

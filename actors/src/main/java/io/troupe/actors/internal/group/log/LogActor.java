@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.persistence.RecoveryCompleted;
 
 /**
@@ -23,7 +24,7 @@ import org.apache.pekko.persistence.RecoveryCompleted;
  *
  * <p>After a compaction it deletes the events before the first frame that is kept.
  */
-public final class LogActor {
+final class LogActor {
   private final String persistenceId;
   private final JournalPlugin plugin;
   private final JournalQueue queue;
@@ -52,7 +53,7 @@ public final class LogActor {
    * @param overflow takes what the memory has no room for while the log is read
    * @param upgrade reads the events, of whichever release they are
    */
-  public static Props props(
+  static Props props(
       String persistenceId,
       JournalPlugin plugin,
       JournalQueue queue,
@@ -100,7 +101,7 @@ public final class LogActor {
           .match(
               RecoveryCompleted.class,
               done -> {
-                replica.tell(new ReplicaCommand.LogRecovered(recovering));
+                replica.tell(new LogReply.Recovered(recovering));
                 recovering = new PersistentState(); // it is the replica's now
               })
           .build();
@@ -140,7 +141,7 @@ public final class LogActor {
             place(event, lastSequenceNr());
             if (event == last) {
               writer.end(bytesOf(command));
-              replica.tell(new ReplicaCommand.LogPersisted(command.write()));
+              replica.tell(new LogReply.Persisted(command.write()));
             }
           });
     }

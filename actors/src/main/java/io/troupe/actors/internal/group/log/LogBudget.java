@@ -2,12 +2,21 @@ package io.troupe.actors.internal.group.log;
 
 import java.util.Comparator;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 
 /**
- * Bounds the logs of all replicas of a node together. When they exceed the budget, the longest is
- * told to shorten itself. So one busy group may have all of it, many get equal parts, and a group
- * that has come to rest gives its part back. No write is refused for it. Thread-safe.
+ * Holds the limits that the logs of all replicas of a node share. No write is refused for them.
+ * Thread-safe.
+ *
+ * <ul>
+ *   <li>Length. When the logs exceed it, the longest is told to shorten itself. So one busy group
+ *       may have all of it, many get equal parts, and a group that has come to rest gives its part
+ *       back.
+ *   <li>Memory. Each log gets an equal part, and moves older commands to files. Otherwise hundreds
+ *       of groups would fill a small heap with what a lagging follower might need.
+ *   <li>Writes that are not durable yet. The logs take turns in a {@link JournalQueue}.
+ * </ul>
  */
 public final class LogBudget {
   /** The part of a log that stays when it is shortened, for followers that are behind. */
@@ -20,38 +29,66 @@ public final class LogBudget {
   static final int FRAME_BYTES = 200;
 
   /** A snapshot costs several syncs, so a log below this part of the budget is left alone. */
-  private static final int LEAST_PART = 1024;
+  private static final int MIN_FRACTION = 1024;
 
   private final TreeSet<Share> byLength =
       new TreeSet<>(
           Comparator.<Share>comparingLong(share -> share.counted)
               .thenComparingLong(share -> share.number));
+
+  /** Memory for the frames that are on their way, however many logs there are. */
+  private static final long MIN_MEMORY_BYTES = 256 << 10;
+
   private final long budgetBytes;
-  private final long leastBytes;
+  private final long minBytes;
+  private final long memoryBytes;
+  private final JournalQueue journalQueue;
+  private final AtomicInteger openLogs = new AtomicInteger();
   private long countedBytes;
   private long shares;
 
-  public LogBudget(long budgetBytes) {
+  /**
+   * Creates the budget of a node.
+   *
+   * @param budgetBytes the length of all logs
+   * @param memoryBytes for the commands of all logs, unless that is less than 256 KiB for each
+   * @param journalBytes that the journal takes at once
+   * @param journalEvents that the journal takes at once
+   */
+  public LogBudget(long budgetBytes, long memoryBytes, long journalBytes, int journalEvents) {
     this.budgetBytes = budgetBytes;
-    this.leastBytes = budgetBytes / LEAST_PART;
+    this.minBytes = budgetBytes / MIN_FRACTION;
+    this.memoryBytes = memoryBytes;
+    this.journalQueue = new JournalQueue(journalBytes, journalEvents);
+  }
+
+  JournalQueue journalQueue() {
+    return journalQueue;
   }
 
   /**
-   * Returns the share of one life of a replica.
+   * Returns the share of a log that is opened.
    *
    * @param isOnDisk whether the state is on disk. Then only the heap of the frames counts: such a
    *     state may have any size, and a follower that misses the log needs all of it
    * @param shorten is told how many bytes the log may keep; on any thread, and must not wait
    */
-  public synchronized Share join(boolean isOnDisk, LongConsumer shorten) {
+  synchronized Share join(boolean isOnDisk, LongConsumer shorten) {
+    openLogs.incrementAndGet();
     return new Share(shares++, isOnDisk, shorten);
   }
 
+  /** Returns how many bytes of commands each log may have in memory now. */
+  long memoryBytesPerLog() {
+    return Math.max(MIN_MEMORY_BYTES, memoryBytes / Math.max(1, openLogs.get()));
+  }
+
   /** The part of the budget that one log takes. Its methods belong to its replica. */
-  public final class Share {
+  final class Share {
     private final long number;
     private final boolean isOnDisk;
     private final LongConsumer shorten;
+    private boolean hasLeft;
     private long logBytes;
     private long snapshotBytes;
 
@@ -74,30 +111,34 @@ public final class LogBudget {
      * Takes note of the snapshot's size. So much log is free, or a large state would be written for
      * a short log.
      */
-    public void snapshotHas(long bytes) {
+    void snapshotHas(long bytes) {
       snapshotBytes = bytes;
     }
 
     /** Takes note of the log's size. */
-    public void update(long bytes, int frames) {
+    void update(long bytes, int frames) {
       long heap = (long) frames * FRAME_BYTES;
       long now = isOnDisk ? heap : Math.max(0, heap + bytes - snapshotBytes);
-      if (now >= cost && now - cost <= leastBytes / 8) {
+      if (now >= cost && now - cost <= minBytes / 8) {
         return; // most writes take no lock
       }
       synchronized (LogBudget.this) {
         count(Math.min(now, counted + Math.max(0, now - cost)));
         cost = now;
         logBytes = bytes;
-        while (countedBytes > budgetBytes && byLength.last().counted > leastBytes) {
+        while (countedBytes > budgetBytes && byLength.last().counted > minBytes) {
           byLength.last().shorten();
         }
       }
     }
 
     /** The replica has stopped. May be called again. */
-    public void leave() {
-      update(0, 0);
+    void leave() {
+      if (!hasLeft) {
+        hasLeft = true;
+        openLogs.decrementAndGet();
+        update(0, 0);
+      }
     }
 
     private void shorten() {

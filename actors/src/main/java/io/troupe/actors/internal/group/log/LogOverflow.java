@@ -2,7 +2,6 @@ package io.troupe.actors.internal.group.log;
 
 import io.troupe.persistence.ScratchFile;
 import io.troupe.persistence.ScratchFile.Place;
-import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.RaftLog;
@@ -14,27 +13,29 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds what a group's log takes of the memory. If that is too much, the commands of the oldest
- * frames move to temporary files, and are read from there: they are needed by followers that were
- * away, and by a replica that gets its state anew, which needs all that is written meanwhile.
+ * Keeps a log within the memory that the {@link LogBudget} gives it. Beyond that, the commands of
+ * the oldest frames move to temporary files, and are read from there: they are needed by followers
+ * that were away, and by a replica that gets its state again, which needs all that is written
+ * meanwhile.
  *
  * <p>{@link #grown} and {@link #readBack} are called by one thread at a time, the rest by any.
  */
-public final class LogOverflow {
+final class LogOverflow {
   private static final Logger LOG = LoggerFactory.getLogger(LogOverflow.class);
 
   /** A file and the last index of the frames in it. */
-  private record Part(long lastIndex, ScratchFile file) {}
+  private record Segment(long lastIndex, ScratchFile file) {}
 
   private final GroupId group;
   private final Path directory;
-  private final LogMemory memory;
-  private final long mostBytes;
-  private final ArrayDeque<Part> parts = new ArrayDeque<>();
+  private final LongSupplier share;
+  private final long maxBytes;
+  private final ArrayDeque<Segment> segments = new ArrayDeque<>();
   private long grownBytes;
   private boolean isMoving;
 
@@ -42,21 +43,21 @@ public final class LogOverflow {
   private volatile long movedTo;
 
   /**
-   * @param memory of which the log may take its share, and half as much more for a short time
-   * @param mostBytes that it may take however much there is
+   * @param share the bytes that the log may take now, and half as much more for a short time
+   * @param maxBytes that it may take however large its share is
    */
-  public LogOverflow(GroupId group, Path directory, LogMemory memory, long mostBytes) {
+  LogOverflow(GroupId group, Path directory, LongSupplier share, long maxBytes) {
     this.group = group;
     this.directory = directory;
-    this.memory = memory;
-    this.mostBytes = mostBytes;
+    this.share = share;
+    this.maxBytes = maxBytes;
   }
 
   /**
    * Takes note that the log has grown. If it takes too much memory, {@code executor} moves the
    * older half.
    */
-  public void grown(RaftLog log, long bytes, Executor executor) {
+  void grown(RaftLog log, long bytes, Executor executor) {
     List<Frame> oldest = due(log, bytes);
     if (!oldest.isEmpty()) {
       executor.execute(() -> move(oldest));
@@ -66,7 +67,7 @@ public final class LogOverflow {
   /** Returns the frames that must leave the memory. */
   private synchronized List<Frame> due(RaftLog log, long bytes) {
     grownBytes += bytes;
-    long memoryBytes = Math.min(mostBytes, memory.shareOf(group));
+    long memoryBytes = Math.min(maxBytes, share.getAsLong());
     if (isMoving || grownBytes < memoryBytes / 2) {
       return List.of();
     }
@@ -116,9 +117,9 @@ public final class LogOverflow {
 
   /** Few files are open: one is used again until it has half of what a log may have in memory. */
   private synchronized ScratchFile fileFor(long lastIndex) throws IOException {
-    boolean hasRoom = !parts.isEmpty() && parts.getLast().file.length() < mostBytes / 2;
-    ScratchFile file = hasRoom ? parts.removeLast().file : ScratchFile.create(directory);
-    parts.addLast(new Part(lastIndex, file));
+    boolean hasRoom = !segments.isEmpty() && segments.getLast().file.length() < maxBytes / 2;
+    ScratchFile file = hasRoom ? segments.removeLast().file : ScratchFile.create(directory);
+    segments.addLast(new Segment(lastIndex, file));
     return file;
   }
 
@@ -131,34 +132,22 @@ public final class LogOverflow {
   }
 
   /** Returns the message with all of its commands in memory: it may be sent later. */
-  public RaftMessage readBack(RaftMessage message) {
+  RaftMessage readBack(RaftMessage message) {
     if (message instanceof AppendEntries append
         && !append.frames().isEmpty()
         && append.frames().get(0).firstIndex() <= movedTo) {
-      List<Frame> frames = append.frames().stream().map(LogOverflow::readBack).toList();
-      return new AppendEntries(
-          append.term(), append.prev(), frames, append.commit(), append.round(), append.rest());
+      return append.inMemory();
     }
     return message;
   }
 
-  private static Frame readBack(Frame frame) {
-    Bytes commands = Bytes.wrap(frame.commands().sharedArray());
-    return new Frame(frame.kind(), frame.term(), frame.firstIndex(), frame.count(), commands);
-  }
-
-  /** The replica has stopped: others may use its memory. */
-  public void end() {
-    memory.leave(group);
-  }
-
   /** Frees the space of the frames up to {@code index}, which nobody reads any more. */
-  public synchronized void forgetUpTo(long index) {
-    while (!parts.isEmpty() && parts.element().lastIndex <= index) {
+  synchronized void forgetUpTo(long index) {
+    while (!segments.isEmpty() && segments.element().lastIndex <= index) {
       try {
-        parts.remove().file.close();
+        segments.remove().file.close();
       } catch (IOException failed) {
-        LOG.warn("group {}: a temporary file could not be closed", group, failed);
+        LOG.warn("group {}: a temporary file of its log could not be closed", group, failed);
       }
     }
   }

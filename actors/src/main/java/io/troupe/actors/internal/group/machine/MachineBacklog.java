@@ -4,26 +4,26 @@ import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The work that a replica has given to its state machine and that is not done. The machine's host
+ * The work that a replica has given to its state machine and that is not done. The machine's actor
  * calls {@link #done}, the replica everything else.
  */
-public final class MachineBacklog {
+final class MachineBacklog {
   private final AtomicLong done = new AtomicLong();
   private final ArrayDeque<Long> givenNanos = new ArrayDeque<>();
   private long removed;
 
-  public void given(long nowNanos) {
+  void given(long nowNanos) {
     removeDone();
     givenNanos.add(nowNanos);
   }
 
   /** The machine has done the oldest that it was given. */
-  public void done() {
+  void done() {
     done.incrementAndGet();
   }
 
   /** Returns how long the machine has had the oldest that is not done, or 0 if all is done. */
-  public long ageNanos(long nowNanos) {
+  long ageNanos(long nowNanos) {
     removeDone();
     return givenNanos.isEmpty() ? 0 : nowNanos - givenNanos.getFirst();
   }

@@ -8,7 +8,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.LogPosition;
 import java.util.List;
 
-/** The messages to the host of a state machine. */
+/** The messages to the {@link MachineActor}. */
 public sealed interface MachineCommand extends Awaited {
   /** Answers those who wait for this command, which will not be carried out. */
   @Override

@@ -42,8 +42,8 @@ final class UserCode {
       isTold = true; // once may have been a pause of this JVM
       LOG.warn(
           "group {}: its state machine took {} ms for one batch, and was as slow shortly before."
-              + " The group's requests wait for it: make it quicker, unless the whole JVM stands"
-              + " still so often",
+              + " The group's requests wait for it. Make it faster, or check this JVM for long"
+              + " pauses",
           group,
           took.toMillis());
     }

@@ -24,10 +24,6 @@ final class CommandBatch {
     requests.add(request);
   }
 
-  boolean isEmpty() {
-    return requests.isEmpty();
-  }
-
   int count() {
     return requests.size();
   }

@@ -1,12 +1,15 @@
 package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.RaftReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,14 +21,21 @@ import org.jspecify.annotations.Nullable;
  * to the leader serves all reads that came together. Belongs to the replica actor.
  */
 final class FollowerReads {
-  private final Replica replica;
+  private final GroupContext context;
+  private final RaftReplica raft;
+  private final RequestRouter router;
+  private final ReplicaMachine machine;
   private List<Request.Read> gathered = new ArrayList<>();
 
   /** The time at which the leader was last asked whose answer the state here has reached. */
   private @Nullable Long freshNanos;
 
-  FollowerReads(Replica replica) {
-    this.replica = replica;
+  FollowerReads(
+      GroupContext context, RaftReplica raft, RequestRouter router, ReplicaMachine machine) {
+    this.context = context;
+    this.raft = raft;
+    this.router = router;
+    this.machine = machine;
   }
 
   /** Answers {@code request} if it is a read that may be as old as the state. */
@@ -35,7 +45,7 @@ final class FollowerReads {
             && read.maxAgeNanos() > 0 // a linearizable read trusts no clock
             && freshNanos != null
             && freshNanos - (read.askedNanos() - read.maxAgeNanos()) >= 0
-            && replica.machineKeepsUp();
+            && machine.keepsUp();
     if (mayBeOld) {
       query(List.of((Request.Read) request));
     }
@@ -48,7 +58,7 @@ final class FollowerReads {
   }
 
   private void query(List<Request.Read> reads) {
-    replica.query(
+    machine.query(
         reads.stream()
             .map(read -> new MachineCommand.Question(read.query(), read.replyTo()))
             .toList());
@@ -58,8 +68,8 @@ final class FollowerReads {
   void ask(NodeId leader) {
     if (!gathered.isEmpty()) {
       long oldest = gathered.get(0).askedNanos();
-      Batch batch = new Batch(takeGathered(), replica.now());
-      replica.forwarding.forward(new Request.ReadIndex(batch, oldest), leader);
+      Batch batch = new Batch(takeGathered(), context.now());
+      router.forward(new Request.ReadIndex(batch, oldest), leader);
     }
   }
 
@@ -82,7 +92,7 @@ final class FollowerReads {
 
     @Override
     public GroupId group() {
-      return replica.setup.group();
+      return context.group();
     }
 
     @Override
@@ -95,7 +105,7 @@ final class FollowerReads {
      */
     @Override
     public void committedEncoded(Bytes members, long index) {
-      if (replica.commitIndex() < index || replica.lacksState() || !replica.machineKeepsUp()) {
+      if (raft.commitIndex() < index || raft.lacksState() || !machine.keepsUp()) {
         reads.forEach(this::giveToLeader);
         return;
       }
@@ -105,10 +115,9 @@ final class FollowerReads {
 
     /** This replica is behind. */
     private void giveToLeader(Request.Read read) {
-      replica
-          .leader()
-          .filter(leader -> !leader.equals(replica.setup.self()))
-          .ifPresentOrElse(leader -> replica.forward(read, leader), () -> replica.hold(read));
+      raft.leader()
+          .filter(leader -> !leader.equals(context.self()))
+          .ifPresentOrElse(leader -> router.forward(read, leader), () -> router.hold(read));
     }
 
     @Override

@@ -1,19 +1,22 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.Leadership;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.group.ReplicaCommand.HandOverRound;
+import io.troupe.actors.internal.group.client.ClientCommand;
 import io.troupe.actors.internal.group.client.LeadershipUsers;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LeaderPreference;
 import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hands leadership over in good order: first, whatever runs because this node leads finishes, while
@@ -21,43 +24,68 @@ import org.slf4j.LoggerFactory;
  * actor.
  */
 final class HandOver {
-  private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
+  /** Election timeouts between two offers of leadership to the preferred leader. */
+  private static final int TIMEOUTS_BETWEEN_OFFERS = 10;
 
-  private final Replica replica;
+  /** The users that relied on this leader when {@code round} began have finished, or one failed. */
+  record UsersFinished(Round round, boolean hasFailed) implements ReplicaCommand {}
+
+  /**
+   * One time that the users of a leader are asked to finish.
+   *
+   * @param changes the {@link LeadershipUsers#changes} before they were asked
+   */
+  record Round(long number, Optional<NodeId> target, boolean mayRefuse, long changes) {}
+
+  private final GroupContext context;
+  private final RaftReplica raft;
+  private final Consumer<RaftInput> step;
+  private final LeadershipUsers users;
+  private final ActorRef<ReplicaCommand> replica;
+  private final LeaderPreference preference;
   private final List<CompletableFuture<Done>> waiting = new ArrayList<>();
   private boolean isRunning;
   private long lastRound;
-  private long dueNanos = Long.MAX_VALUE;
+  private long giveUpNanos = Long.MAX_VALUE;
 
-  HandOver(Replica replica) {
+  HandOver(
+      GroupContext context,
+      RaftReplica raft,
+      Consumer<RaftInput> step,
+      LeadershipUsers users,
+      ActorRef<ReplicaCommand> replica) {
+    this.context = context;
+    this.raft = raft;
+    this.step = step;
+    this.users = users;
     this.replica = replica;
+    long timeout = context.electionTimeoutNanos();
+    this.preference =
+        new LeaderPreference(
+            context.self(),
+            context.settings()::preferredLeader,
+            timeout,
+            TIMEOUTS_BETWEEN_OFFERS * timeout,
+            context.now());
   }
 
-  void on(ReplicaCommand command) {
-    if (command instanceof ReplicaCommand.HandOver asked) {
-      waiting.add(asked.done());
-      begin(asked.target(), false);
-    } else if (command instanceof ReplicaCommand.OfferLeadership offer) {
-      if (replica.couldHandOver(offer.target())) {
-        begin(Optional.of(offer.target()), true);
-      }
-    } else if (command instanceof ReplicaCommand.UsersFinished finished) {
-      onFinished(finished);
-    } else {
-      LOG.error("group {}: no replica expects {}", replica.setup.group(), command);
+  /** Hands over, and answers when that has ended. */
+  void begin(ClientCommand.HandOver asked) {
+    waiting.add(asked.done());
+    begin(asked.target(), false);
+  }
+
+  /** Hands over if {@code target} could lead at once, and no user refuses. */
+  void offer(NodeId target) {
+    if (raft.couldHandOver(target, context.now())) {
+      begin(Optional.of(target), true);
     }
   }
 
-  /** Returns when a transfer is given up: never, unless one is under way. */
-  long dueNanos() {
-    return dueNanos;
-  }
-
-  void tick(long nowNanos) {
-    if (nowNanos >= dueNanos) {
-      replica.setup.users().leaderChanged(replica.leadership());
-      end();
-    }
+  /** Offers the leadership if this node's disk is behind, or another node is preferred. */
+  void offerIfDue() {
+    raft.successorOfSlowDisk(context.now()).ifPresent(this::offer);
+    preference.takeOffer(context.now()).ifPresent(this::offer);
   }
 
   /** Hands over for good: the group has done without this replica. */
@@ -65,69 +93,80 @@ final class HandOver {
     begin(Optional.empty(), false);
   }
 
+  /** Returns when a transfer is given up or an offer is due; mostly never. */
+  long dueNanos() {
+    return Math.min(giveUpNanos, preference.dueNanos());
+  }
+
+  /** Gives up a transfer that has taken too long. */
+  void expire(long nowNanos) {
+    if (nowNanos >= giveUpNanos) {
+      resumeUsers();
+      end();
+    }
+  }
+
+  void leaderChanged(Optional<NodeId> leader) {
+    preference.leaderIs(leader, context.now());
+    if (leader.filter(node -> !node.equals(context.self())).isPresent()) {
+      end();
+    }
+  }
+
   /**
    * @param mayRefuse whether this replica leads on if somebody cannot finish in time
    */
   private void begin(Optional<NodeId> target, boolean mayRefuse) {
-    boolean isAlone = replica.members().all().equals(List.of(replica.setup.self()));
-    if (replica.role() != RoleKind.LEADER || isAlone) {
-      giveUp();
+    if (raft.role() != RoleKind.LEADER) {
+      end();
+    } else if (raft.members().all().equals(List.of(context.self()))) {
+      resumeUsers();
+      end();
     } else if (!isRunning) {
       isRunning = true;
-      LeadershipUsers users = replica.setup.users();
-      ActorRef<ReplicaCommand> self = replica.setup.replica();
-      HandOverRound round = new HandOverRound(++lastRound, target, mayRefuse, users.changes());
+      Round round = new Round(++lastRound, target, mayRefuse, users.changes());
       users
           .finish(mayRefuse)
-          .whenComplete(
-              (done, failure) ->
-                  self.tell(new ReplicaCommand.UsersFinished(round, failure != null)));
+          .whenComplete((done, failure) -> replica.tell(new UsersFinished(round, failure != null)));
     }
   }
 
   /** A transfer ends the lease at once, so all must have finished since the last change (I30). */
-  private void onFinished(ReplicaCommand.UsersFinished finished) {
-    HandOverRound round = finished.round();
+  void onFinished(UsersFinished finished) {
+    Round round = finished.round();
     if (!isRunning || round.number() != lastRound) {
       return;
     }
-    if (round.changes() != replica.setup.users().changes()) {
+    if (round.changes() != users.changes()) {
       isRunning = false;
       begin(round.target(), round.mayRefuse());
     } else if (round.mayRefuse() && finished.hasFailed()) {
       goOn();
     } else {
-      transfer(round.target());
+      giveUpNanos = context.now() + context.electionTimeoutNanos();
+      step.accept(new RaftInput.TransferLeadership(round.target()));
     }
-  }
-
-  /** Users that have finished go on if they hear that this replica leads. */
-  private void giveUp() {
-    if (replica.role() == RoleKind.LEADER) {
-      replica.setup.users().leaderChanged(replica.leadership());
-    }
-    end();
   }
 
   /** Leads on, unless a hand-over that cannot be refused was asked for meanwhile. */
   private void goOn() {
     isRunning = false;
-    if (waiting.isEmpty() && replica.members().quorums().contains(replica.setup.self())) {
-      replica.setup.users().leaderChanged(replica.leadership());
+    if (waiting.isEmpty() && raft.members().quorums().contains(context.self())) {
+      resumeUsers();
     } else {
       begin(Optional.empty(), false);
     }
   }
 
-  private void transfer(Optional<NodeId> target) {
-    dueNanos = replica.now() + replica.setup.settings().raft().electionTimeoutNanos();
-    replica.step(new RaftInput.TransferLeadership(target));
+  /** Users that have finished go on if they hear that this replica leads. */
+  private void resumeUsers() {
+    users.leaderChanged(new Leadership(raft.term(), raft.leader()));
   }
 
   /** Another replica leads, or none could be found that does. */
   void end() {
     isRunning = false;
-    dueNanos = Long.MAX_VALUE;
+    giveUpNanos = Long.MAX_VALUE;
     waiting.forEach(done -> done.complete(Done.getInstance()));
     waiting.clear();
   }

@@ -1,13 +1,19 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.actors.internal.group.client.ClientCommand;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.RaftReplica;
+import io.troupe.protocols.raft.RoleKind;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether a group counts on a replica that hears no leader. The group may have moved to
@@ -15,7 +21,9 @@ import java.util.Optional;
  * Belongs to the replica actor.
  */
 final class MemberCheck {
-  private final Replica replica;
+  private final GroupContext context;
+  private final RaftReplica raft;
+  private final RequestRouter router;
   private boolean isAsking;
 
   /** Whether the leader has said so, and none was heard since that was asked. */
@@ -24,13 +32,22 @@ final class MemberCheck {
   /** Counts how often a leader was heard of. */
   private int heard;
 
-  MemberCheck(Replica replica) {
-    this.replica = replica;
+  MemberCheck(GroupContext context, RaftReplica raft, RequestRouter router) {
+    this.context = context;
+    this.raft = raft;
+    this.router = router;
   }
 
-  /** Returns whether the replica is certain to be no member. */
-  boolean isOutside() {
-    return isOutside;
+  /**
+   * Returns whether the group may count on this replica, now or after a change of members that is
+   * under way, or until it has handed over.
+   */
+  boolean isNeeded() {
+    return raft.role() == RoleKind.LEADER
+        || (!isOutside
+            && (!raft.areMembersCertain()
+                || Stream.of(raft.members(), raft.committedMembers())
+                    .anyMatch(members -> members.all().contains(context.self()))));
   }
 
   /** The replica follows a leader, which may have made it a member again. */
@@ -39,12 +56,17 @@ final class MemberCheck {
     isOutside = false;
   }
 
-  /** Asks whoever leads the group, unless that is known here. */
-  void ask() {
-    if (!isAsking && replica.leader().isEmpty()) {
+  /** Refuses to retire. If no leader is heard, one is asked, so that the next try may succeed. */
+  void refuse(ClientCommand.Retire retire) {
+    String why =
+        "group %s: %s may be a member, of %s"
+            .formatted(context.group(), context.self(), raft.committedMembers());
+    retire.done().completeExceptionally(new MembersChangeException.Refused(why));
+    router.suggest(retire.nodes());
+    if (!isAsking && raft.leader().isEmpty()) {
       isAsking = true;
-      Request.ReadIndex question = new Request.ReadIndex(new Answer(heard), replica.now());
-      replica.forward(question, replica.search.next());
+      router.forward(
+          new Request.ReadIndex(new Answer(heard), context.now()), router.searchTarget());
     }
   }
 
@@ -57,7 +79,7 @@ final class MemberCheck {
 
     @Override
     public GroupId group() {
-      return replica.setup.group();
+      return context.group();
     }
 
     @Override
@@ -73,10 +95,10 @@ final class MemberCheck {
           heard == heardBefore && members.size() > 0 && isWithoutThis(Members.decode(members));
     }
 
-    /** A group that people had go on from one node has the same name, and is another one. */
+    /** A group that the operator had go on from one node has the same name, and is another one. */
     private boolean isWithoutThis(Members theirs) {
-      long own = replica.members().group();
-      return (own == 0 || own == theirs.group()) && !theirs.all().contains(replica.setup.self());
+      long own = raft.members().group();
+      return (own == 0 || own == theirs.group()) && !theirs.all().contains(context.self());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.Outcome.Reason;
-import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.client.ClientCommand;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.protocols.raft.Members;
@@ -9,17 +9,18 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.Refusal;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers who has the members of the group changed, where that is done. Whoever leads later goes on
- * with a change that was begun. Belongs to the replica actor.
+ * Proposes a change of members, and answers its caller. Whoever leads later goes on with a change
+ * that was begun. Belongs to the replica actor.
  */
 final class MembersChange {
   /** The protocol's name for a change; batches of commands have others. */
   static final long ID = 0;
 
-  private final Replica replica;
+  private final Consumer<RaftInput> step;
   private @Nullable Asked asked;
   private long index;
 
@@ -28,8 +29,8 @@ final class MembersChange {
 
   private record Asked(ReplyTo replyTo, long nanos, RaftInput change) {}
 
-  MembersChange(Replica replica) {
-    this.replica = replica;
+  MembersChange(Consumer<RaftInput> step) {
+    this.step = step;
   }
 
   void begin(Request.Change change) {
@@ -40,7 +41,7 @@ final class MembersChange {
             new RaftInput.ChangeMembers(ID, change.voters(), change.renewed())));
   }
 
-  void begin(ReplicaCommand.GoOnAlone alone) {
+  void begin(ClientCommand.GoOnAlone alone) {
     begin(new Asked(alone.replyTo(), alone.askedNanos(), new RaftInput.GoOnAlone(ID)));
   }
 
@@ -49,7 +50,7 @@ final class MembersChange {
       refuse(next, "the members are being changed already");
     } else {
       asked = next;
-      replica.step(next.change());
+      step.accept(next.change());
     }
   }
 
@@ -69,7 +70,7 @@ final class MembersChange {
     } else if (reason instanceof Refusal.Overloaded overloaded) {
       refuse("the group is overloaded (" + overloaded.limit() + "); try again");
     } else {
-      refuse("the leader changes; try again");
+      refuse("the leader is changing; try again");
     }
   }
 
@@ -86,7 +87,7 @@ final class MembersChange {
       giveUp("no quorum answers; the change may still be carried out: see the group's status");
     } else if (asked != null && isEarly) {
       isEarly = false;
-      replica.step(asked.change());
+      step.accept(asked.change());
     }
   }
 

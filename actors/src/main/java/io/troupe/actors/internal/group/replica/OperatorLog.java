@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Tells the people who run a node what happens to one of its replicas, and what to do about it. */
+/** Tells the operator what happens to one of its replicas, and what to do about it. */
 final class OperatorLog {
   private static final Logger LOG = LoggerFactory.getLogger(OperatorLog.class);
 
@@ -23,17 +24,11 @@ final class OperatorLog {
   private final boolean isAnnounced;
   private long notBegunNanos;
 
-  /**
-   * @param isAnnounced whether leaders and members of the group are news
-   */
-  OperatorLog(GroupId group, NodeId self, boolean isAnnounced) {
-    this.group = group;
-    this.self = self;
-    this.isAnnounced = isAnnounced;
-  }
-
-  void started(long nowNanos) {
-    notBegunNanos = nowNanos;
+  OperatorLog(GroupContext context) {
+    this.group = context.group();
+    this.self = context.self();
+    this.isAnnounced = context.settings().announceLeaders();
+    this.notBegunNanos = context.now();
   }
 
   /**

@@ -3,8 +3,8 @@ package io.troupe.actors.internal.group.replica;
 import com.typesafe.config.Config;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.ReplicatedGroup;
-import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.ReplicaStorage;
 import io.troupe.actors.spi.IndependentPersistentActor;
 import io.troupe.persistence.DurableFile;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.Recovery;
@@ -36,9 +37,7 @@ public final class ReplicaEraser {
    */
   public record Setup(
       ReplicatedGroup<Object, Object, Object> group,
-      String persistenceId,
-      JournalPlugin journal,
-      Path snapshotDirectory,
+      ReplicaStorage storage,
       CompletableFuture<Done> done) {}
 
   private final Setup setup;
@@ -61,12 +60,12 @@ public final class ReplicaEraser {
 
     @Override
     public String persistenceId() {
-      return setup.persistenceId();
+      return setup.storage().persistenceId();
     }
 
     @Override
     public String journalPluginId() {
-      return setup.journal().id();
+      return setup.storage().journal().id();
     }
 
     @Override
@@ -76,12 +75,12 @@ public final class ReplicaEraser {
 
     @Override
     public Config journalPluginConfig() {
-      return setup.journal().config();
+      return setup.storage().journal().config();
     }
 
     @Override
     public Config snapshotPluginConfig() {
-      return setup.journal().config();
+      return setup.storage().journal().config();
     }
 
     /** Reads no events, only how many there were. */
@@ -119,7 +118,7 @@ public final class ReplicaEraser {
         if (setup.group().machine().get() instanceof DiskStateMachine<?, ?, ?> disk) {
           disk.destroy();
         }
-        DurableFile.delete(setup.snapshotDirectory());
+        DurableFile.delete(setup.storage().snapshotDirectory());
         setup.done().complete(Done.getInstance());
         getContext().stop(getSelf());
       } catch (IOException | RuntimeException failed) {
@@ -128,10 +127,10 @@ public final class ReplicaEraser {
     }
 
     private List<Path> snapshots() throws IOException {
-      if (!Files.exists(setup.snapshotDirectory())) {
+      if (!Files.exists(setup.storage().snapshotDirectory())) {
         return List.of();
       }
-      try (Stream<Path> files = Files.list(setup.snapshotDirectory())) {
+      try (Stream<Path> files = Files.list(setup.storage().snapshotDirectory())) {
         return files.toList();
       }
     }

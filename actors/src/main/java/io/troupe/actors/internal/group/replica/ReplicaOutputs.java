@@ -1,38 +1,19 @@
 package io.troupe.actors.internal.group.replica;
 
-import io.troupe.actors.Leadership;
-import io.troupe.actors.internal.group.log.LogCommand;
-import io.troupe.actors.internal.group.machine.MachineCommand;
-import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.LogEvent;
-import io.troupe.protocols.raft.LogEvent.FrameAppended;
-import io.troupe.protocols.raft.LogEvent.LogCompacted;
-import io.troupe.protocols.raft.LogEvent.SnapshotInstalled;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
-import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /** Carries out what the protocol of one replica asks for. Belongs to the replica actor. */
 final class ReplicaOutputs implements Output.Handler {
-  /** Handles the outputs that only a leader makes: answers to proposals and reads. */
-  interface ToLeader {
-    void onProposalAppended(Output.ProposalAppended output);
-
-    void onProposalRefused(Output.ProposalRefused output);
-
-    void onReadReady(Output.ReadReady output);
-
-    void onReadRefused(Output.ReadRefused output);
-  }
-
   /**
    * Entries that the log has dropped.
    *
@@ -41,32 +22,43 @@ final class ReplicaOutputs implements Output.Handler {
    */
   private record Compaction(long write, SnapshotCommand.Prune frees) {}
 
-  private final Replica replica;
-  private final Replica.Setup setup;
+  private final GroupContext context;
   private final RaftReplica raft;
-  private final OperatorLog log;
+  private final ReplicaData data;
+  private final PeerSender peers;
+  private final OperatorLog operatorLog;
+  private final LeaderWrites writes;
+  private final LeaderReads reads;
+  private final MembersChange membersChange;
+  private final HandOver handOver;
+  private final Consumer<Output.RoleChanged> onRoleChanged;
   private final ArrayDeque<Compaction> compactions = new ArrayDeque<>();
-  private @Nullable ToLeader leader;
-  private long writesIssued;
-  private long writesPersisted;
   private boolean wasLeader;
-  private boolean isDestroyed;
 
   /** Whether the last members that this replica knows have it with a log that it had before. */
   private boolean hasOtherLog;
 
-  /**
-   * Whether this replica gets its state anew, and has a place for it: see {@link CatchUpPermits}.
-   */
-  private boolean isRefilled;
-
-  private boolean isRestoring;
-
-  ReplicaOutputs(Replica replica, RaftReplica raft, OperatorLog log) {
-    this.replica = replica;
-    this.setup = replica.setup;
+  ReplicaOutputs(
+      GroupContext context,
+      RaftReplica raft,
+      ReplicaData data,
+      PeerSender peers,
+      OperatorLog operatorLog,
+      LeaderWrites writes,
+      LeaderReads reads,
+      MembersChange membersChange,
+      HandOver handOver,
+      Consumer<Output.RoleChanged> onRoleChanged) {
+    this.context = context;
     this.raft = raft;
-    this.log = log;
+    this.data = data;
+    this.peers = peers;
+    this.operatorLog = operatorLog;
+    this.writes = writes;
+    this.reads = reads;
+    this.membersChange = membersChange;
+    this.handOver = handOver;
+    this.onRoleChanged = onRoleChanged;
   }
 
   void carryOut(List<Output> todo) {
@@ -75,63 +67,35 @@ final class ReplicaOutputs implements Output.Handler {
     }
     if (hasOtherLog && !raft.isBehind()) {
       hasOtherLog = false;
-      log.lostLog();
+      operatorLog.lostLog();
     }
   }
 
-  /** This replica leads: what only a leader's protocol asks for goes to {@code now}. */
-  void leaderIs(ToLeader now) {
-    leader = now;
-  }
-
-  void noLeader() {
-    leader = null;
-  }
-
-  /** Returns whether the group has ended for ever. */
-  boolean isDestroyed() {
-    return isDestroyed;
-  }
-
-  /** Own journal writes that are not confirmed. */
-  long writesInFlight() {
-    return writesIssued - writesPersisted;
-  }
-
+  /** Frees what the compactions up to this write have replaced. */
   void persisted(long write) {
-    writesPersisted = Math.max(writesPersisted, write);
+    data.log().persisted(write);
     while (!compactions.isEmpty() && compactions.element().write <= write) {
-      setup.machine().tell(new MachineCommand.Compacted(compactions.remove().frees));
+      data.machine().prune(compactions.remove().frees);
     }
   }
 
-  /** The machine has read the state from a snapshot. */
-  void stateRestored() {
-    isRestoring = false;
-    endRefill();
-  }
-
-  void endRefill() {
-    isRefilled = false;
-    setup.refills().end(setup.group());
+  /** The replica stops: answers those who wait for a proposal to be committed. */
+  void giveUp() {
+    membersChange.giveUp(
+        "the replica stopped; see the group's status for whether the change began");
+    writes.giveUp("the replica stopped");
   }
 
   @Override
   public void onPersist(Output.Persist output) {
-    writesIssued = output.write();
-    long appendedBytes = 0;
     for (LogEvent event : output.events()) {
-      if (event instanceof FrameAppended appended) {
-        appendedBytes += appended.frame().sizeBytes();
-      } else if (event instanceof LogCompacted compacted) {
+      if (event instanceof LogEvent.LogCompacted compacted) {
         frees(output.write(), compacted.snapshot(), compacted.start());
-      } else if (event instanceof SnapshotInstalled installed) {
+      } else if (event instanceof LogEvent.SnapshotInstalled installed) {
         frees(output.write(), installed.snapshot(), installed.snapshot());
       }
     }
-    setup.log().tell(new LogCommand.Append(output.write(), output.events()));
-    setup.overflow().grown(raft.log(), appendedBytes, setup.blocking());
-    setup.logShare().update(raft.log().sizeBytes(), raft.log().frames().size());
+    data.log().append(output, raft.log());
   }
 
   private void frees(long write, LogPosition snapshot, LogPosition start) {
@@ -141,125 +105,100 @@ final class ReplicaOutputs implements Output.Handler {
 
   @Override
   public void onSend(Output.Send output) {
-    if (output.message() instanceof RaftMessage.AppendRejected wish && wish.asksForSnapshot()) {
-      // It counts as a voter, so its leader must hear it while it waits for its turn.
-      isRefilled = setup.refills().begin(setup.group(), replica.now());
-      replica.send(
-          output.to(),
-          isRefilled ? wish : RaftMessage.AppendRejected.ofAll(wish.term(), wish.round()));
-      return;
-    }
-    boolean asksForAll =
-        output.message() instanceof RaftMessage.AppendRejected && raft.log().last().index() == 0;
-    if (asksForAll) {
-      isRefilled = setup.refills().begin(setup.group(), replica.now());
-    }
-    if (!asksForAll || isRefilled) {
-      replica.send(output.to(), setup.overflow().readBack(output.message()));
-    }
+    peers.send(output.to(), data.log().inMemory(output.message()));
   }
 
   @Override
   public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
-    setup.snapshots().tell(new SnapshotCommand.SendChunk(output));
+    data.snapshots().tell(new SnapshotCommand.SendChunk(output));
   }
 
   @Override
   public void onApply(Output.Apply output) {
-    if (isRefilled && !isRestoring) {
-      endRefill(); // it got the log, and needs no snapshot
-    }
-    replica.giveToMachine(
-        new MachineCommand.Apply(
-            output.frames(), replica.pendingFrames.take(output.frames(), replica.now())));
+    data.catchUp().onApply();
+    data.machine().apply(output.frames(), writes.takeCommitted(output.frames()));
   }
 
   @Override
   public void onRestoreSnapshot(Output.RestoreSnapshot output) {
-    isRestoring = true;
-    setup.refills().restore(setup.group());
-    setup.machine().tell(new MachineCommand.Restore(output.position()));
+    data.catchUp().onRestoring();
+    data.machine().restore(output.position());
   }
 
   @Override
   public void onTakeSnapshot(Output.TakeSnapshot output) {
-    setup.machine().tell(new MachineCommand.TakeSnapshot(output.position()));
+    data.machine().takeSnapshot(output.position());
   }
 
   @Override
   public void onStoreSnapshotChunk(Output.StoreSnapshotChunk output) {
-    setup.refills().goOn(setup.group(), replica.now());
-    setup.snapshots().tell(new SnapshotCommand.StoreChunk(output));
+    data.catchUp().onChunk(context.now());
+    data.snapshots().tell(new SnapshotCommand.StoreChunk(output));
   }
 
   @Override
   public void onProposalAppended(Output.ProposalAppended output) {
     if (output.id() == MembersChange.ID) {
-      replica.membersChange.appended(output);
+      membersChange.appended(output);
     } else {
-      leader(output).onProposalAppended(output);
+      writes.onAppended(output);
     }
   }
 
   @Override
   public void onProposalRefused(Output.ProposalRefused output) {
     if (output.id() == MembersChange.ID) {
-      replica.membersChange.refused(output.reason());
+      membersChange.refused(output.reason());
     } else {
-      leader(output).onProposalRefused(output);
+      writes.onRefused(output);
     }
-  }
-
-  private ToLeader leader(Output output) {
-    return Objects.requireNonNull(leader, () -> "only a leader makes this: " + output);
   }
 
   @Override
   public void onReadReady(Output.ReadReady output) {
-    leader(output).onReadReady(output);
+    reads.onReady(output);
   }
 
   @Override
   public void onReadRefused(Output.ReadRefused output) {
-    leader(output).onReadRefused(output);
+    reads.onRefused(output);
   }
 
   @Override
   public void onMembersCommitted(Output.MembersCommitted output) {
     Members members = output.members();
-    log.members(members);
-    if (members.isDestroyed() && !isDestroyed) {
-      isDestroyed = true;
-      setup.machine().tell(new MachineCommand.Destroy());
+    operatorLog.members(members);
+    if (members.isDestroyed()) {
+      data.machine().destroy();
     }
-    replica.membersChange.committed(output.index(), members);
-    long known = members.logOf(setup.self());
+    membersChange.committed(output.index(), members);
+    long known = members.logOf(context.self());
     hasOtherLog = known != 0 && known != raft.header().log();
-    if (raft.role() == RoleKind.LEADER && !members.quorums().contains(setup.self())) {
-      replica.handOver.leave();
+    if (raft.role() == RoleKind.LEADER && !members.quorums().contains(context.self())) {
+      handOver.leave();
     }
   }
 
   @Override
   public void onOtherGroup(Output.OtherGroup output) {
-    log.otherGroup(output.node());
+    operatorLog.otherGroup(output.node());
   }
 
   @Override
   public void onEntriesLost(Output.EntriesLost output) {
-    log.entriesLost(output.node());
+    operatorLog.entriesLost(output.node());
   }
 
   @Override
   public void onRoleChanged(Output.RoleChanged output) {
     boolean isLeader = output.role() == RoleKind.LEADER;
     if (wasLeader && !isLeader) {
-      replica.pendingFrames.giveUp("leadership was lost before the command was committed");
-      replica.membersChange.giveUp("the leader changed; see there whether the change was begun");
+      writes.giveUp("leadership was lost before the command was committed");
+      membersChange.giveUp(
+          "the leader changed; see the group's status for whether the change began");
     }
-    log.role(output, isLeader || wasLeader);
+    operatorLog.role(output, isLeader || wasLeader);
     wasLeader = isLeader;
-    setup.users().leaderChanged(new Leadership(output.term(), output.leader()));
-    replica.leaderChanged(output.leader(), isLeader);
+    onRoleChanged.accept(output);
   }
 }

@@ -24,7 +24,7 @@ final class StoredState {
     appliedIndex = index;
   }
 
-  /** Returns whether all parts of the replica have said what they have. */
+  /** Returns whether the snapshots and the state machine have said what they have. */
   boolean isKnown() {
     return snapshots != null && (!isOnDisk || appliedIndex >= 0);
   }
@@ -42,7 +42,7 @@ final class StoredState {
   /** Returns the failure of the only replica of a group, if it does not reach {@code position}. */
   ReplicaCommand.Failed lostForGood(LogPosition position) {
     String what =
-        "it ends at index %d, the log goes on after %d, and there is no other replica: restore the"
+        "it ends at index %d, the log begins after %d, and there is no other replica: restore the"
             + " data directory from a backup";
     return new ReplicaCommand.Failed(
         "the state on disk is lost",

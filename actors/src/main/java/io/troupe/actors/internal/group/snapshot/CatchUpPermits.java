@@ -1,51 +1,82 @@
 package io.troupe.actors.internal.group.snapshot;
 
-import io.troupe.protocols.GroupId;
+import io.troupe.protocols.raft.CatchUpPermit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Lets few replicas of a node get their state anew at the same time. A replica without a log that
- * says so gets a snapshot, and keeps in memory whatever is committed until it has read that. All
- * replicas of a node at once, after its disk was lost, would need more memory than there is, and as
- * much disk again at the leaders. So one that must wait does not answer its leader, which asks
- * again.
+ * Lets few replicas of a node fetch a whole state at the same time. Such a replica keeps in memory
+ * whatever is committed until it has read its snapshot. All replicas of a node at once, after its
+ * disk was lost, would need more memory than there is, and as much disk again at the leaders.
  *
  * <p>Thread-safe.
  */
 public final class CatchUpPermits {
-  static final int MAX = 2;
+  private static final int MAX = 2;
 
-  /** After so long without a sign, such as when a leader has died, another replica is let in. */
-  static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
+  /** After so long without progress, such as when a leader has died, a permit goes to another. */
+  static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private record Refill(long signNanos, boolean isRestoring) {}
+  private record Holder(long progressNanos, boolean isRestoring) {}
 
-  private final Map<GroupId, Refill> refills = new HashMap<>();
+  private final Map<Permit, Holder> holders = new HashMap<>();
 
-  /** Returns whether the replica of {@code group} may be filled now. */
-  public synchronized boolean begin(GroupId group, long nowNanos) {
-    refills.values().removeIf(it -> !it.isRestoring && nowNanos - it.signNanos >= PATIENCE_NANOS);
-    if (refills.size() < MAX || refills.containsKey(group)) {
-      refills.put(group, new Refill(nowNanos, false));
-      return true;
+  /** Returns a permit for one replica, which is not held yet. */
+  public Permit newPermit() {
+    return new Permit();
+  }
+
+  /** One replica's claim. Its methods belong to that replica. */
+  public final class Permit implements CatchUpPermit {
+    private boolean wasGranted;
+    private boolean isRestoring;
+
+    private Permit() {}
+
+    @Override
+    public boolean tryAcquire(long nowNanos) {
+      synchronized (holders) {
+        holders
+            .values()
+            .removeIf(it -> !it.isRestoring && nowNanos - it.progressNanos >= TIMEOUT_NANOS);
+        wasGranted = holders.size() < MAX || holders.containsKey(this);
+        if (wasGranted) {
+          holders.put(this, new Holder(nowNanos, false));
+        }
+        return wasGranted;
+      }
     }
-    return false;
-  }
 
-  /** A part of the snapshot has arrived. */
-  public synchronized void goOn(GroupId group, long nowNanos) {
-    refills.replace(group, new Refill(nowNanos, false));
-  }
+    /** A chunk of the snapshot has arrived. */
+    public void onChunk(long nowNanos) {
+      synchronized (holders) {
+        holders.replace(this, new Holder(nowNanos, false));
+      }
+    }
 
-  /** The snapshot is complete, and the state is read from it, which may take long. */
-  public synchronized void restore(GroupId group) {
-    refills.replace(group, new Refill(0, true));
-  }
+    /** The snapshot is complete, and the state is read from it, which may take long. */
+    public void onRestoring() {
+      isRestoring = true;
+      synchronized (holders) {
+        holders.replace(this, new Holder(0, true));
+      }
+    }
 
-  /** The replica has its state, or has stopped. */
-  public synchronized void end(GroupId group) {
-    refills.remove(group);
+    /** Entries are applied. If no snapshot came before them, the replica needs none. */
+    public void onApply() {
+      if (wasGranted && !isRestoring) {
+        release();
+      }
+    }
+
+    /** The replica has its state, or has stopped. */
+    public void release() {
+      wasGranted = false;
+      isRestoring = false;
+      synchronized (holders) {
+        holders.remove(this);
+      }
+    }
   }
 }

@@ -5,7 +5,6 @@ import io.troupe.protocols.Bytes;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Output.SendSnapshotChunk;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
-import io.troupe.protocols.raft.SnapshotFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -97,9 +96,7 @@ final class OutgoingSnapshot implements Closeable {
     byte[] chunk = new byte[bytes.remaining()];
     bytes.get(chunk);
     sentToEnd |= offset + chunk.length == source.length();
-    SnapshotFile sent =
-        new SnapshotFile(position, wanted.members(), source.length(), source.checksum());
-    return new InstallSnapshot(wanted.term(), sent, offset, Bytes.wrap(chunk), wanted.round());
+    return wanted.message(source.length(), source.checksum(), offset, Bytes.wrap(chunk));
   }
 
   @Override

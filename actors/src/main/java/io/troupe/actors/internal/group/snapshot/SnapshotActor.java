@@ -2,8 +2,6 @@ package io.troupe.actors.internal.group.snapshot;
 
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.group.log.LogOverflow;
-import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.DurableFileWriter;
@@ -23,6 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Keeps a group's snapshot files: writes and reads them, sends them to followers chunk by chunk and
  * receives the leader's. Blocks on files, so it runs on {@code troupe.io-dispatcher}.
  */
-public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
+final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotActor.class);
 
   /** A snapshot of which nothing was sent for so long is not needed any more. */
@@ -50,22 +50,22 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
    * @param chunkBytes of a snapshot in one message
    * @param windowBytes of a snapshot on their way to one follower
    * @param budget for all snapshots that this node sends
-   * @param overflow what is in it is forgotten when the log is compacted
+   * @param onCompacted is told up to which index the log is not read any more; may block
    */
-  public record Setup(
+  record Setup(
       GroupId group,
       Path directory,
       int chunkBytes,
       long windowBytes,
       ByteBudget budget,
-      LogOverflow overflow,
+      LongConsumer onCompacted,
       ActorRef<ReplicaCommand> replica) {}
 
   private final Setup setup;
   private final SnapshotFiles files;
   private final Map<NodeId, OutgoingSnapshot> outgoing = new HashMap<>();
   private @Nullable IncomingSnapshot incoming;
-  private @Nullable ActorRef<MachineCommand> machineOnDisk;
+  private @Nullable Consumer<LogPosition> freezeState;
   private final Map<LogPosition, FrozenSnapshot> frozen = new HashMap<>();
   private boolean isFreezing;
   private boolean isWatching;
@@ -77,20 +77,18 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   }
 
   /** Makes the actor for a directory that is prepared. */
-  public static Behavior<SnapshotCommand> create(Setup setup) {
+  static Behavior<SnapshotCommand> create(Setup setup) {
     return Behaviors.setup(context -> new SnapshotActor(context, setup));
   }
 
   /** Makes an actor that prepares the directory, tells the replica, and stops. */
-  public static Behavior<Void> prepare(Setup setup) {
+  static Behavior<Void> prepare(Setup setup) {
     return Behaviors.setup(
         context -> {
           try {
             SnapshotFiles files = new SnapshotFiles(setup.directory());
             files.prepare();
-            setup
-                .replica()
-                .tell(new ReplicaCommand.SnapshotsOpened(files.newestBytes(), files.positions()));
+            setup.replica().tell(new SnapshotReply.Opened(files.newestBytes(), files.positions()));
           } catch (IOException | RuntimeException failed) {
             String what = setup.directory() + " cannot be used for snapshots";
             setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
@@ -134,7 +132,7 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   }
 
   private Behavior<SnapshotCommand> onOnDisk(SnapshotCommand.OnDisk command) {
-    machineOnDisk = command.machine();
+    freezeState = command.freeze();
     return this;
   }
 
@@ -148,7 +146,7 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       throw memory;
     } catch (IOException | RuntimeException | Error failed) {
       LOG.error(
-          "group {}: the state cannot be read, and so not be sent to another replica",
+          "group {}: the state on disk cannot be read, so it cannot be sent to another replica",
           setup.group(),
           failed);
       command.state().close();
@@ -175,11 +173,11 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   }
 
   private void onMissing(Output.SendSnapshotChunk wanted) {
-    if (machineOnDisk == null) {
+    if (freezeState == null) {
       tell(new RaftInput.SnapshotUnavailable(wanted.to(), wanted.position()));
     } else if (!isFreezing) {
       isFreezing = true;
-      machineOnDisk.tell(new MachineCommand.Freeze(wanted.position()));
+      freezeState.accept(wanted.position());
     }
   }
 
@@ -191,7 +189,7 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
               wanted,
               setup.chunkBytes(),
               setup.windowBytes(),
-              chunk -> setup.replica().tell(new ReplicaCommand.ChunkRead(wanted.to(), chunk)));
+              chunk -> setup.replica().tell(new SnapshotReply.ChunkRead(wanted.to(), chunk)));
     } catch (NoSuchFileException gone) {
       onMissing(wanted);
     } catch (IOException failed) {
@@ -239,8 +237,8 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     try {
       opened = files.open(position);
     } catch (CorruptFileException | NoSuchFileException lasting) {
-      if (machineOnDisk == null) {
-        command.replyTo().tell(new MachineCommand.RestoreFailed(position, lasting));
+      if (freezeState == null) {
+        command.onFailure().accept(lasting);
       } else {
         askAgain(files.path(position), lasting);
       }
@@ -252,11 +250,11 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     }
     try (DurableFile file = opened) {
       command.machine().restore(files.machineState(file, position));
-      command.replyTo().tell(new MachineCommand.Restored(position));
+      command.onRestored().run();
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (IOException | RuntimeException | Error failed) {
-      command.replyTo().tell(new MachineCommand.RestoreFailed(position, failed));
+      command.onFailure().accept(failed);
     }
     return this;
   }
@@ -273,7 +271,7 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
 
   private Behavior<SnapshotCommand> onPrune(SnapshotCommand.Prune command) {
     try {
-      setup.overflow().forgetUpTo(command.start());
+      setup.onCompacted().accept(command.start());
       files.deleteBefore(command.snapshot());
     } catch (IOException failed) {
       LOG.warn(
@@ -337,7 +335,7 @@ public final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     try {
       file.close();
     } catch (IOException failed) {
-      LOG.warn("group {}: {}", setup.group(), failed.toString());
+      LOG.warn("group {}: a snapshot could not be closed: {}", setup.group(), failed.toString());
     }
   }
 

@@ -4,19 +4,18 @@ import io.troupe.actors.FrozenState;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Output;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/** The messages to the keeper of a group's snapshot files. The replica passes them on. */
+/** The messages to the {@link SnapshotActor}. The replica passes them on. */
 public sealed interface SnapshotCommand extends ReplicaCommand {
   /** Write a snapshot of the state after {@code position}. */
   record Save(LogPosition position, SnapshotWriter writer) implements SnapshotCommand {}
 
-  /** The state is on disk: {@code machine} freezes it when another replica needs it. */
-  record OnDisk(ActorRef<MachineCommand> machine) implements SnapshotCommand {}
+  /** The state is on disk: {@code freeze} asks for it as {@link Frozen}, and does not block. */
+  record OnDisk(Consumer<LogPosition> freeze) implements SnapshotCommand {}
 
   /** A state on disk, to be sent as the snapshot at {@code position}. */
   record Frozen(LogPosition position, FrozenState state) implements SnapshotCommand {
@@ -25,7 +24,7 @@ public sealed interface SnapshotCommand extends ReplicaCommand {
       try {
         state.close();
       } catch (RuntimeException failed) {
-        LoggerFactory.getLogger(Frozen.class).warn("a frozen state could not be closed", failed);
+        LoggerFactory.getLogger(Frozen.class).warn("FrozenState.close threw", failed);
       }
     }
   }
@@ -41,7 +40,10 @@ public sealed interface SnapshotCommand extends ReplicaCommand {
 
   /** Have {@code machine} read the snapshot at {@code position}. */
   record Restore(
-      LogPosition position, StateMachine<?, ?, ?> machine, ActorRef<MachineCommand> replyTo)
+      LogPosition position,
+      StateMachine<?, ?, ?> machine,
+      Runnable onRestored,
+      Consumer<Throwable> onFailure)
       implements SnapshotCommand {}
 
   /**

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Codec;
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.SystemClock;
 import io.troupe.actors.internal.group.Deadlines;
+import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ManualScheduler;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
@@ -37,12 +39,9 @@ class GuestActorTest {
       BehaviorTestKit.create(
           GuestActor.create(
               new GuestActor.Setup(
-                  GROUP,
-                  new NodeId("web"),
+                  new GroupContext(GROUP, new NodeId("web"), settings(), clock),
                   List.of(A, B, C),
-                  settings(),
                   queries(),
-                  clock,
                   new Deadlines(new ManualScheduler(), clock::nanoTime),
                   leadership -> {},
                   gateway.getRef())));
@@ -70,12 +69,9 @@ class GuestActorTest {
   private static ReplicaSettings settings() {
     return new ReplicaSettings(
         RaftSettings.defaults(),
-        1_000,
-        10,
-        10_000,
+        new Callers.Bounds(10, 10_000, 1_000, "a key", Duration.ofMinutes(1).toNanos()),
         1_000,
         2,
-        Duration.ofMinutes(1).toNanos(),
         1_000,
         /* mayBegin= */ true,
         /* announceLeaders= */ true,
@@ -97,7 +93,7 @@ class GuestActorTest {
 
   private void answer(GatewayCommand.Send request, CarriedOutcome outcome) {
     long id = ((ClientRequest) request.item()).requestId();
-    guest.run(new ReplicaCommand.ForwardedReply(request.to(), id, outcome));
+    guest.run(new PeerMessage.Reply(request.to(), id, outcome));
   }
 
   @Test

@@ -12,8 +12,9 @@ class LogBudgetTest {
   private static final long FRAME = 1_000 - LogBudget.FRAME_BYTES;
 
   private static final int BUDGET_FRAMES = 10_000;
+  private static final long MEBIBYTE = 1 << 20;
 
-  private final LogBudget budget = new LogBudget(1_000L * BUDGET_FRAMES);
+  private final LogBudget budget = new LogBudget(1_000L * BUDGET_FRAMES, 8 * MEBIBYTE, 1, 1);
 
   private final class Log {
     final List<Long> toldToKeep = new ArrayList<>();
@@ -128,5 +129,27 @@ class LogBudgetTest {
     next.grow(BUDGET_FRAMES);
 
     assertThat(next.toldToKeep).isEmpty();
+  }
+
+  @Test
+  void logs_get_equal_parts_of_the_memory_and_what_a_stopped_one_had_goes_to_the_others() {
+    new Log(false);
+    assertThat(budget.memoryBytesPerLog()).isEqualTo(8 * MEBIBYTE);
+    new Log(false);
+    Log stopped = new Log(false);
+
+    stopped.share.leave();
+    stopped.share.leave();
+
+    assertThat(budget.memoryBytesPerLog()).isEqualTo(4 * MEBIBYTE);
+  }
+
+  @Test
+  void no_log_gets_less_memory_than_it_needs_for_what_is_on_its_way() {
+    for (int i = 0; i < 100; i++) {
+      new Log(false);
+    }
+
+    assertThat(budget.memoryBytesPerLog()).isEqualTo(MEBIBYTE / 4);
   }
 }

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,10 +55,10 @@ class LogOverflowTest {
   }
 
   private LogOverflow longLog() {
-    return logOf(FRAMES, new LogMemory(Long.MAX_VALUE), MEMORY_BYTES);
+    return logOf(FRAMES, () -> Long.MAX_VALUE, MEMORY_BYTES);
   }
 
-  private LogOverflow logOf(int frames, LogMemory memory, long mostBytes) {
+  private LogOverflow logOf(int frames, LongSupplier memory, long mostBytes) {
     LogOverflow overflow = new LogOverflow(LEDGER, directory, memory, mostBytes);
     for (int i = 0; i < frames; i++) {
       append(overflow);
@@ -91,7 +92,7 @@ class LogOverflowTest {
   @Test
   void what_moves_in_small_parts_shares_a_file() {
     int frames = 1_000;
-    LogOverflow overflow = logOf(frames, new LogMemory(0), 2L * frames * COMMAND_BYTES);
+    LogOverflow overflow = logOf(frames, () -> 256 << 10, 2L * frames * COMMAND_BYTES);
 
     overflow.forgetUpTo(frames / 2);
 
@@ -114,8 +115,7 @@ class LogOverflowTest {
 
   @Test
   void as_long_as_the_disk_is_busy_nothing_more_is_given_to_it() {
-    LogOverflow overflow =
-        new LogOverflow(LEDGER, directory, new LogMemory(Long.MAX_VALUE), MEMORY_BYTES);
+    LogOverflow overflow = new LogOverflow(LEDGER, directory, () -> Long.MAX_VALUE, MEMORY_BYTES);
 
     for (int i = 0; i < FRAMES; i++) {
       append(overflow);

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.group.log.LogMemory;
-import io.troupe.actors.internal.group.log.LogOverflow;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
@@ -55,7 +53,7 @@ class SnapshotActorTest {
 
     snapshots.tell(wanted());
 
-    ReplicaCommand.ChunkRead read = replica.expectMessageClass(ReplicaCommand.ChunkRead.class);
+    SnapshotReply.ChunkRead read = replica.expectMessageClass(SnapshotReply.ChunkRead.class);
     assertThat(read.to()).isEqualTo(PEER);
     assertThat(read.message().file().position()).isEqualTo(POSITION);
   }
@@ -76,7 +74,7 @@ class SnapshotActorTest {
     snapshots.tell(
         new SnapshotCommand.SendChunk(
             new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, held, 0)));
-    return Stream.generate(() -> replica.expectMessageClass(ReplicaCommand.ChunkRead.class))
+    return Stream.generate(() -> replica.expectMessageClass(SnapshotReply.ChunkRead.class))
         .limit(chunks)
         .map(read -> read.message().offset())
         .toList();
@@ -188,11 +186,10 @@ class SnapshotActorTest {
             CHUNK_BYTES,
             windowBytes,
             budget,
-            new LogOverflow(
-                new GroupId("ledger"), directory.resolve(node), new LogMemory(Long.MAX_VALUE), 1),
+            index -> {},
             replica.getRef());
     kit.spawn(SnapshotActor.prepare(setup));
-    replica.expectMessageClass(ReplicaCommand.SnapshotsOpened.class);
+    replica.expectMessageClass(SnapshotReply.Opened.class);
     return kit.spawn(SnapshotActor.create(setup));
   }
 
@@ -216,7 +213,7 @@ class SnapshotActorTest {
     leader.tell(
         new SnapshotCommand.SendChunk(
             new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, offset, 0)));
-    return replica.expectMessageClass(ReplicaCommand.ChunkRead.class).message();
+    return replica.expectMessageClass(SnapshotReply.ChunkRead.class).message();
   }
 
   private SnapshotChunkStored store(ActorRef<SnapshotCommand> follower, InstallSnapshot chunk) {

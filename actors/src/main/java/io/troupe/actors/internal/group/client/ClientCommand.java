@@ -1,0 +1,85 @@
+package io.troupe.actors.internal.group.client;
+
+import io.troupe.actors.GroupStatus;
+import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.protocols.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+
+/** A message from a {@link GroupHandle} on this node. */
+public sealed interface ClientCommand extends ReplicaCommand
+    permits Request,
+        ClientCommand.LocalRead,
+        ClientCommand.GetStatus,
+        ClientCommand.Retire,
+        ClientCommand.ConfirmLeader,
+        ClientCommand.GoOnAlone,
+        ClientCommand.HandOver,
+        ClientCommand.OfferLeadership {
+  /** Answer a query from this replica's state as it is, however old. */
+  record LocalRead(Object query, ReplyTo replyTo) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      replyTo.rejected(Reason.STOPPED, why, Optional.empty());
+    }
+  }
+
+  record GetStatus(CompletableFuture<GroupStatus> result) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      result.completeExceptionally(new IllegalStateException(why));
+    }
+  }
+
+  /**
+   * Stop answering, if this replica is certain to be no member.
+   *
+   * @param nodes that have the group now, as far as is known
+   */
+  record Retire(List<NodeId> nodes, CompletableFuture<Done> done) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      done.completeExceptionally(new IllegalStateException(why));
+    }
+  }
+
+  /**
+   * Confirm that this replica leads in {@code term}.
+   *
+   * @param byQuorum whether a quorum must be asked also by a leader with a lease
+   */
+  record ConfirmLeader(long term, boolean byQuorum, CompletableFuture<LeaderConfirmation> result)
+      implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      result.complete(LeaderConfirmation.NO);
+    }
+  }
+
+  /** The operator says that the other members are lost. Answered as {@link Request.Change}. */
+  record GoOnAlone(ReplyTo replyTo, long askedNanos) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      replyTo.rejected(Reason.STOPPED, why, Optional.empty());
+    }
+  }
+
+  /**
+   * If this replica leads, have {@code target} lead, or whoever fits best.
+   *
+   * @param done completes when another leads, or that was not possible in time
+   */
+  record HandOver(Optional<NodeId> target, CompletableFuture<Done> done) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      done.complete(Done.getInstance());
+    }
+  }
+
+  /** The same, but only if {@code target} could lead at once. */
+  record OfferLeadership(NodeId target) implements ClientCommand {}
+}

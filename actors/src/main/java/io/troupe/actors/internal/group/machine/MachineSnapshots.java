@@ -1,0 +1,150 @@
+package io.troupe.actors.internal.group.machine;
+
+import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.StateMachine;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
+import io.troupe.persistence.JournalException;
+import io.troupe.protocols.LogPosition;
+import java.time.Duration;
+import java.util.Objects;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes snapshots of a state machine, and has it restored from them. A state on disk is its own
+ * snapshot, as far as it would survive a crash. Its methods throw {@link MachineFailure}.
+ */
+final class MachineSnapshots {
+  /** The time between two looks at whether a state on disk has become durable. */
+  private static final Duration CHECK_DURABLE = Duration.ofSeconds(1);
+
+  private final StateMachine<?, ?, ?> machine;
+  private final @Nullable DiskStateMachine<?, ?, ?> onDisk;
+  private final ActorContext<MachineCommand> actor;
+  private final ActorRef<ReplicaCommand> replica;
+  private final ActorRef<SnapshotCommand> files;
+  private boolean wantsCompaction;
+  private long compactable;
+
+  MachineSnapshots(
+      StateMachine<?, ?, ?> machine,
+      ActorContext<MachineCommand> actor,
+      ActorRef<ReplicaCommand> replica,
+      ActorRef<SnapshotCommand> files) {
+    this.machine = machine;
+    this.onDisk = machine instanceof DiskStateMachine<?, ?, ?> disk ? disk : null;
+    this.actor = actor;
+    this.replica = replica;
+    this.files = files;
+  }
+
+  /**
+   * Begins to watch a state on disk, and tells the replica how far it has come.
+   *
+   * @param isExpected whether the replica waits to be told
+   */
+  void open(boolean isExpected) {
+    if (onDisk != null) {
+      ActorRef<MachineCommand> self = actor.getSelf();
+      files.tell(new SnapshotCommand.OnDisk(at -> self.tell(new MachineCommand.Freeze(at))));
+      onDisk.watch(
+          thrown -> replica.tell(MachineFailure.ofDisk("keeping its state", thrown).toReplica()));
+    }
+    if (isExpected) {
+      replica.tell(new MachineReply.Opened(onDisk == null ? 0 : onDisk.appliedIndex()));
+    }
+  }
+
+  /** Has the state saved, which is that after {@code position}. */
+  void take(LogPosition position, long applied) {
+    if (onDisk != null) {
+      wantsCompaction = true;
+      compactIfDurable(applied);
+      return;
+    }
+    try {
+      files.tell(new SnapshotCommand.Save(position, machine.snapshot()));
+    } catch (RuntimeException | Error thrown) {
+      throw MachineFailure.of(machine, "freezing the state at index " + applied, thrown);
+    }
+  }
+
+  /** Lets the replica compact its log if more of a state on disk is durable, or looks later. */
+  void compactIfDurable(long applied) {
+    if (wantsCompaction && onDisk != null) {
+      long durable = Math.min(applied, durableIndex(onDisk, applied));
+      if (durable > compactable) {
+        wantsCompaction = false;
+        compactable = durable;
+        replica.tell(new MachineReply.Durable(durable));
+      } else {
+        actor.scheduleOnce(CHECK_DURABLE, actor.getSelf(), new MachineCommand.CheckDurable());
+      }
+    }
+  }
+
+  private static long durableIndex(DiskStateMachine<?, ?, ?> disk, long applied) {
+    try {
+      return disk.durableIndex();
+    } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
+      throw MachineFailure.ofDisk("storing the state at index " + applied, thrown);
+    }
+  }
+
+  /** Has a state on disk sent as the snapshot at {@code position}. */
+  void freeze(LogPosition position, long applied) {
+    try {
+      DiskStateMachine<?, ?, ?> disk =
+          Objects.requireNonNull(onDisk, "only a state on disk is frozen to be sent");
+      files.tell(new SnapshotCommand.Frozen(position, disk.freeze()));
+    } catch (RuntimeException | Error thrown) {
+      throw MachineFailure.of(machine, "freezing the state at index " + applied, thrown);
+    }
+  }
+
+  /**
+   * Has the state replaced by the snapshot at {@code position}.
+   *
+   * @return whether a state on disk has come as far already. If not, the actor gets {@link
+   *     MachineCommand.Restored} or {@link MachineCommand.RestoreFailed}
+   */
+  boolean restore(LogPosition position) {
+    long index = position.index();
+    if (onDisk != null && onDisk.appliedIndex() >= index) {
+      if (durableIndex(onDisk, index) >= index) { // else a crash could take the state away
+        files.tell(new SnapshotCommand.Prune(index + 1, 0));
+      }
+      return true;
+    }
+    ActorRef<MachineCommand> self = actor.getSelf();
+    files.tell(
+        new SnapshotCommand.Restore(
+            position,
+            machine,
+            () -> self.tell(new MachineCommand.Restored(position)),
+            cause -> self.tell(new MachineCommand.RestoreFailed(position, cause))));
+    return false;
+  }
+
+  /** Returns the failure of a snapshot that could not be restored. */
+  MachineFailure failure(MachineCommand.RestoreFailed failed) {
+    return MachineFailure.of(
+        machine, "restoring the snapshot at " + failed.position(), failed.cause());
+  }
+
+  /** Deletes a state on disk, because the group was destroyed. */
+  void destroy(long applied) {
+    if (wantsCompaction) {
+      replica.tell(new MachineReply.Durable(applied));
+    }
+    try {
+      if (onDisk != null) {
+        onDisk.destroy();
+      }
+    } catch (RuntimeException | Error thrown) {
+      throw MachineFailure.of(machine, "deleting its state", thrown);
+    }
+  }
+}

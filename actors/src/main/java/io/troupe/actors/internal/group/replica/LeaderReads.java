@@ -1,0 +1,149 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.internal.group.client.ClientCommand;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.actors.internal.group.machine.ReplicaMachine;
+import io.troupe.protocols.Bytes;
+import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.Output;
+import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RaftReplica;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Gathers a leader's reads, and the questions whether it still leads, so that one round with a
+ * quorum serves all that came together.
+ */
+final class LeaderReads {
+  private final RaftReplica raft;
+  private final Consumer<RaftInput> step;
+  private final RequestRouter router;
+  private final ReplicaMachine machine;
+  private final Map<Long, Round> asked = new HashMap<>();
+  private Round queued = new Round();
+  private long lastId;
+
+  LeaderReads(
+      RaftReplica raft, Consumer<RaftInput> step, RequestRouter router, ReplicaMachine machine) {
+    this.raft = raft;
+    this.step = step;
+    this.router = router;
+    this.machine = machine;
+  }
+
+  /** Queues a {@link Request.Read} or a {@link Request.ReadIndex}. */
+  void add(Request read) {
+    queued.reads.add(read);
+  }
+
+  void add(ClientCommand.ConfirmLeader confirm) {
+    if (confirm.term() == raft.term()) {
+      queued.confirms.add(confirm);
+      queued.byQuorum |= confirm.byQuorum();
+    } else {
+      confirm.result().complete(LeaderConfirmation.NO);
+    }
+  }
+
+  boolean hasQueued() {
+    return !queued.reads.isEmpty() || !queued.confirms.isEmpty();
+  }
+
+  /** Asks the protocol for all that is queued, unless that is only reads for a busy machine. */
+  void ask() {
+    if (hasQueued() && (!queued.confirms.isEmpty() || machine.keepsUp())) {
+      Round round = queued;
+      queued = new Round();
+      asked.put(++lastId, round);
+      step.accept(new RaftInput.Read(lastId, round.byQuorum));
+    }
+  }
+
+  void onReady(Output.ReadReady output) {
+    List<MachineCommand.Question> questions = new ArrayList<>();
+    for (long id : output.ids()) {
+      Round round = take(id);
+      for (Request request : round.reads) {
+        if (request instanceof Request.Read read) {
+          questions.add(new MachineCommand.Question(read.query(), read.replyTo()));
+        } else {
+          request.replyTo().committedEncoded(agreedMembers(), output.index());
+        }
+      }
+      round.confirm(new LeaderConfirmation(true, output.leaseUntilNanos()));
+    }
+    if (!questions.isEmpty()) {
+      machine.query(questions);
+    }
+  }
+
+  /** Returns the members, encoded; empty while a change of them is not committed. */
+  private Bytes agreedMembers() {
+    Members committed = raft.committedMembers();
+    return committed.equals(raft.members()) ? committed.encode() : Bytes.EMPTY;
+  }
+
+  void onRefused(Output.ReadRefused output) {
+    for (long id : output.ids()) {
+      Round round = take(id);
+      round.reads.forEach(read -> router.onRefused(read, output.reason()));
+      round.confirm(LeaderConfirmation.NO);
+    }
+  }
+
+  private Round take(long id) {
+    return Objects.requireNonNull(asked.remove(id), () -> "no read " + id + " was asked for");
+  }
+
+  /** Answers the reads that wait for a quorum and were asked before a deadline. */
+  void expire(long deadlineNanos) {
+    for (Round round : asked.values()) {
+      round.expire(deadlineNanos, late -> late.unknown("no quorum confirmed the leader in time"));
+    }
+  }
+
+  /** Removes the queued reads that were asked before a deadline, and has each answered. */
+  void refuseQueued(long deadlineNanos, Consumer<ReplyTo> refuse) {
+    queued.expire(deadlineNanos, refuse);
+  }
+
+  /** Has all reads wait for the next leader. */
+  void giveBack() {
+    giveBack(queued);
+    queued = new Round();
+    asked.values().forEach(this::giveBack);
+    asked.clear();
+  }
+
+  private void giveBack(Round round) {
+    round.reads.forEach(router::hold);
+    round.confirm(LeaderConfirmation.NO);
+  }
+
+  /** The requests that one round serves. */
+  private static final class Round {
+    private final ArrayDeque<Request> reads = new ArrayDeque<>();
+    private final List<ClientCommand.ConfirmLeader> confirms = new ArrayList<>();
+    private boolean byQuorum;
+
+    /** Answers those who asked before {@code deadlineNanos}; they came in that order. */
+    private void expire(long deadlineNanos, Consumer<ReplyTo> answer) {
+      while (!reads.isEmpty() && reads.getFirst().askedNanos() - deadlineNanos < 0) {
+        answer.accept(reads.removeFirst().replyTo());
+      }
+    }
+
+    private void confirm(LeaderConfirmation answer) {
+      confirms.forEach(confirm -> confirm.result().complete(answer));
+    }
+  }
+}

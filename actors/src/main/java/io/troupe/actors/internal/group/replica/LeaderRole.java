@@ -1,0 +1,97 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.actors.Outcome.Reason;
+import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.actors.internal.group.client.ClientCommand;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
+import java.util.Optional;
+
+/**
+ * A leader gathers what is in its mailbox into frames and rounds of reads. There is no timer: the
+ * first request asks for a flush after all that has arrived by then.
+ */
+record LeaderRole(
+    GroupContext context,
+    LeaderWrites writes,
+    LeaderReads reads,
+    MembersChange membersChange,
+    HandOver handOver,
+    RequestRouter router,
+    ReplicaTimer timer)
+    implements Role {
+  @Override
+  public void enter() {
+    router.takeHeld().forEach(this::onRequest);
+  }
+
+  @Override
+  public void onRequest(Request request) {
+    if (request instanceof Request.Change change) {
+      membersChange.begin(change);
+      return;
+    }
+    if (request instanceof Request.Write write) {
+      writes.add(write);
+    } else {
+      reads.add(request);
+    }
+    timer.flushSoon();
+  }
+
+  @Override
+  public void onConfirmLeader(ClientCommand.ConfirmLeader confirm) {
+    reads.add(confirm);
+    timer.flushSoon();
+  }
+
+  @Override
+  public void onFlush() {
+    reads.ask();
+    writes.propose();
+    if ((writes.hasQueued() || reads.hasQueued()) && !writes.hasUncommitted()) {
+      timer.wakeSoon(); // they wait for the state machine, which does not say when it is done
+    }
+  }
+
+  @Override
+  public void onProgress() {
+    writes.propose();
+  }
+
+  @Override
+  public void expire(long nowNanos) {
+    writes.expire(nowNanos - context.requestTimeoutNanos());
+  }
+
+  /**
+   * Refuses what has not been begun in half of its time. What is begun then is still answered in
+   * time, so that an overload ends with its cause, and no node has more here than it may have
+   * waiting.
+   */
+  @Override
+  public void onTick() {
+    long now = context.now();
+    long timeout = context.requestTimeoutNanos();
+    reads.expire(now - timeout);
+    membersChange.tick(now - timeout);
+    writes.refuseQueued(now - timeout / 2, LeaderRole::refuseLate);
+    reads.refuseQueued(now - timeout / 2, LeaderRole::refuseLate);
+    timer.flushSoon();
+    handOver.offerIfDue();
+  }
+
+  private static void refuseLate(ReplyTo late) {
+    late.rejected(
+        Reason.OVERLOADED,
+        "the request waited at the leader for over half of troupe.client.request-timeout",
+        Optional.empty());
+  }
+
+  @Override
+  public void leave() {
+    writes.giveBack();
+    reads.giveBack();
+    router.forwardHeld();
+  }
+}

@@ -1,0 +1,170 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.client.ReplyTo;
+import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.internal.group.log.ReplicaLog;
+import io.troupe.actors.internal.group.machine.MachineCommand;
+import io.troupe.actors.internal.group.machine.ReplicaMachine;
+import io.troupe.actors.spi.FrameCommands;
+import io.troupe.protocols.Frame;
+import io.troupe.protocols.raft.Output;
+import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RaftReplica;
+import io.troupe.protocols.raft.RoleKind;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gathers a leader's writes into frames, and proposes them. While enough frames are neither durable
+ * here nor committed, commands gather further, so that batches grow with the load. So a group is as
+ * fast as its quorum, also if the leader's own disk is slow, which gets no more bytes in advance
+ * than a follower.
+ *
+ * <p>A frame costs three nodes as much for one command as for a hundred. So while one is under way,
+ * the next waits until it has as many commands, or until it has waited here as long as frames wait
+ * on their way. Then whatever comes next lets it go: a request, an answer, or a tick.
+ */
+final class LeaderWrites {
+  /** Commands in one frame: a machine that takes a millisecond for each is done in time. */
+  private static final int MAX_FRAME_COMMANDS = 1_000;
+
+  private static final long MAX_GATHER_NANOS = 30_000_000;
+
+  private final GroupContext context;
+  private final RaftReplica raft;
+  private final Consumer<RaftInput> step;
+  private final RequestRouter router;
+  private final ReplicaLog log;
+  private final ReplicaMachine machine;
+  private final ArrayDeque<CommandBatch> batches = new ArrayDeque<>();
+  private final PendingFrames uncommitted = new PendingFrames();
+  private @Nullable CommandBatch proposing;
+  private long lastId = MembersChange.ID;
+  private int lastCommands;
+  private int lastBytes = 256;
+  private long lastNanos;
+
+  LeaderWrites(
+      GroupContext context,
+      RaftReplica raft,
+      Consumer<RaftInput> step,
+      RequestRouter router,
+      ReplicaLog log,
+      ReplicaMachine machine) {
+    this.context = context;
+    this.raft = raft;
+    this.step = step;
+    this.router = router;
+    this.log = log;
+    this.machine = machine;
+  }
+
+  /** Queues a write. An old batch takes no more: it is refused whole, once its last one is late. */
+  void add(Request.Write write) {
+    long oldNanos = write.askedNanos() - context.requestTimeoutNanos() / 10;
+    int bytes = write.sizeBytes() + FrameCommands.MAX_LENGTH_BYTES;
+    CommandBatch last = batches.peekLast();
+    if (last == null
+        || last.beganBefore(oldNanos)
+        || last.count() >= MAX_FRAME_COMMANDS
+        || last.sizeBytes() + bytes > context.settings().maxFrameBytes()) {
+      last = new CommandBatch(Math.max(lastBytes, bytes));
+      batches.add(last);
+    }
+    last.add(write);
+  }
+
+  boolean hasQueued() {
+    return !batches.isEmpty();
+  }
+
+  boolean hasUncommitted() {
+    return uncommitted.size() > 0;
+  }
+
+  /**
+   * Proposes as many queued writes as the disks, the quorum and the state machine have room for.
+   */
+  void propose() {
+    while (hasQueued()
+        && raft.role() == RoleKind.LEADER
+        && diskHasRoom()
+        && isWorthAFrame(batches.element())
+        && context.isShortWait(uncommitted.ageNanos(context.now()))
+        && machine.keepsUp()) {
+      CommandBatch batch = batches.remove();
+      lastCommands = batch.count();
+      lastBytes = batch.sizeBytes();
+      lastNanos = context.now();
+      proposing = batch;
+      step.accept(new RaftInput.Propose(++lastId, batch.count(), batch.encoded()));
+      proposing = null;
+    }
+  }
+
+  private boolean diskHasRoom() {
+    ReplicaSettings settings = context.settings();
+    long own = log.writesInFlight();
+    return own < settings.maxWritesInFlight()
+        || (!hasUncommitted()
+            && own * settings.maxFrameBytes() < settings.raft().maxInflightBytes());
+  }
+
+  private boolean isWorthAFrame(CommandBatch batch) {
+    return !hasUncommitted()
+        || batches.size() > 1
+        || batch.count() >= lastCommands
+        || context.now() - lastNanos >= Math.min(uncommitted.queueingNanos(), MAX_GATHER_NANOS);
+  }
+
+  void onAppended(Output.ProposalAppended output) {
+    uncommitted.add(output.term(), output.firstIndex(), proposed(output), context.now());
+  }
+
+  void onRefused(Output.ProposalRefused output) {
+    proposed(output).forEach(request -> router.onRefused(request, output.reason()));
+  }
+
+  private List<Request.Write> proposed(Output answer) {
+    return Objects.requireNonNull(proposing, () -> "nothing is being proposed: " + answer)
+        .requests();
+  }
+
+  /** Returns the clients that wait for frames which are committed now. */
+  List<MachineCommand.Waiting> takeCommitted(List<Frame> frames) {
+    return uncommitted.take(frames, context.now());
+  }
+
+  /** Answers the proposed writes that were asked before a deadline. */
+  void expire(long deadlineNanos) {
+    uncommitted.expire(deadlineNanos, "the command was not committed in time; it still may be");
+  }
+
+  /** Removes the queued writes that were asked before a deadline, and has each answered. */
+  void refuseQueued(long deadlineNanos, Consumer<ReplyTo> refuse) {
+    while (hasQueued() && batches.element().isOlderThan(deadlineNanos)) {
+      batches.remove().requests().forEach(late -> refuse.accept(late.replyTo()));
+    }
+  }
+
+  /** Tells the clients of all proposed writes that their outcome is unknown. */
+  void giveUp(String why) {
+    uncommitted.giveUp(why);
+  }
+
+  /** Has the writes that were not proposed wait for the next leader. */
+  void giveBack() {
+    if (proposing != null) { // the protocol threw on it
+      String why = "a Raft safety check failed while this command was proposed";
+      proposing.requests().forEach(request -> request.replyTo().unknown(why));
+      proposing = null;
+    }
+    batches.forEach(batch -> batch.requests().forEach(router::hold));
+    batches.clear();
+  }
+}

@@ -1,0 +1,41 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.wire.RaftItem;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.protocols.raft.RaftReplica;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Sends the protocol's messages to the other replicas. Belongs to the replica actor. */
+final class PeerSender {
+  private final GroupId group;
+  private final RaftReplica raft;
+  private final ActorRef<GatewayCommand> gateway;
+  private final Map<NodeId, Integer> percentages = new HashMap<>();
+
+  PeerSender(GroupId group, RaftReplica raft, ActorRef<GatewayCommand> gateway) {
+    this.group = group;
+    this.raft = raft;
+    this.gateway = gateway;
+  }
+
+  void send(NodeId to, RaftMessage message) {
+    gateway.tell(new GatewayCommand.Send(to, new RaftItem(group, raft.header(), message)));
+  }
+
+  void sendChunk(NodeId to, RaftMessage.InstallSnapshot chunk) {
+    long end = chunk.offset() + chunk.chunk().size();
+    percentages.put(to, (int) (100 * end / Math.max(1, chunk.file().lengthBytes())));
+    send(to, chunk);
+  }
+
+  /** Returns how much of a snapshot was sent to each learner that gets one, in percent. */
+  Map<NodeId, Integer> snapshotPercentages() {
+    percentages.keySet().retainAll(raft.members().learners());
+    return Map.copyOf(percentages);
+  }
+}

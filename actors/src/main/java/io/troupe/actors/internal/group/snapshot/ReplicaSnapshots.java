@@ -1,0 +1,72 @@
+package io.troupe.actors.internal.group.snapshot;
+
+import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.actors.internal.group.ReplicaCommand;
+import java.nio.file.Path;
+import java.util.function.LongConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes a replica's work to its {@link SnapshotActor}, which is started with the first. A group
+ * that writes little never has any. Belongs to the replica actor, which gets each {@link
+ * SnapshotReply}.
+ */
+public final class ReplicaSnapshots {
+  private final ActorContext<ReplicaCommand> replica;
+  private final SnapshotActor.Setup setup;
+  private @Nullable ActorRef<SnapshotCommand> actor;
+  private SnapshotCommand.@Nullable OnDisk onDisk;
+
+  private ReplicaSnapshots(ActorContext<ReplicaCommand> replica, SnapshotActor.Setup setup) {
+    this.replica = replica;
+    this.setup = setup;
+  }
+
+  /**
+   * Has the directory prepared by a child of {@code replica}.
+   *
+   * @param budget for all snapshots that this node sends
+   * @param onCompacted is told up to which index the log is not read any more; may block
+   */
+  public static ReplicaSnapshots open(
+      ActorContext<ReplicaCommand> replica,
+      GroupContext context,
+      Path directory,
+      ByteBudget budget,
+      LongConsumer onCompacted) {
+    SnapshotActor.Setup setup =
+        new SnapshotActor.Setup(
+            context.group(),
+            directory,
+            context.settings().snapshotChunkBytes(),
+            context.settings().raft().maxInflightBytes(),
+            budget,
+            onCompacted,
+            replica.getSelf());
+    replica.spawn(SnapshotActor.prepare(setup), "directory", TroupeDispatcher.IO);
+    return new ReplicaSnapshots(replica, setup);
+  }
+
+  public void tell(SnapshotCommand command) {
+    if (actor == null && command instanceof SnapshotCommand.OnDisk noWork) {
+      onDisk = noWork;
+    } else {
+      started().tell(command);
+    }
+  }
+
+  private ActorRef<SnapshotCommand> started() {
+    if (actor == null) {
+      actor = replica.spawn(SnapshotActor.create(setup), "snapshots", TroupeDispatcher.IO);
+      replica.watchWith(actor, ReplicaCommand.Failed.stopped("the actor that handles snapshots"));
+      if (onDisk != null) {
+        actor.tell(onDisk);
+      }
+    }
+    return actor;
+  }
+}

@@ -1,0 +1,17 @@
+package io.troupe.protocols.raft;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Lets a node limit how many of its replicas fetch a whole state at the same time. A replica whose
+ * log is empty, or whose state is lost, asks here each time before it asks its leader.
+ */
+@InternalApi
+@FunctionalInterface
+public interface CatchUpPermit {
+  /** Never makes a replica wait. */
+  CatchUpPermit ALWAYS = nowNanos -> true;
+
+  /** Returns whether the replica may fetch the state now. Must not block. */
+  boolean tryAcquire(long nowNanos);
+}
