@@ -88,7 +88,9 @@ class OverloadTest {
   }
 
   private static Outcome<String> refused() {
-    return new Rejected<>(Reason.OVERLOADED, "the leader did not come to it in half of its time");
+    return new Rejected<>(
+        Reason.OVERLOADED,
+        "the request waited at the leader for over half of troupe.client.request-timeout");
   }
 
   private void ask(String command) {

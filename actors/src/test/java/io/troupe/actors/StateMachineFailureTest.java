@@ -92,7 +92,7 @@ class StateMachineFailureTest {
           .tell(new LogReply.Persisted(1_000_000)); // a write that was never issued
 
       assertThat(TestNode.failure(node.group))
-          .contains("write 1000000 confirmed", mark.toString(), "docs/operations.md");
+          .contains("write 1000000 was confirmed", mark.toString(), "docs/operations.md");
     }
     try (TestNode node = new TestNode(directory, "")) {
       assertThat(TestNode.failure(node.group)).contains("broke in an earlier life");

@@ -1,6 +1,6 @@
 package io.troupe.protocols.raft;
 
-import org.apache.pekko.annotation.InternalApi;
+import io.troupe.protocols.InternalApi;
 
 /**
  * Lets a node limit how many of its replicas fetch a whole state at the same time. A replica whose

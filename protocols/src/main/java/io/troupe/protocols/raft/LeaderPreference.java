@@ -1,9 +1,9 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides when the leader of a group offers its leadership to the node that should have it.

@@ -1,5 +1,6 @@
 package io.troupe.protocols.raft;
 
+import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +81,11 @@ public final class LeaderSearch {
       refused(node, Optional.empty());
     }
     return isTarget;
+  }
+
+  /** Moves on if the node that was named is down by now. Returns whether it was. */
+  public boolean forgetHintIfDown() {
+    return isHint && target != null && isDown.test(target) && lost(target);
   }
 
   /** Records that {@code node} answered as the leader. Returns whether that is new. */

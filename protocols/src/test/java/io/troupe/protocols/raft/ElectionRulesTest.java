@@ -144,7 +144,7 @@ class ElectionRulesTest {
     assertThat(asked)
         .containsExactly(
             persist(2, new TermStarted(1), new VoteCast(1, B)),
-            leaderless(RoleKind.FOLLOWER, 1, "a larger term was seen at b"));
+            leaderless(RoleKind.FOLLOWER, 1, "b has a higher term"));
     assertThat(durable).containsExactly(send(B, new VoteReply(1, true)));
   }
 

@@ -183,7 +183,7 @@ class LeaderRulesTest {
     assertThat(outputs)
         .containsExactly(
             persist(leader.issued(), new TermStarted(4)),
-            leaderless(RoleKind.FOLLOWER, 4, "a larger term was seen at c"));
+            leaderless(RoleKind.FOLLOWER, 4, "c has a higher term"));
   }
 
   @Test

@@ -62,12 +62,14 @@ class LeaderSearchTest {
   }
 
   @Test
-  void without_candidates_a_lost_hint_leaves_no_target() {
-    LeaderSearch hintsOnly = new LeaderSearch(List::of, node -> false);
+  void without_candidates_a_hint_that_is_down_leaves_no_target() {
+    LeaderSearch hintsOnly = new LeaderSearch(List::of, down::contains);
     hintsOnly.follow(Optional.of(B));
+    assertThat(hintsOnly.forgetHintIfDown()).isFalse();
 
-    hintsOnly.lost(B);
+    down.add(B);
 
+    assertThat(hintsOnly.forgetHintIfDown()).isTrue();
     assertThat(hintsOnly.target()).isEmpty();
   }
 }

@@ -149,7 +149,7 @@ class PreVoteRulesTest {
     assertThat(outputs)
         .containsExactly(
             persist(2, new TermStarted(4)),
-            leaderless(RoleKind.FOLLOWER, 4, "a larger term was seen at b"));
+            leaderless(RoleKind.FOLLOWER, 4, "b has a higher term"));
   }
 
   @Test

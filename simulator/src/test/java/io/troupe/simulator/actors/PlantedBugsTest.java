@@ -64,7 +64,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Hosts", "onLeader", "leave"), 1),
         arguments(new OmittedCall("Hosts", "onUndelivered", "forEach"), 27),
         arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
-        arguments(new OmittedCall("Route", "onNoHost", "orElse"), 92),
+        arguments(new OmittedCall("Route", "onNoHost", "follow"), 92),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
         arguments(new OmittedCall("PlacementActor", "placeRing", "update"), 3),
         arguments(new OmittedCall("PlacementActor", "onRingStatus", "moveTo"), 3),

@@ -3,13 +3,13 @@ package io.troupe.sharding.internal.placement;
 import io.troupe.actors.Leadership;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LeaderPreference;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -21,13 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Spreads the leaders of shards as the table prefers: what this node leads in another's place it
- * offers to that one, a few shards at a time, so that hardly anybody waits.
+ * Spreads the leaders of shards as the table prefers: makes the offers that each shard's {@link
+ * LeaderPreference} has due, a few at a time, so that hardly anybody waits.
  */
 public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderSpreadActor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final int OFFERS_AT_ONCE = 4;
+
+  /** A shard whose leader has just changed stays so long. */
+  private static final Duration SETTLE = Duration.ofSeconds(2);
 
   /** The messages to this actor. */
   sealed interface Event {}
@@ -41,11 +44,11 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   private final Surroundings surroundings;
   private final RandomGenerator random;
 
-  /** The shards that this node leads, and since when. */
-  private final Map<Integer, Long> led = new HashMap<>();
+  /** One for each shard, by number. */
+  private final List<LeaderPreference> preferences = new ArrayList<>();
 
-  private int ledBefore;
-  private int ledAsTold;
+  private long ledBefore;
+  private long ledAsTold;
 
   private LeaderSpreadActor(
       ActorContext<Event> context,
@@ -60,6 +63,13 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     this.random = surroundings.newRandom();
     for (int number = 0; number < shards.all().size(); number++) {
       int shard = number;
+      preferences.add(
+          new LeaderPreference(
+              self,
+              () -> Optional.of(shards.all().get(shard).preferredLeader()),
+              SETTLE.toNanos(),
+              /* intervalNanos= */ 0,
+              surroundings.nanoTime()));
       shards
           .all()
           .get(number)
@@ -84,45 +94,42 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
         .build();
   }
 
-  private NodeId preferred(int shard) {
-    return shards.all().get(shard).preferredLeader();
-  }
-
   private Behavior<Event> onLeader(LeaderChanged changed) {
-    if (changed.leadership().isOf(self)) {
-      led.put(changed.shard(), surroundings.nanoTime());
-    } else {
-      led.remove(changed.shard());
-    }
+    preferences
+        .get(changed.shard())
+        .leaderIs(changed.leadership().leader(), surroundings.nanoTime());
     return this;
   }
 
   /** One line for all shards, once nothing has changed for a while. */
   private void tellHowMany() {
-    if (led.size() == ledBefore && led.size() != ledAsTold) {
-      LOG.info("node {} leads {} of {} shards", self, led.size(), shards.all().size());
-      ledAsTold = led.size();
+    long led = preferences.stream().filter(LeaderPreference::isLeader).count();
+    if (led == ledBefore && led != ledAsTold) {
+      LOG.info("node {} leads {} of {} shards", self, led, preferences.size());
+      ledAsTold = led;
     }
-    ledBefore = led.size();
+    ledBefore = led;
   }
 
-  /** Offers shards to the nodes that should lead them, but not those that came just now. */
+  /** Makes a few of the offers that are due. */
   private Behavior<Event> offer() {
     tellHowMany();
-    long settled = surroundings.nanoTime() - 2 * INTERVAL.toNanos();
-    List<Integer> ready = new ArrayList<>();
-    led.forEach(
-        (shard, sinceNanos) -> {
-          if (sinceNanos - settled <= 0 && !preferred(shard).equals(self)) {
-            ready.add(shard);
-          }
-        });
-    if (!ready.isEmpty()) {
-      Collections.rotate(ready, random.nextInt(ready.size())); // the nodes of some may be down
+    long now = surroundings.nanoTime();
+    List<Integer> due = new ArrayList<>();
+    for (int shard = 0; shard < preferences.size(); shard++) {
+      if (preferences.get(shard).dueNanos() <= now) {
+        due.add(shard);
+      }
     }
-    ready.stream()
-        .limit(OFFERS_AT_ONCE)
-        .forEach(shard -> shards.all().get(shard).group().offerLeadership(preferred(shard)));
+    if (!due.isEmpty()) {
+      Collections.rotate(due, random.nextInt(due.size())); // the nodes of some may be down
+    }
+    for (int shard : due.subList(0, Math.min(due.size(), OFFERS_AT_ONCE))) {
+      preferences
+          .get(shard)
+          .takeOffer(now)
+          .ifPresent(shards.all().get(shard).group()::offerLeadership);
+    }
     return this;
   }
 }

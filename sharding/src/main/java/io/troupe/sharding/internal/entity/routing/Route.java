@@ -1,12 +1,14 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LeaderSearch;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -66,10 +68,8 @@ public final class Route {
   private final HeldMessages held;
   private @Nullable NodeId knownLeader;
 
-  /**
-   * The leader that another node has named since. A replica that was just removed hears of none.
-   */
-  private @Nullable NodeId namedLeader;
+  /** Follows the leaders that other nodes name since. A removed replica hears of no leader. */
+  private final LeaderSearch search = new LeaderSearch(List::of, this::isSilent);
 
   private @Nullable Host host;
   private boolean hasHostLeft;
@@ -116,7 +116,7 @@ public final class Route {
 
   public void leaderIs(Optional<NodeId> now) {
     knownLeader = now.orElse(null);
-    namedLeader = null;
+    search.follow(Optional.empty());
     hasSentSinceQuestion |= question != null; // its answer will not count
     question = null;
     whyHeld = NO_LEADER;
@@ -159,7 +159,7 @@ public final class Route {
                 + " Call it on every node that holds shards";
     NodeId asked = question.node();
     if (leader() == null) {
-      namedLeader = found.leader().orElse(null);
+      search.follow(found.leader());
     }
     if (found.host() == RegionMessage.NO_HOST) {
       onNoHost(asked, found.leader());
@@ -175,7 +175,7 @@ public final class Route {
   /** Nodes may name each other for a while, so a search goes on only with the next retry. */
   private void onNoHost(NodeId asked, Optional<NodeId> itsLeader) {
     if (asked.equals(leader())) {
-      namedLeader = itsLeader.orElse(null);
+      search.follow(itsLeader);
     }
     if (host != null) {
       use(null);
@@ -186,15 +186,12 @@ public final class Route {
   }
 
   private @Nullable NodeId leader() {
-    return namedLeader == null ? knownLeader : namedLeader;
+    return search.hint().orElse(knownLeader);
   }
 
   private void forgetSilentLeader() {
-    if (namedLeader != null && isSilent(namedLeader)) {
-      namedLeader = null;
-      if (host == null) {
-        question = null;
-      }
+    if (search.forgetHintIfDown() && host == null) {
+      question = null;
     }
   }
 
