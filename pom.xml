@@ -474,8 +474,8 @@
                   <message>Troupe builds with Maven 3.8.7 or later.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,18)</version>
-                  <message>Troupe builds with JDK 17: Error Prone ${errorprone.version} is the last for it.</message>
+                  <version>[17,)</version>
+                  <message>Troupe builds with JDK 17 or later.</message>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions>
@@ -508,6 +508,26 @@
   </build>
 
   <profiles>
+    <!-- Each JDK has new warnings. Those of 17 fail the build; those of a later one must not. -->
+    <profile>
+      <id>later-jdk</id>
+      <activation>
+        <jdk>[18,)</jdk>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.self="override"/>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!--
       What CI checks beside the tests: the format, and what Error Prone and NullAway find. They take
       twice as long as all else that compiles.
@@ -516,6 +536,26 @@
       <id>lint</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jdk-of-lint</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[17,18)</version>
+                      <message>Run -Plint with JDK 17: the warnings differ from one JDK to the next.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

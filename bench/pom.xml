@@ -37,6 +37,12 @@
         <version>${netty.version}</version>
       </dependency>
       <dependency>
+        <!-- SOFAJRaft's generated code is slower on protobuf 4. Troupe has its own copy. -->
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${sofajraft.protobuf.version}</version>
+      </dependency>
+      <dependency>
         <!-- SOFAJRaft asks for 6.0, Pekko's lmdbjava for 9.7.1. -->
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
@@ -174,27 +180,6 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-          <execution>
-            <!--
-              SOFAJRaft's generated code is older than Troupe's protobuf, which runs it but complains
-              about every message at a price. Its own version goes ahead of ours in its own JVM.
-            -->
-            <id>protobuf-of-sofajraft</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                  <version>${sofajraft.protobuf.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/lib-sofajraft</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -73,6 +73,10 @@
                   <includes>
                     <include>io/**</include>
                   </includes>
+                  <!-- Not used, and under further licences than META-INF/NOTICE names. -->
+                  <excludes>
+                    <exclude>io/netty/handler/codec/compression/**</exclude>
+                  </excludes>
                 </filter>
               </filters>
               <relocations>

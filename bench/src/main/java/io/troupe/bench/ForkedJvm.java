@@ -1,6 +1,5 @@
 package io.troupe.bench;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,15 +45,14 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
    * result in {@code --result}.
    *
    * @param name for files and messages
-   * @param libraries whose libraries in {@code lib-<libraries>} go ahead of the shared ones
    */
-  MeasuredRun run(String name, String libraries, List<String> arguments)
+  MeasuredRun run(String name, List<String> arguments)
       throws RunFailed, IOException, InterruptedException {
     Path directory = Files.createDirectory(scratch.resolve(name));
     Path log = scratch.resolve(name + ".log");
     Path resultFile = scratch.resolve(name + ".properties");
     ProcessBuilder builder =
-        new ProcessBuilder(command(name, libraries, arguments, directory, resultFile))
+        new ProcessBuilder(command(name, arguments, directory, resultFile))
             .directory(scratch.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
@@ -74,7 +72,7 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
   }
 
   private List<String> command(
-      String name, String libraries, List<String> arguments, Path directory, Path resultFile) {
+      String name, List<String> arguments, Path directory, Path resultFile) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags);
@@ -84,19 +82,10 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
                 "-XX:StartFlightRecording=settings=profile,dumponexit=true,filename="
                     + into.resolve(name + ".jfr").toAbsolutePath()));
     command.add("-Djava.io.tmpdir=" + scratch);
-    command.addAll(List.of("-cp", classPath(libraries), Bench.class.getName()));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
     command.addAll(arguments);
     command.addAll(List.of("--dir", directory.toString(), "--result", resultFile.toString()));
     return command;
-  }
-
-  /** This JVM's, behind whatever is needed in another version: {@code lib-<libraries>}. */
-  private static String classPath(String libraries) {
-    String shared = System.getProperty("java.class.path");
-    String target = System.getProperty("bench.libraries");
-    return target == null
-        ? shared
-        : Path.of(target).resolve("lib-" + libraries) + "/*" + File.pathSeparator + shared;
   }
 
   private static String reason(Path log, int exit) throws IOException {

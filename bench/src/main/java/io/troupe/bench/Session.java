@@ -136,7 +136,7 @@ final class Session {
       arguments.add("--warmup=" + warmupSeconds);
       arguments.add("--seconds=" + seconds);
       try {
-        MeasuredRun run = jvm.run(turn.fileName(), turn.name(), arguments);
+        MeasuredRun run = jvm.run(turn.fileName(), arguments);
         System.err.println(run);
         results.add(turn, run);
       } catch (ForkedJvm.RunFailed failed) {
