@@ -20,7 +20,11 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    run(ConfigFactory.load(), List.of(25520, 25521, 25522), System.out::println);
+    long started = System.nanoTime();
+    run(
+        ConfigFactory.load(),
+        List.of(25520, 25521, 25522),
+        line -> System.out.printf("%4.1f s  %s%n", (System.nanoTime() - started) / 1e9, line));
   }
 
   static void run(Config config, List<Integer> ports, Consumer<String> out) {

@@ -290,7 +290,9 @@ class BadInputTest {
         """
         pekko.actor.provider = cluster
         pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-        """,
+        troupe { node-id = node-1, data-dir = "%s" }
+        """
+            .formatted(directory.resolve("b")),
         "troupe.sharding.founding-nodes is empty, and so is pekko.cluster.seed-nodes");
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Scheduler;
 
 /**
  * A node, for code that decides at run time which groups have a replica on it, as {@code
@@ -58,6 +59,11 @@ public interface ReplicaHost {
 
   /** Returns this node's clock, randomness and links to others, which a simulation replaces. */
   Surroundings surroundings();
+
+  /**
+   * Returns a scheduler that follows the clock of the surroundings, also under {@code ManualTime}.
+   */
+  Scheduler scheduler();
 
   /** Returns which messages, commands and formats this node may use. */
   Compatibility compatibility();

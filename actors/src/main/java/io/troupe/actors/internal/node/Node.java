@@ -9,6 +9,7 @@ import io.troupe.actors.Synod;
 import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.pekko.RealTimeScheduler;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.spi.Compatibility;
@@ -29,6 +30,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Node implements ReplicaHost {
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
+  private final Scheduler scheduler;
   private final TroupeSettings settings;
   private final GroupSettingsReader groupSettings;
   private final @Nullable DirectSettings direct;
@@ -59,7 +62,8 @@ public final class Node implements ReplicaHost {
     this.settings = TroupeSettings.from(system.settings().config(), surroundings.address());
     this.requests = new ByteBudget(settings.budget().requestBytes());
     this.groupSettings = new GroupSettingsReader(settings);
-    GroupParts parts = new GroupParts(settings, surroundings, system.scheduler());
+    this.scheduler = RealTimeScheduler.of(system);
+    GroupParts parts = new GroupParts(settings, surroundings, scheduler);
     this.groups = new LocalGroups(parts, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.nodeId().ifPresent(self -> run(self, settings.dataDir()));
@@ -121,6 +125,11 @@ public final class Node implements ReplicaHost {
   @Override
   public Compatibility compatibility() {
     return running().compatibility();
+  }
+
+  @Override
+  public Scheduler scheduler() {
+    return scheduler;
   }
 
   @Override

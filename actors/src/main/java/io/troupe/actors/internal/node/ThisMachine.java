@@ -28,7 +28,7 @@ final class ThisMachine implements Surroundings {
 
   ThisMachine(ActorSystem<?> system) {
     this.system = Adapter.toClassic(system);
-    this.address = this.system.provider().getDefaultAddress();
+    this.address = system.address();
     this.resolver = ActorRefResolver.get(system);
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.transport;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.internal.pekko.ActorUid;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.wire.Hello;
 import org.apache.pekko.actor.ActorPath;
@@ -13,8 +14,6 @@ import org.apache.pekko.actor.ActorPath;
  * it was used before the other gateway started. That gateway's own hello then tells the uid.
  */
 final class Greeter {
-  private static final int NO_UID = 0;
-
   private final GatewaySetup setup;
   private final ActorPath gateway;
   private final boolean maySelect;
@@ -31,12 +30,12 @@ final class Greeter {
 
   /** Greets whatever node runs at an address. */
   void greet(String address, boolean wantsReply) {
-    send(address, NO_UID, wantsReply);
+    send(address, ActorUid.ANY, wantsReply);
   }
 
   /** Asks a peer for a hello, or the node that has taken its address. */
   void greetAgain(Peer peer) {
-    send(peer.address(), NO_UID, true);
+    send(peer.address(), ActorUid.ANY, true);
     if (!maySelect) {
       send(peer.address(), peer.uid(), true);
     }
@@ -57,7 +56,7 @@ final class Greeter {
             setup.address(),
             wantsReply,
             self.isGuest(),
-            gateway.uid(),
+            ActorUid.of(gateway),
             setup.direct().map(DirectPort::access),
             setup.level().levels());
     if (maySelect) {

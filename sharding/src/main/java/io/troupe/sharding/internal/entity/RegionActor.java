@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -74,7 +75,7 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private record FlushTimeout(int heldBefore) {}
 
-  private record TryAgain() {}
+  private record TryAgain() implements DeadLetterSuppression {}
 
   private record LeaderSought(int shard) {}
 
@@ -114,6 +115,8 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
   private final Map<Integer, Place> places = new HashMap<>();
   private @Nullable Shards shards;
   private @Nullable CompletableFuture<Done> flushed;
+
+  private boolean isRetryDue;
   private long lastNumber;
 
   private RegionActor(
@@ -161,7 +164,7 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
         .onMessage(LeaderSought.class, this::onLeaderSought)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(FlushTimeout.class, this::onFlushTimeout)
-        .onMessage(TryAgain.class, again -> tryAgain())
+        .onMessage(TryAgain.class, again -> onTryAgain())
         .onMessage(ShardRegion.GetShardRegionStats$.class, get -> onGetStats())
         .onAnyMessage(this::onEnvelope)
         .build();
@@ -365,9 +368,21 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
     return backlog.isEmpty() ? this : tryAgainSoon();
   }
 
+  private Behavior<Object> onTryAgain() {
+    isRetryDue = false;
+    return tryAgain();
+  }
+
+  /** Not by a timer of this actor, which a test's manual time would stop. */
   private Behavior<Object> tryAgainSoon() {
-    if (!timers.isTimerActive(new TryAgain())) {
-      timers.startSingleTimer(new TryAgain(), TRY_AGAIN);
+    if (!isRetryDue) {
+      isRetryDue = true;
+      ActorRef<Object> self = getContext().getSelf();
+      setup
+          .store()
+          .scheduler()
+          .scheduleOnce(
+              TRY_AGAIN, () -> self.tell(new TryAgain()), getContext().getExecutionContext());
     }
     return this;
   }

@@ -21,6 +21,7 @@ import io.troupe.sharding.internal.database.ShardDatabase;
 import io.troupe.sharding.internal.machine.LargeItems;
 import io.troupe.sharding.internal.machine.ReplicaLink;
 import io.troupe.sharding.internal.machine.ShardMachine;
+import io.troupe.sharding.internal.placement.Departure;
 import io.troupe.sharding.internal.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.placement.PlacementActor;
 import io.troupe.sharding.internal.placement.RefillActor;
@@ -53,6 +54,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.Scheduler;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContextExecutor;
@@ -80,7 +82,7 @@ public final class StoreNode implements Extension {
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
 
-  private final RingClient ring;
+  private volatile @Nullable RingClient ringClient;
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
   private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
 
@@ -110,7 +112,7 @@ public final class StoreNode implements Extension {
             new Activity(),
             replicaHost.compatibility(),
             surroundings::nanoTime,
-            system.scheduler(),
+            replicaHost.scheduler(),
             executor);
     this.largeItems = new LargeItems(settings.mostUploadBytes());
     this.database =
@@ -121,8 +123,14 @@ public final class StoreNode implements Extension {
             new RingFile(replicaHost).isReplicated(),
             this::refillTurn);
     Adapter.toClassic(system).registerOnTermination(database::close);
-    this.ring = new RingClient(system, self);
-    ring.watch(this::onPlacement);
+    Departure.register(system, replicaHost, this::placement);
+    LocalNode.whenFoundersAreKnown(system, self, this::startRing);
+  }
+
+  private void startRing(LocalNode.Joined joined) {
+    RingClient ring = new RingClient(system, joined);
+    ringClient = ring;
+    ring.watch(now -> onPlacement(ring, now));
   }
 
   /**
@@ -171,9 +179,9 @@ public final class StoreNode implements Extension {
     }
   }
 
-  /** Returns this node's way to the ring group. */
+  /** Returns this node's way to the ring group. Call it once there is a {@link #placement}. */
   public RingClient ring() {
-    return ring;
+    return Objects.requireNonNull(ringClient, "this node has not joined a Pekko Cluster yet");
   }
 
   /**
@@ -199,18 +207,18 @@ public final class StoreNode implements Extension {
         .with(self.node(), isRefilled || database.isRefilled(), database.problems());
   }
 
-  private void onPlacement(Placement now) {
+  private void onPlacement(RingClient ring, Placement now) {
     newest.set(now);
     database.setReplicated(now.isReplicated());
     if (placement == null) {
-      placement = begin(now);
+      placement = begin(ring, now);
     } else {
       placement.tell(new PlacementActor.Changed(now));
     }
   }
 
   /** Starts the replicas of this node, and makes a way to all other shards. */
-  private ActorRef<PlacementActor.Event> begin(Placement first) {
+  private ActorRef<PlacementActor.Event> begin(RingClient ring, Placement first) {
     List<Shard> all = new ArrayList<>();
     List<LocalReplica<?, ?, ?>> opened = new ArrayList<>();
     List<ReplicaLink> links = new ArrayList<>();
@@ -236,7 +244,7 @@ public final class StoreNode implements Extension {
             new MaintenanceActor.Setup(shared, all, links, largeItems, this::raiseLevel)),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
-    watchDatabase(all);
+    watchDatabase(ring, all);
     shards.complete(known);
     return system.systemActorOf(
         PlacementActor.create(
@@ -251,7 +259,7 @@ public final class StoreNode implements Extension {
     return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
   }
 
-  private void watchDatabase(List<Shard> all) {
+  private void watchDatabase(RingClient ring, List<Shard> all) {
     Consumer<Boolean> onLook =
         isRefilledNow -> {
           isRefilled = isRefilledNow;
@@ -340,6 +348,11 @@ public final class StoreNode implements Extension {
   /** Returns the time of day, in microseconds since 1970. */
   public long currentMicros() {
     return TimeUnit.MILLISECONDS.toMicros(surroundings.currentTimeMillis());
+  }
+
+  /** Returns the scheduler that follows {@link #clock}, also under a test's manual time. */
+  public Scheduler scheduler() {
+    return replicaHost.scheduler();
   }
 
   /** Returns a monotonic clock, as {@link System#nanoTime}. */

@@ -28,6 +28,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 public final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+  /** The pause after which a leader looks again whether a moving shard has arrived. */
+  private static final Duration WHILE_MOVING = Duration.ofMillis(100);
+
   /** The messages to this actor. */
   public sealed interface Event {}
 
@@ -35,6 +38,8 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   public record Changed(Placement placement) implements Event {}
 
   private record Tick() implements Event {}
+
+  private record CheckMove(int shard) implements Event {}
 
   private record ShardStatus(int shard, Optional<GroupStatus> status) implements Event {}
 
@@ -56,12 +61,14 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       Function<Placement, Health> health) {}
 
   private final Setup setup;
+  private final TimerScheduler<Event> timers;
   private final HealthLog healthLog;
   private Placement placement;
 
   private PlacementActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
     super(context);
     this.setup = setup;
+    this.timers = timers;
     this.placement = setup.placement();
     this.healthLog = new HealthLog(setup.self());
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
@@ -77,6 +84,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     return newReceiveBuilder()
         .onMessage(Changed.class, this::onChanged)
         .onMessage(Tick.class, tick -> onTick())
+        .onMessage(CheckMove.class, check -> onCheckMove(check.shard()))
         .onMessage(ShardStatus.class, this::onShardStatus)
         .onMessage(RingStatus.class, this::onRingStatus)
         .build();
@@ -86,6 +94,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     placement = changed.placement();
     setup.shards().forEach(shard -> shard.place(placement.nodesOf(shard.number())));
     placeShards();
+    placeRing();
     return this;
   }
 
@@ -130,7 +139,14 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
             && setup.replicas().get(shard).moveTo(target, found.status().get());
     if (hasArrived && placement.moves().containsKey(shard)) {
       setup.ring().finished(shard, target);
+    } else if (placement.moves().containsKey(shard)) {
+      timers.startSingleTimer(new CheckMove(shard), WHILE_MOVING);
     }
+    return this;
+  }
+
+  private Behavior<Event> onCheckMove(int shard) {
+    askStatusIfLeader(setup.replicas().get(shard), status -> new ShardStatus(shard, status));
     return this;
   }
 

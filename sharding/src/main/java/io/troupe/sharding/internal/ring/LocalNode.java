@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.slf4j.Logger;
@@ -19,20 +19,37 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts Troupe where the configuration has no {@code troupe.node-id}, for trying out and for
- * tests. Such a node is named after its address. If it is a founding node, it has a directory of
- * that name below {@code troupe.data-dir}; else it is a guest, which keeps nothing. Without a
- * network, it has a temporary directory.
+ * tests. Such a node is named after its address. If it may hold shards, it has a directory of that
+ * name below {@code troupe.data-dir}. The store of a node without a network, or of a {@link
+ * TestNode}, is temporary.
  */
 public final class LocalNode {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
   private static final NodeId ALONE = new NodeId("local");
 
+  /** Whether a node takes shards. */
+  public enum Role {
+    HOLDER,
+    /** Becomes a holder only while the store has fewer nodes than a shard has replicas. */
+    SPARE,
+    GUEST
+  }
+
   /**
    * This node.
    *
-   * @param holds whether it can hold shards: a guest cannot
+   * @param temporaryFounder the only holder, if the store ends with that node's ActorSystem
    */
-  public record Joined(NodeId node, boolean holds) {}
+  public record Joined(NodeId node, Role role, Optional<NodeId> temporaryFounder) {
+    private Joined(NodeId node, Role role) {
+      this(node, role, Optional.empty());
+    }
+
+    /** Returns whether the node can hold shards. */
+    public boolean holds() {
+      return role != Role.GUEST;
+    }
+  }
 
   private LocalNode() {}
 
@@ -41,36 +58,79 @@ public final class LocalNode {
     ReplicaHost host = ReplicaHost.get(system);
     Optional<NodeId> configured = host.self();
     if (configured.isPresent()) {
-      return new Joined(configured.get(), true);
+      return new Joined(configured.get(), Role.HOLDER);
+    } else if (!hasNetwork(system)) {
+      return runTemporary(system, host, ALONE, "no network");
     }
-    if (hasNetwork(system)) {
-      return joinByAddress(system, host, RingSettings.nameOf(address(system)));
-    }
-    Path temporary = temporaryDirectory(system);
-    LOG.info("No network and no troupe.node-id: all data is in {}, until the end", temporary);
-    host.run(ALONE, temporary);
-    return new Joined(ALONE, true);
+    NodeId self = RingSettings.nameOf(system.address());
+    return TestNode.matches(system)
+        ? runTemporary(system, host, self, "port 0, no seed nodes")
+        : runByAddress(system, host, self);
   }
 
-  private static Joined joinByAddress(ActorSystem<?> system, ReplicaHost host, NodeId self) {
+  /**
+   * Calls {@code action} once the founding nodes are known: at once, or for a test node when it has
+   * joined a Pekko Cluster. Then the oldest member holds the store, and the others are its guests.
+   */
+  public static void whenFoundersAreKnown(
+      ActorSystem<?> system, Joined self, Consumer<Joined> action) {
+    if (self.temporaryFounder().isEmpty() || !hasNetwork(system)) {
+      action.accept(self);
+      return;
+    }
+    TestNode.whenUp(
+        system,
+        oldest -> {
+          NodeId founder = RingSettings.nameOf(oldest);
+          Role role = founder.equals(self.node()) ? Role.HOLDER : Role.GUEST;
+          LOG.info("Node {} uses the temporary store of node {}", self.node(), founder);
+          action.accept(new Joined(self.node(), role, Optional.of(founder)));
+        });
+  }
+
+  private static Joined runTemporary(
+      ActorSystem<?> system, ReplicaHost host, NodeId self, String why) {
+    Joined joined = new Joined(self, Role.HOLDER, Optional.of(self));
+    RingSettings.read(
+        system.settings().config(), joined, hasNetwork(system)); // refuses mistakes now
+    Path temporary = temporaryDirectory(system);
+    LOG.warn(
+        "This node has {} and no troupe.node-id, as in a test: events are kept in a temporary"
+            + " directory, and are LOST when the ActorSystem ends. To keep them, set"
+            + " troupe.node-id, troupe.data-dir and {}",
+        why,
+        RingSettings.KEY);
+    host.run(self, temporary);
+    return joined;
+  }
+
+  private static Joined runByAddress(ActorSystem<?> system, ReplicaHost host, NodeId self) {
     Config config = system.settings().config();
-    if (RingSettings.read(config, self, true).nodes().contains(self)) {
-      LOG.info("troupe.node-id is not set: this node is called {}, after its address", self);
-      host.run(self, Path.of(config.getString("troupe.data-dir")).resolve(self.value()));
-      return new Joined(self, true);
-    } else {
+    Role role = role(config, self);
+    if (role == Role.GUEST) {
       LOG.info("Node {} is no founding node: it reaches all shards and keeps none", self);
       host.runAsGuest(self, temporaryDirectory(system));
-      return new Joined(self, false);
+    } else {
+      LOG.info("troupe.node-id is not set: this node is called {}, after its address", self);
+      host.run(self, Path.of(config.getString("troupe.data-dir")).resolve(self.value()));
     }
+    return new Joined(self, role);
+  }
+
+  /** Seed nodes are not chosen to hold data, and may be too few. A spare needs a lasting name. */
+  private static Role role(Config config, NodeId self) {
+    RingSettings settings = RingSettings.read(config, new Joined(self, Role.GUEST), true);
+    if (settings.nodes().contains(self)) {
+      return Role.HOLDER;
+    }
+    boolean hasTooFewSeeds =
+        RingSettings.namedFounders(config).isEmpty()
+            && settings.nodes().size() < settings.replicas();
+    return hasTooFewSeeds && !TestNode.hasRandomPort(config) ? Role.SPARE : Role.GUEST;
   }
 
   static boolean hasNetwork(ActorSystem<?> system) {
-    return address(system).hasGlobalScope();
-  }
-
-  private static Address address(ActorSystem<?> system) {
-    return Adapter.toClassic(system).provider().getDefaultAddress();
+    return system.address().hasGlobalScope();
   }
 
   /** Deleted when the ActorSystem ends. */

@@ -13,6 +13,7 @@ import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -72,10 +73,7 @@ final class OtherStores {
     String hasStore =
         "the member %s has a store already. If this node is not one of its founders, give it an empty data directory and the same %s as that member"
             .formatted(member, RingSettings.KEY);
-    return Patterns.ask(
-            Adapter.toClassic(system).actorSelection(member + "/system/" + MARK),
-            new Identify(MARK),
-            TIMEOUT)
+    return identify(system, member + "/system/" + MARK)
         .handle(
             (answer, failure) ->
                 answer instanceof ActorIdentity identity
@@ -84,5 +82,16 @@ final class OtherStores {
                         "the member "
                             + member
                             + " does not say whether it has a store: start it, or down it"));
+  }
+
+  /** Artery's untrusted mode drops actor selections. */
+  private static CompletionStage<Object> identify(ActorSystem<?> system, String path) {
+    Identify question = new Identify(MARK);
+    return system.settings().config().getBoolean("pekko.remote.artery.untrusted-mode")
+        ? Patterns.ask(
+            Adapter.toClassic(ActorRefResolver.get(system).resolveActorRef(path)),
+            question,
+            TIMEOUT)
+        : Patterns.ask(Adapter.toClassic(system).actorSelection(path), question, TIMEOUT);
   }
 }

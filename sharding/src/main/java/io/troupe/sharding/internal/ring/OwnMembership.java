@@ -12,18 +12,26 @@ final class OwnMembership {
   private static final Logger LOG = LoggerFactory.getLogger(OwnMembership.class);
 
   private final Member self;
-  private final boolean canHoldShards;
+  private final LocalNode.Role role;
 
-  OwnMembership(Member self, boolean canHoldShards) {
+  OwnMembership(Member self, LocalNode.Role role) {
     this.self = self;
-    this.canHoldShards = canHoldShards;
+    this.role = role;
   }
 
   /** Returns the command that makes this node a member with its weight and rack, if it is none. */
   Optional<RingCommand> join(RingState state) {
-    return canHoldShards && !isDrained(state) && !state.getMembersList().contains(self)
+    return takesShards(state) && !isDrained(state) && !state.getMembersList().contains(self)
         ? Optional.of(RingCommand.newBuilder().setJoin(self).build())
         : Optional.empty();
+  }
+
+  private boolean takesShards(RingState state) {
+    return switch (role) {
+      case HOLDER -> true;
+      case SPARE -> state.getMembersCount() < state.getFounding().getReplicas();
+      case GUEST -> false;
+    };
   }
 
   void changed(RingState before, RingState now) {

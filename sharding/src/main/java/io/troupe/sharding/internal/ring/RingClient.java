@@ -47,7 +47,7 @@ public final class RingClient {
     this.host = ReplicaHost.get(system);
     this.self = self;
     this.settings =
-        RingSettings.read(system.settings().config(), self.node(), LocalNode.hasNetwork(system));
+        RingSettings.read(system.settings().config(), self, LocalNode.hasNetwork(system));
     if (self.holds()) {
       host.openJournal(); // no shard must be moved to a node that cannot store it
     }

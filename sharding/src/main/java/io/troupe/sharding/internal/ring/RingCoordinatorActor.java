@@ -85,7 +85,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     this.setup = setup;
     this.timers = timers;
     this.founder = new Founder(context.getSystem(), self, settings);
-    this.membership = new OwnMembership(Ring.record(settings.self(self)), setup.self().holds());
+    this.membership = new OwnMembership(Ring.record(settings.self(self)), setup.self().role());
     this.absentNodes =
         new AbsentNodes(self, settings.replaceAfter(), INTERVAL, setup.host()::isReachable);
     timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
@@ -120,10 +120,14 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     RingState before = state;
     state = next;
     membership.changed(before, next);
+    ReplicaCountLog.changed(before, next);
     if (next.hasFounding() && !before.hasFounding()) {
       founder.founded(next.getFounding());
     }
     publish();
+    if (next.hasTable() && !before.hasTable()) {
+      join();
+    }
     plan();
     return this;
   }
@@ -154,10 +158,23 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     }
   }
 
-  /** Plans at the next tick: other groups may be changing their leaders now, and need the CPU. */
+  /**
+   * A first leader shows that all founding nodes run. Later ones plan at the next tick: other
+   * groups may be changing their leaders now, and need the CPU.
+   */
   private Behavior<Event> onLeader(Leadership now) {
     leadership = now;
+    if (!state.hasTable() && now.leader().isPresent()) {
+      found();
+      plan();
+    }
     return this;
+  }
+
+  private void found() {
+    if (!state.hasFounding() && setup.hasReplica()) {
+      getContext().pipeToSelf(founder.objection(), (objection, failure) -> new Propose(objection));
+    }
   }
 
   private boolean leads() {
@@ -165,9 +182,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onTick() {
-    if (!state.hasFounding() && setup.hasReplica()) {
-      getContext().pipeToSelf(founder.objection(), (objection, failure) -> new Propose(objection));
-    }
+    found();
     if (state.hasTable()) {
       join();
       absentNodes.tick(state, leadership).forEach(this::write);

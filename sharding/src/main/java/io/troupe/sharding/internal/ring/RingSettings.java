@@ -38,12 +38,12 @@ record RingSettings(
     int movesAtOnce,
     Duration replaceAfter) {
   static final String KEY = "troupe.sharding.founding-nodes";
-  private static final String SEED_NODES = "pekko.cluster.seed-nodes";
+  static final String SEED_NODES = "pekko.cluster.seed-nodes";
 
   /** Offsets of tagged events have room for so many shards. */
-  private static final int MOST_SHARDS = 4093;
+  private static final int MAX_SHARDS = 4093;
 
-  private static final Duration SHORTEST_ABSENCE = Duration.ofSeconds(10);
+  private static final Duration MIN_REPLACE_AFTER = Duration.ofSeconds(10);
 
   /** Tests start many such nodes, and nothing of them lasts. */
   private static final int SHARDS_OF_TEMPORARY_NODE = 2;
@@ -66,15 +66,16 @@ record RingSettings(
    * @param self this node, the only one if it has no network and nothing is configured
    * @throws TroupeConfigurationException naming the key, what is wrong and the fix
    */
-  static RingSettings read(Config config, NodeId self, boolean hasNetwork) {
+  static RingSettings read(Config config, LocalNode.Joined self, boolean hasNetwork) {
     try {
       List<RingMember> members = new ArrayList<>();
       ConfigList founding = config.getList(KEY);
       for (ConfigValue entry : founding) {
         members.add(member(entry));
       }
-      if (founding.isEmpty() && !hasNetwork) {
-        members.add(RingMember.of(self));
+      boolean isTemporary = self.temporaryFounder().isPresent();
+      if (founding.isEmpty() && (isTemporary || !hasNetwork)) {
+        members.add(RingMember.of(self.temporaryFounder().orElse(self.node())));
       } else if (founding.isEmpty() && config.hasPath(SEED_NODES)) {
         config.getStringList(SEED_NODES).forEach(seed -> members.add(RingMember.of(named(seed))));
       }
@@ -90,13 +91,12 @@ record RingSettings(
         throw new TroupeConfigurationException(
             KEY + " names a node twice: " + founding.unwrapped());
       }
-      boolean isTemporary = !hasNetwork && config.getString("troupe.node-id").isEmpty();
       KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(config);
       return new RingSettings(
           members,
           config.getBoolean("troupe.sharding.may-found"),
           keys,
-          replicas(config),
+          isTemporary ? 1 : replicas(config),
           weight(config),
           rack(config),
           movesAtOnce(config),
@@ -115,9 +115,9 @@ record RingSettings(
 
   private static KeySpace keys(Config config) {
     int shards = config.getInt("troupe.sharding.shards");
-    if (shards > MOST_SHARDS) {
+    if (shards > MAX_SHARDS) {
       throw new TroupeConfigurationException(
-          "troupe.sharding.shards = " + shards + ": use a prime up to " + MOST_SHARDS);
+          "troupe.sharding.shards = " + shards + ": use a prime up to " + MAX_SHARDS);
     }
     try {
       return KeySpace.of(shards);
@@ -161,7 +161,7 @@ record RingSettings(
 
   private static Duration replaceAfter(Config config) {
     Duration after = config.getDuration("troupe.sharding.replace-after");
-    if (after.compareTo(SHORTEST_ABSENCE) < 0) {
+    if (after.compareTo(MIN_REPLACE_AFTER) < 0) {
       throw new TroupeConfigurationException(
           "troupe.sharding.replace-after = "
               + after.toMillis()

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.Behavior;
@@ -68,7 +69,7 @@ final class HostActor {
 
   private record StopTimeout() implements Command {}
 
-  private record LeaseEnded() implements Command {}
+  private record LeaseEnded() implements DeadLetterSuppression, Command {}
 
   /**
    * The entities that a host is for.

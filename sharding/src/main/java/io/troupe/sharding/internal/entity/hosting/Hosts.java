@@ -223,7 +223,7 @@ public final class Hosts {
   }
 
   private EntityLease newLease(Shard shard, long term) {
-    Scheduler scheduler = context.getSystem().scheduler();
+    Scheduler scheduler = store.scheduler();
     ExecutionContext dispatcher = context.getExecutionContext();
     return new EntityLease(
         new EntityLease.Setup(
