@@ -67,15 +67,16 @@ class FencingTest {
     }
   }
 
-  private static Behavior<Ping> create(String id) {
-    if (id.startsWith("state")) {
+  /** Returns a persistent actor, or for {@code of-NAME} the parent of the one with that name. */
+  private static Behavior<Ping> create(String name, String id) {
+    if (name.startsWith("state")) {
       return new WithState(id);
-    } else if (id.startsWith("events")) {
+    } else if (name.startsWith("events")) {
       return new WithEvents(id);
     }
     return Behaviors.setup(
         context -> {
-          ActorRef<Ping> child = context.spawn(new WithEvents(id), "child");
+          ActorRef<Ping> child = context.spawn(create(name.substring("of-".length()), id), "child");
           return Behaviors.receiveMessage(
               ping -> {
                 child.tell(ping);
@@ -94,13 +95,22 @@ class FencingTest {
       nodes.stop(0);
       nodes.restart(0); // term 1 is over in every shard
       ClusterSharding sharding = ReplicatedSharding.get(nodes.system(0));
-      sharding.init(Entity.of(TYPE, entity -> create(entity.getEntityId())));
+      sharding.init(
+          Entity.of(TYPE, entity -> create(entity.getEntityId(), "id-" + entity.getEntityId())));
       StoreNode.Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards());
 
-      for (String id :
-          List.of("events-1", "events-2", "state-1", "state-2", "child-1", "child-2")) {
-        Nodes.get(sharding.entityRefFor(TYPE, id).ask(Ping::new, Nodes.PATIENCE));
-        int ofEntity = shards.numberOf(TYPE.name() + "|" + id);
+      for (String entityId :
+          List.of(
+              "events-1",
+              "events-2",
+              "state-1",
+              "state-2",
+              "of-events",
+              "of-state",
+              "of-of-state")) {
+        Nodes.get(sharding.entityRefFor(TYPE, entityId).ask(Ping::new, Nodes.PATIENCE));
+        int ofEntity = shards.numberOf(TYPE.name() + "|" + entityId);
+        String id = "id-" + entityId;
         Claim.Builder late = Claim.newBuilder().setPersistenceId(id).setHost(1).setClaim(1);
         late.setTerm(1).setTermShard(ofEntity == shards.numberOf(id) ? 0 : ofEntity + 1);
 

@@ -2,12 +2,16 @@ package io.troupe.persistence.leveldb;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.commit.JournalSettings;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.PersistentReprCodec;
 import io.troupe.persistence.store.RejectedException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +20,10 @@ import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
+import scala.PartialFunction;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
 
 /**
  * The plugin {@code troupe.persistence.leveldb.journal}, which Pekko creates. An acknowledged event
@@ -37,6 +43,8 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   private final Leases.Lease<JournalSettings, EventStore> lease;
   private final PersistentReprCodec codec;
   private final ExecutionContext reads;
+  private final Recoveries recoveries = new Recoveries();
+  private final Duration eventTimeout;
 
   /** A journal that stays open until this is closed, and until no actor uses it any more. */
   @FunctionalInterface
@@ -50,6 +58,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     JournalSettings settings = JournalSettings.of(config, path);
     this.codec = new PersistentReprCodec(context().system());
     this.reads = context().system().dispatchers().lookup(config.getString("replay-dispatcher"));
+    this.eventTimeout = config.getDuration("recovery-event-timeout");
     this.lease = OPEN.acquirePatiently(settings.directory(), settings, EventStore::open);
   }
 
@@ -86,6 +95,22 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     JournalSettings settings =
         JournalSettings.of(config.getConfig(path).withFallback(fallback), path);
     return OPEN.acquire(settings.directory(), settings, EventStore::open);
+  }
+
+  /** Keeps a replay that an actor has given up from reaching the actor's next incarnation. */
+  @Override
+  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    Optional<RecoveryMessages.Replay> request = RecoveryMessages.asReplay(message);
+    if (request.isEmpty()) {
+      super.aroundReceive(receive, message);
+      return;
+    }
+    GuardedReplay replay =
+        new GuardedReplay(recoveries, request.get(), eventTimeout, System::nanoTime);
+    if (!replay.isAbandoned()) {
+      super.aroundReceive(
+          receive, RecoveryMessages.redirected(request.get(), context().system(), replay::send));
+    }
   }
 
   @Override

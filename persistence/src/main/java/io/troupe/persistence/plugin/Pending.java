@@ -15,6 +15,9 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class Pending {
+  private static final CompletionStage<Done> NOTHING_BEFORE =
+      CompletableFuture.completedStage(Done.getInstance());
+
   private final Map<String, CompletableFuture<Done>> last = new ConcurrentHashMap<>();
   private final Executor executor;
 
@@ -25,24 +28,39 @@ public final class Pending {
     this.executor = executor;
   }
 
-  /** Makes a request when all before it have ended, however they have. */
+  /** Makes a request on the executor when all before it have ended, however they have. */
   public <T> CompletionStage<T> after(String persistenceId, Supplier<CompletionStage<T>> request) {
-    CompletableFuture<Done> ended = new CompletableFuture<>();
-    CompletionStage<T> result =
-        enqueue(persistenceId, ended).thenComposeAsync(done -> request.get(), executor);
-    result.whenComplete((value, failure) -> end(persistenceId, ended));
-    return result;
+    return enqueue(persistenceId, request, executor);
+  }
+
+  /**
+   * Does the same, but on the calling thread if nothing is before it. For requests that run no code
+   * of users.
+   */
+  public <T> CompletionStage<T> nowOrAfter(
+      String persistenceId, Supplier<CompletionStage<T>> request) {
+    return enqueue(persistenceId, request, Runnable::run);
   }
 
   /** Has later requests wait for one that did not wait itself. */
   public <T> CompletionStage<T> beside(String persistenceId, CompletionStage<T> request) {
-    after(persistenceId, () -> request);
+    nowOrAfter(persistenceId, () -> request);
     return request;
   }
 
-  private CompletionStage<Done> enqueue(String persistenceId, CompletableFuture<Done> ended) {
+  /**
+   * A request that had to wait begins on the executor, or a long queue would overflow the stack.
+   */
+  private <T> CompletionStage<T> enqueue(
+      String persistenceId, Supplier<CompletionStage<T>> request, Executor ifFirst) {
+    CompletableFuture<Done> ended = new CompletableFuture<>();
     CompletableFuture<Done> before = last.put(persistenceId, ended);
-    return before == null ? CompletableFuture.completedStage(Done.getInstance()) : before;
+    CompletionStage<T> result =
+        before == null
+            ? NOTHING_BEFORE.thenComposeAsync(done -> request.get(), ifFirst)
+            : before.thenComposeAsync(done -> request.get(), executor);
+    result.whenComplete((value, failure) -> end(persistenceId, ended));
+    return result;
   }
 
   private void end(String persistenceId, CompletableFuture<Done> ended) {

@@ -5,12 +5,17 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.scaladsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.CurrentEventsByTagQuery;
+import org.apache.pekko.persistence.query.scaladsl.CurrentLastSequenceNumberByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.scaladsl.PersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.ReadJournal;
 import org.apache.pekko.stream.scaladsl.Source;
+import scala.Option;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.FutureConverters;
 
 /** The queries of a {@link JavaReadJournal}, for Scala. */
 public class ScalaReadJournal
@@ -20,7 +25,8 @@ public class ScalaReadJournal
         EventsByPersistenceIdQuery,
         CurrentEventsByPersistenceIdQuery,
         EventsByTagQuery,
-        CurrentEventsByTagQuery {
+        CurrentEventsByTagQuery,
+        CurrentLastSequenceNumberByPersistenceIdQuery {
   private final JavaReadJournal journal;
 
   public ScalaReadJournal(JavaReadJournal journal) {
@@ -59,5 +65,12 @@ public class ScalaReadJournal
   @Override
   public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
     return journal.eventsByTag(tag, offset).asScala();
+  }
+
+  /** The result is an {@code Option[Long]}. */
+  @Override
+  public Future<Option<Object>> currentLastSequenceNumberByPersistenceId(String persistenceId) {
+    return FutureConverters.asScala(journal.currentLastSequenceNumberByPersistenceId(persistenceId))
+        .map(last -> Option.<Object>apply(last.orElse(null)), ExecutionContext.parasitic$.MODULE$);
   }
 }

@@ -54,6 +54,16 @@ public final class Settings {
             .anyMatch(fallback -> DEFAULTS.getObject(fallback).containsKey(key));
   }
 
+  /**
+   * Returns whether the section of a plugin sets a key to other than its default.
+   *
+   * @param reference path of the plugin's section in {@code reference.conf}
+   */
+  public static boolean isChanged(Config config, String key, String reference) {
+    return config.hasPath(key)
+        && !config.getString(key).equals(DEFAULTS.getConfig(reference).getString(key));
+  }
+
   private static Set<String> leaves(Config config) {
     Set<String> keys = new TreeSet<>();
     config.entrySet().forEach(entry -> keys.add(entry.getKey()));

@@ -7,7 +7,6 @@ import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.client.EventNotifier;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.journal.EventCodec;
-import io.troupe.sharding.internal.journal.Plugins;
 import io.troupe.sharding.internal.journal.Results;
 import io.troupe.sharding.internal.machine.EntityTypes;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -76,7 +75,7 @@ public final class ReplicatedReadJournal
     Settings.rejectUnknownKeys(config, IDENTIFIER, IDENTIFIER);
     this.persistence = Persistence.get(system);
     this.store = StoreNode.get(Adapter.toTyped(system));
-    this.executor = Plugins.get(system).executor();
+    this.executor = system.dispatchers().lookup("troupe.sharding.plugin-dispatcher");
     this.codec = new EventCodec(system);
     this.envelopes = new Envelopes(system, "troupe.sharding.journal");
     this.refresh = config.getDuration("refresh-interval");

@@ -2,20 +2,26 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.plugin.ScalaStateStore;
+import io.troupe.persistence.plugin.Settings;
+import io.troupe.sharding.internal.journal.StateStorage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 
 /** The plugin {@code troupe.sharding.durable-state}; Pekko creates it. */
 public final class ReplicatedStateStoreProvider implements DurableStateStoreProvider {
   private final ReplicatedStateStore store;
+  private final ScalaStateStore scalaStore;
 
   public ReplicatedStateStoreProvider(ExtendedActorSystem system, Config config, String path) {
-    this.store = new ReplicatedStateStore(system, config, path);
+    Settings.rejectUnknownKeys(config, path, ReplicatedStateStore.IDENTIFIER);
+    StateStorage states = new StateStorage(system, config, path);
+    this.store = new ReplicatedStateStore(system, states);
+    this.scalaStore = new ScalaReplicatedStateStore(store, states);
   }
 
   @Override
   public ScalaStateStore scaladslDurableStateStore() {
-    return new ScalaStateStore(store);
+    return scalaStore;
   }
 
   @Override

@@ -15,16 +15,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SaveSnapshotSuccess;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.journal.EventAdapter;
+import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.serialization.JSerializer;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A user's serializer that takes long holds up only the actor whose object it works on. */
@@ -40,8 +43,13 @@ class SlowSerializerTest extends OnJournal {
             troupe.dispatcher.fork-join-executor.parallelism-max = 1
             pekko.actor.serializers.slow = "%s"
             pekko.actor.serialization-bindings { "%s" = slow }
+            troupe.sharding.journal.event-adapters.slow = "%s"
+            troupe.sharding.journal.event-adapter-bindings { "java.lang.Integer" = slow }
             """
-                .formatted(SlowSerializer.class.getName(), Slow.class.getName()))
+                .formatted(
+                    SlowSerializer.class.getName(),
+                    Slow.class.getName(),
+                    SlowAdapter.class.getName()))
         .withFallback(OneNode.config(directory));
   }
 
@@ -70,6 +78,26 @@ class SlowSerializerTest extends OnJournal {
     public Object fromBinaryJava(byte[] bytes, Class<?> manifest) {
       toBinary(bytes);
       return new Slow();
+    }
+  }
+
+  /** Ends when the test lets it. */
+  public static final class SlowAdapter implements EventAdapter {
+    @Override
+    public String manifest(Object event) {
+      return "";
+    }
+
+    @Override
+    public Object toJournal(Object event) {
+      BEGUN.release();
+      MAY_END.acquireUninterruptibly();
+      return event;
+    }
+
+    @Override
+    public EventSeq fromJournal(Object event, String manifest) {
+      return EventSeq.single(toJournal(event));
     }
   }
 
@@ -136,15 +164,16 @@ class SlowSerializerTest extends OnJournal {
   }
 
   @Test
+  @Tag("soak")
   void many_slow_snapshots_do_not_get_a_thread_each() throws InterruptedException {
-    int count = 100;
+    int count = 400;
     List<TestKit> saving =
         IntStream.range(0, count)
             .mapToObj(number -> new SnapshotMetadata(id + number, 1, 0))
             .map(it -> snapshotStore(new SnapshotProtocol.SaveSnapshot(it, new Slow())))
             .toList();
 
-    boolean allRunAtOnce = BEGUN.tryAcquire(count, 1, TimeUnit.SECONDS);
+    boolean allRunAtOnce = BEGUN.tryAcquire(count, 10, TimeUnit.SECONDS);
     MAY_END.release(count);
     saving.forEach(probe -> probe.expectMsgClass(TIMEOUT, SaveSnapshotSuccess.class));
     BEGUN.drainPermits();
@@ -153,17 +182,33 @@ class SlowSerializerTest extends OnJournal {
   }
 
   @Test
-  void others_go_on_while_an_event_is_written_and_replayed() throws InterruptedException {
-    AtomicWrite write = JournalDriver.atomic(id, WRITER, 1, new Slow());
+  void others_go_on_while_more_serializers_of_events_than_there_are_threads_block()
+      throws InterruptedException {
+    writeAndReplayMany(new Slow());
+  }
 
-    TestKit writing = journal.send(write);
-    requireOthersGoOnBeside(1);
-    journal.answers(writing, write);
+  @Test
+  void others_go_on_while_more_event_adapters_than_there_are_threads_block()
+      throws InterruptedException {
+    writeAndReplayMany(42);
+  }
 
-    CompletableFuture<List<Object>> replay =
-        CompletableFuture.supplyAsync(
-            () -> journal.replay(id).payloads(), task -> new Thread(task).start());
-    requireOthersGoOnBeside(1);
-    assertThat(replay.join()).containsExactly(new Slow());
+  private void writeAndReplayMany(Object event) throws InterruptedException {
+    List<String> ids = IntStream.range(0, 20).mapToObj(number -> id + "-" + number).toList();
+    List<TestKit> writing =
+        ids.stream().map(it -> journal.send(JournalDriver.atomic(it, WRITER, 1, event))).toList();
+    requireOthersGoOnBeside(ids.size());
+    writing.forEach(
+        it -> it.expectMsgEquals(TIMEOUT, JournalProtocol.WriteMessagesSuccessful$.MODULE$));
+
+    List<CompletableFuture<List<Object>>> replays =
+        ids.stream()
+            .map(
+                it ->
+                    CompletableFuture.supplyAsync(
+                        () -> journal.replay(it).payloads(), task -> new Thread(task).start()))
+            .toList();
+    requireOthersGoOnBeside(ids.size());
+    replays.forEach(replay -> assertThat(replay.join()).containsExactly(event));
   }
 }

@@ -69,7 +69,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("PlacementActor", "placeRing", "update"), 3),
         arguments(new OmittedCall("PlacementActor", "onRingStatus", "moveTo"), 3),
         arguments(new OmittedCall("RingMachine", "finish", "setEpoch"), 3),
-        arguments(new OmittedCall("Pending", "after", "whenComplete"), 1));
+        arguments(new OmittedCall("Pending", "enqueue", "whenComplete"), 1));
   }
 
   @ParameterizedTest
@@ -97,8 +97,7 @@ class PlantedBugsTest {
         List.of(
             new OmittedCall("Recoveries", "abandon", "ifPresent"),
             new OmittedCall("Recoveries", "beginReplay", "mayMislead"),
-            new OmittedCall("ReplicatedJournal$Replay", "send", "requireAwaited"),
-            new OmittedCall("ReplicatedJournal$Replay", "start", "requireAwaited"));
+            new OmittedCall("GuardedReplay", "send", "isLate"));
     requireFound(bug, "violationOfPlugins", 9, 100, "I3[23]");
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import scala.jdk.javaapi.CollectionConverters;
@@ -16,7 +17,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * Turns the atomic writes of persistent actors into commands. Thread-safe, if the writes of each
  * persistence id come one after the other.
  */
-public final class Appends {
+final class Appends {
   /** More than the fields of a command take beside its events and its persistence id. */
   private static final int COMMAND_OVERHEAD_BYTES = 256;
 
@@ -28,7 +29,7 @@ public final class Appends {
    * @param commands to be carried out in this order
    * @param rejections for each atomic write, why it is in none of the commands
    */
-  public record Encoded(List<Append.Builder> commands, List<Optional<Exception>> rejections) {}
+  record Encoded(List<Append.Builder> commands, List<Optional<Exception>> rejections) {}
 
   private final StoreNode store;
   private final EventCodec codec;
@@ -36,18 +37,22 @@ public final class Appends {
   /** The event that is stored before those that were rejected since the last recovery. */
   private final Map<String, Long> beforeRejected = new ConcurrentHashMap<>();
 
-  public Appends(StoreNode store, EventCodec codec) {
+  Appends(StoreNode store, EventCodec codec) {
     this.store = store;
     this.codec = codec;
   }
 
   /** An actor recovers, and learns which event is the newest. */
-  public void forgetRejected(String persistenceId) {
+  void forgetRejected(String persistenceId) {
     beforeRejected.remove(persistenceId);
   }
 
-  /** Serializes the events. Atomic writes share a command as long as that is not too large. */
-  public Encoded encode(String persistenceId, List<AtomicWrite> writes) {
+  /**
+   * Adapts and serializes the events. Atomic writes share a command as long as that is not too
+   * large.
+   */
+  Encoded encode(
+      String persistenceId, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
     Encoded encoded = new Encoded(new ArrayList<>(), new ArrayList<>());
     long room = 0;
     for (AtomicWrite write : writes) {
@@ -55,7 +60,7 @@ public final class Appends {
       List<Event> events = new ArrayList<>();
       try {
         for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-          events.add(codec.encode(event));
+          events.add(codec.encode(adapter.apply(event)));
         }
       } catch (Exception rejected) {
         beforeRejected.putIfAbsent(persistenceId, before);

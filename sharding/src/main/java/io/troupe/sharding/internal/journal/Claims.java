@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.journal;
 
+import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
@@ -47,7 +48,7 @@ public final class Claims {
    * may wait for a deletion that waits for the claim.
    */
   public CompletionStage<Done> afterDeletions(String persistenceId) {
-    return deletions.after(
+    return deletions.nowOrAfter(
         persistenceId, () -> CompletableFuture.completedStage(Done.getInstance()));
   }
 
@@ -60,7 +61,7 @@ public final class Claims {
    */
   public CompletionStage<Taken> take(
       String persistenceId, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
-    return pending.after(
+    return pending.nowOrAfter(
         persistenceId,
         () ->
             isAbandoned.getAsBoolean()

@@ -12,15 +12,15 @@ import scala.jdk.javaapi.OptionConverters;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
-/** Between Pekko's events and those of the store. */
+/** Converts between Pekko's events and those of the store. */
 public final class EventCodec {
-  private final PayloadCodec objects;
+  private final PayloadCodec payloads;
 
   public EventCodec(ActorSystem system) {
-    this.objects = new PayloadCodec(system);
+    this.payloads = new PayloadCodec(system);
   }
 
-  /** Serializes an event; throws whatever its serializer throws. */
+  /** Serializes an event; throws whatever its serializer throws, and if a tag is refused. */
   public Event encode(PersistentRepr event) {
     Event.Builder encoded =
         Event.newBuilder()
@@ -30,11 +30,13 @@ public final class EventCodec {
     Object payload = event.payload();
     if (payload instanceof Tagged tagged) {
       payload = tagged.payload();
-      encoded.addAllTags(CollectionConverters.asJava(tagged.tags()));
+      for (String tag : CollectionConverters.asJava(tagged.tags())) {
+        encoded.addTags(Names.require("tag", tag));
+      }
     }
     OptionConverters.toJava(event.metadata())
-        .ifPresent(metadata -> encoded.setMetadata(objects.serialize(metadata)));
-    return encoded.setEvent(objects.serialize(payload)).build();
+        .ifPresent(metadata -> encoded.setMetadata(payloads.serialize(metadata)));
+    return encoded.setEvent(payloads.serialize(payload)).build();
   }
 
   /**
@@ -47,7 +49,7 @@ public final class EventCodec {
     Event event = stored.getEvent();
     PersistentRepr decoded =
         PersistentRepr.apply(
-                objects.deserialize(event.getEvent()),
+                payloads.deserialize(event.getEvent()),
                 event.getSequenceNr(),
                 persistenceId,
                 event.getManifest(),
@@ -56,7 +58,7 @@ public final class EventCodec {
                 stored.getWriter())
             .withTimestamp(event.getTimestamp());
     return event.hasMetadata()
-        ? decoded.withMetadata(objects.deserialize(event.getMetadata()))
+        ? decoded.withMetadata(payloads.deserialize(event.getMetadata()))
         : decoded;
   }
 

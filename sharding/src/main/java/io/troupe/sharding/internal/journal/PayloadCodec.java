@@ -6,7 +6,7 @@ import org.apache.pekko.actor.ActorSystem;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.UnsafeByteOperations;
 
-/** Between objects and records, through the actor system's serializers; throws what they throw. */
+/** Converts between objects and records with the ActorSystem's serializers, which may throw. */
 public final class PayloadCodec {
   private final ObjectCodec codec;
 

@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.journal;
 
+import io.troupe.actors.spi.BlockedThreads;
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -8,7 +11,6 @@ import io.troupe.sharding.internal.proto.store.Query;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,16 +20,11 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import scala.concurrent.AwaitPermission$;
-import scala.concurrent.BlockContext$;
 
 /** The Pekko extension with what the plugins of one ActorSystem share. Thread-safe. */
 public final class Plugins implements Extension {
   /** Runs the plugins, and users' serializers and event adapters. */
   private static final String DISPATCHER = "troupe.sharding.plugin-dispatcher";
-
-  /** Serializers of snapshots and states that may have a thread of their own at a time. */
-  private static final int MAX_EXTRA_THREADS = 32;
 
   private static final ExtensionId<Plugins> ID =
       new ExtensionId<>() {
@@ -40,12 +37,24 @@ public final class Plugins implements Extension {
   private final StoreNode store;
   private final Executor executor;
   private final Recoveries recoveries = new Recoveries();
-  private final Semaphore extraThreads = new Semaphore(MAX_EXTRA_THREADS);
+  private final BlockedThreads threads;
+  private final PluginIds ids;
   private final Claims claims;
 
   private Plugins(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
-    this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    this.threads = BlockedThreads.get(system);
+    this.ids = new PluginIds(system.settings().config());
+    Executor dispatcher = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    this.executor =
+        task ->
+            dispatcher.execute(
+                () ->
+                    mayBlock(
+                        () -> {
+                          task.run();
+                          return Done.getInstance();
+                        }));
     this.claims = new Claims(this);
   }
 
@@ -57,44 +66,41 @@ public final class Plugins implements Extension {
     return store;
   }
 
-  /** Returns where users' code runs. No thread that consensus needs may run it. */
-  public Executor executor() {
+  /**
+   * Returns where users' code runs. It may block there, which it may not on a thread of consensus.
+   */
+  Executor executor() {
     return executor;
   }
 
-  /** Runs a serializer, and lets the dispatcher start another thread for the other actors. */
-  public <T> T mayTakeLong(Supplier<T> serializer) {
-    if (!extraThreads.tryAcquire()) {
-      return serializer.get();
-    }
-    try {
-      return BlockContext$.MODULE$.current().blockOn(serializer::get, AwaitPermission$.MODULE$);
-    } finally {
-      extraThreads.release();
-    }
+  /** Runs users' code on this thread. If it blocks, another thread works for the dispatcher. */
+  public <T> T mayBlock(Supplier<T> code) {
+    return threads.run(code);
   }
 
-  public Recoveries recoveries() {
+  /** Returns a result to which callers may attach their code, and which fails with the cause. */
+  public <T> CompletionStage<T> forCaller(CompletionStage<T> result) {
+    return Results.unwrapped(result, executor);
+  }
+
+  PluginIds ids() {
+    return ids;
+  }
+
+  Recoveries recoveries() {
     return recoveries;
   }
 
-  public Claims claims() {
+  Claims claims() {
     return claims;
   }
 
-  /**
-   * Returns the shard of a persistence id. Fails with {@link IllegalArgumentException} if the id is
-   * too long.
-   */
+  /** Returns the shard of a persistence id. Fails if {@link Names} refuses the id. */
   public CompletionStage<Shard> shardOf(String persistenceId) {
-    if (Shard.isTooLong(persistenceId)) {
-      return CompletableFuture.failedFuture(
-          new IllegalArgumentException(
-              "the persistence id that begins with "
-                  + persistenceId.substring(0, 40)
-                  + " takes more than "
-                  + Shard.MAX_ID_BYTES
-                  + " bytes: use a shorter one"));
+    try {
+      Names.require("persistence id", persistenceId);
+    } catch (IllegalArgumentException refused) {
+      return CompletableFuture.failedFuture(refused);
     }
     return store.shards().thenApply(shards -> shards.of(persistenceId));
   }
@@ -106,7 +112,7 @@ public final class Plugins implements Extension {
   }
 
   /** Reads a page, and decodes it where users' code runs. */
-  public <T> CompletionStage<T> read(
+  <T> CompletionStage<T> read(
       String persistenceId,
       Query.Builder query,
       BooleanSupplier isAbandoned,

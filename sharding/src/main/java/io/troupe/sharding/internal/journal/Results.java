@@ -2,10 +2,11 @@ package io.troupe.sharding.internal.journal;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.proto.store.Reply;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
-import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -40,9 +41,34 @@ public final class Results {
         : failure;
   }
 
+  /** Returns a stage that fails with the cause itself, not with a {@link CompletionException}. */
+  public static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage) {
+    return unwrapped(stage, Runnable::run);
+  }
+
+  /** Does the same, and completes it on an executor. */
+  static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage, Executor executor) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    stage.whenCompleteAsync(
+        (value, failure) -> {
+          if (failure == null) {
+            result.complete(value);
+          } else {
+            result.completeExceptionally(causeOf(failure));
+          }
+        },
+        executor);
+    return result;
+  }
+
+  /** Returns a future that fails with the cause itself. */
+  public static <T> Future<T> toScala(CompletionStage<T> stage) {
+    return FutureConverters.asScala(unwrapped(stage));
+  }
+
+  /** Does the same, and drops the value. */
   @SuppressWarnings("NullAway") // Void has no other value
-  public static Future<Void> nothing(CompletionStage<?> stage) {
-    return FutureConverters.asScala(stage)
-        .map(done -> (Void) null, ExecutionContext.parasitic$.MODULE$);
+  public static Future<Void> toScalaVoid(CompletionStage<?> stage) {
+    return toScala(stage.thenApply(done -> (Void) null));
   }
 }

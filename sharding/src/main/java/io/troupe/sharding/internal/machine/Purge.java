@@ -20,12 +20,6 @@ public final class Purge {
   private static final int EVENTS_IN_STEP = 200;
   private static final int BYTES_IN_STEP = 1 << 20;
 
-  /** Less than this is left to the database's own compactions. */
-  private static final long MIN_BYTES_TO_COMPACT = 1 << 20;
-
-  /** A compaction rewrites the shard, so it must free at least one part in so many. */
-  private static final int SHARE_TO_COMPACT = 4;
-
   /** A stream with deleted events on disk, and the sequence number up to which they are gone. */
   private record Work(long stream, long purgedTo) {}
 
@@ -34,6 +28,7 @@ public final class Purge {
   private final Overlay overlay;
   private final Events events;
   private final OffsetIndex offsetIndex;
+  private final FreedSpace space;
 
   /** Steps go round the streams, so that none passes over the keys that earlier ones deleted. */
   private long nextStream;
@@ -42,15 +37,15 @@ public final class Purge {
   private boolean isRoundComplete = true;
 
   private boolean hasEvents = true;
-  private long compactedBytes;
-  private long consideredBytes;
 
   Purge(
       ShardKeys keys,
       StateDatabase database,
       Overlay overlay,
       Events events,
-      OffsetIndex offsetIndex) {
+      OffsetIndex offsetIndex,
+      FreedSpace space) {
+    this.space = space;
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
@@ -66,7 +61,7 @@ public final class Purge {
 
   /** Returns whether {@link #step} has something to do. */
   boolean hasWork() {
-    return hasEvents || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
+    return hasEvents || space.hasWork();
   }
 
   /**
@@ -81,7 +76,8 @@ public final class Purge {
       write.run();
     }
     if (!hasEvents) {
-      compactIfWorthwhile();
+      space.compactIfWorthwhile();
+      write.run();
     }
   }
 
@@ -159,16 +155,5 @@ public final class Purge {
           return false;
         });
     return first[0];
-  }
-
-  private void compactIfWorthwhile() {
-    consideredBytes = overlay.freedBytes();
-    long freed = consideredBytes - compactedBytes;
-    byte[] end = new ShardKeys(keys.shard() + 1).all();
-    if (freed >= MIN_BYTES_TO_COMPACT
-        && freed >= database.approximateBytes(keys.all(), end) / SHARE_TO_COMPACT) {
-      compactedBytes = consideredBytes;
-      database.compact(keys.all(), end);
-    }
   }
 }

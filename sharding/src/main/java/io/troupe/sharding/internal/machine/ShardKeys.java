@@ -27,6 +27,11 @@ public record ShardKeys(int shard) {
     return of('c', 0).array();
   }
 
+  /** The numbers of {@link FreedSpace}. */
+  byte[] freed() {
+    return of('f', 0).array();
+  }
+
   /** A DigestRecord. */
   byte[] digest() {
     return of('g', 0).array();

@@ -32,6 +32,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final States states;
   private final Remembered remembered;
   private final Uploads uploads;
+  private final FreedSpace space;
   private final Purge purge;
   private final ShardReader reader;
   private final Durability durability;
@@ -70,7 +71,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.states = new States(keys, overlay, events, digest);
     this.remembered = new Remembered(keys, overlay);
     this.uploads = new Uploads(keys, overlay);
-    this.purge = new Purge(keys, database, overlay, events, offsetIndex);
+    this.space = new FreedSpace(keys, database, overlay, digest);
+    this.purge = new Purge(keys, database, overlay, events, offsetIndex, space);
     this.reader =
         new ShardReader(keys, database, overlay, this::write, events, counters, offsetIndex);
     this.transfer = new Transfer(keys, database);
@@ -88,6 +90,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     counters.read();
     sessions.read();
     digest.read();
+    space.read();
     applied = storedIndex();
     written = applied;
     purge.wake();
@@ -204,6 +207,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       counters.store();
       sessions.store();
       digest.store();
+      space.store();
       overlay.putLongs(keys.applied(), applied);
       overlay.write();
       written = applied;

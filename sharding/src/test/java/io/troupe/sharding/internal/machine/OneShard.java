@@ -17,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ final class OneShard implements AutoCloseable {
   private final List<Command> log = new ArrayList<>();
   private final ReplicaLink link = new ReplicaLink(() -> {}, new LargeItems(64 << 20));
   private final LongAdder bytesMoved = new LongAdder();
+  private final LongAdder compactions = new LongAdder();
   private StateDatabase database;
   private Durability durability;
   private ShardMachine machine;
@@ -66,6 +68,9 @@ final class OneShard implements AutoCloseable {
         (proxy, method, arguments) -> {
           if (arguments != null && arguments[0] instanceof StateDatabase.Changes changes) {
             bytesMoved.add(changes.bytes());
+          } else if (method.getName().equals("compact")) {
+            compactions.increment();
+            return null; // as if the node were stopped before it begins
           } else if (method.getName().equals("scan")) {
             StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[1];
             arguments[1] =
@@ -97,6 +102,11 @@ final class OneShard implements AutoCloseable {
   void lose(byte[] key) {
     machine.durableIndex(); // writes what waits in memory
     database.write(new StateDatabase.Changes().delete(key));
+  }
+
+  /** Returns how often the database was asked to give space back, which it never does here. */
+  long compactions() {
+    return compactions.sum();
   }
 
   ReplicaLink.Status status() {
@@ -209,8 +219,8 @@ final class OneShard implements AutoCloseable {
   }
 
   /**
-   * Returns all that the database has of the shard, but how far the log was applied; without the
-   * shard's number, so that shards can be compared.
+   * Returns all that the database has of the shard, but its counts of applied entries and freed
+   * bytes; without the shard's number, so that shards can be compared.
    */
   Map<ByteBuffer, ByteBuffer> content() {
     machine.durableIndex(); // writes what waits in memory
@@ -220,7 +230,7 @@ final class OneShard implements AutoCloseable {
         keys.all(),
         (key, value) -> {
           boolean belongs = ShardKeys.hasPrefix(key, keys.all());
-          if (belongs && !ShardKeys.hasPrefix(key, keys.applied())) {
+          if (belongs && !Arrays.equals(key, keys.applied()) && !Arrays.equals(key, keys.freed())) {
             byte[] copy = new byte[value.remaining()];
             value.get(copy);
             content.put(

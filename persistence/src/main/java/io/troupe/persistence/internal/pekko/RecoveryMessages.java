@@ -1,17 +1,23 @@
-package io.troupe.sharding.internal.pekko;
+package io.troupe.persistence.internal.pekko;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorRefProvider;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.FunctionRef;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import scala.Option;
+import scala.runtime.BoxedUnit;
 
 /**
  * The messages of Pekko Persistence by which an actor recovers, which are internal to Pekko. The
- * plugins answer them themselves, because the plugin API tells neither which actor asks nor lets an
+ * plugins handle them themselves, because the plugin API tells neither which actor asks nor lets an
  * answer be withheld.
  */
 public final class RecoveryMessages {
@@ -42,6 +48,31 @@ public final class RecoveryMessages {
                 it.toSequenceNr(),
                 it.max()))
         : Optional.empty();
+  }
+
+  /** Returns the request for a replay whose messages go to a consumer, on any thread. */
+  public static Object redirected(Replay request, ActorSystem system, Consumer<Object> consumer) {
+    ActorRefProvider provider = ((ExtendedActorSystem) system).provider();
+    ActorRef replyTo =
+        new FunctionRef(
+            provider.tempPath(),
+            provider,
+            system,
+            (sender, message) -> {
+              consumer.accept(message);
+              return BoxedUnit.UNIT;
+            });
+    return new JournalProtocol.ReplayMessages(
+        request.from(), request.to(), request.max(), request.persistenceId(), replyTo);
+  }
+
+  /** Returns whether more messages of the replay follow this one. */
+  public static boolean isReplayedEvent(Object message) {
+    return message instanceof JournalProtocol.ReplayedMessage;
+  }
+
+  public static boolean isReplayFailure(Object message) {
+    return message instanceof JournalProtocol.ReplayMessagesFailure;
   }
 
   public static Optional<Load> asLoad(Object message) {

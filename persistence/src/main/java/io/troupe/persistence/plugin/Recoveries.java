@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.journal;
+package io.troupe.persistence.plugin;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorRef;
 
 /**
- * The recoveries that are under way in this ActorSystem, at most one for each actor. An actor that
- * asks again has given the earlier one up: it has timed out or failed, and was restarted.
- * Thread-safe.
+ * The recoveries that are under way in one journal and its snapshot store, at most one for each
+ * actor. An actor that asks again has given the earlier one up: it has timed out or failed, and was
+ * restarted. Thread-safe.
  */
 public final class Recoveries {
   /** Actors that stop after their snapshot is loaded leave an entry, so the oldest are dropped. */
@@ -23,7 +23,7 @@ public final class Recoveries {
    * @param snapshotClaim the claim that was made for the actor's snapshot; 0 if there was none
    * @param isMisled whether the actor may have taken what was meant for an earlier incarnation
    */
-  public record Replay(Recovery recovery, long snapshotClaim, boolean isMisled) {}
+  record Replay(Recovery recovery, long snapshotClaim, boolean isMisled) {}
 
   private final Map<Key, Recovery> current = new LinkedHashMap<>();
 
@@ -38,8 +38,7 @@ public final class Recoveries {
   }
 
   /** An actor asks for its events. */
-  public synchronized Replay beginReplay(
-      ActorRef actor, String persistenceId, long fromSequenceNr) {
+  synchronized Replay beginReplay(ActorRef actor, String persistenceId, long fromSequenceNr) {
     Key key = new Key(actor, persistenceId);
     Optional<Recovery> before = abandon(key);
     return new Replay(
@@ -49,8 +48,7 @@ public final class Recoveries {
   }
 
   /** Sends the last message of a replay, and forgets the replay. */
-  public synchronized void endReplay(
-      ActorRef actor, String persistenceId, Recovery replay, Object last) {
+  synchronized void endReplay(ActorRef actor, String persistenceId, Recovery replay, Object last) {
     current.remove(new Key(actor, persistenceId), replay);
     replay.tell(last);
     replay.abandon();

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.journal;
+package io.troupe.persistence.plugin;
 
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,0 +1,85 @@
+package io.troupe.persistence.plugin;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends an actor the messages of one replay, for as long as the incarnation that has asked waits
+ * for them. See {@link Recovery}. Thread-safe.
+ */
+public final class GuardedReplay {
+  private final Recoveries recoveries;
+  private final RecoveryMessages.Replay request;
+  private final Recoveries.Replay begun;
+  private final LongSupplier clock;
+
+  /** After so long without an event, the actor may have given its recovery up. */
+  private final long maxSilenceNanos;
+
+  private volatile long lastSentNanos;
+
+  /**
+   * Begins a replay, and abandons any earlier one of the same actor. If the actor may have received
+   * events of that one, this replay fails at once, and {@link #isAbandoned} is true.
+   *
+   * @param eventTimeout the journal's {@code recovery-event-timeout}
+   * @param clock as {@link System#nanoTime}
+   */
+  public GuardedReplay(
+      Recoveries recoveries,
+      RecoveryMessages.Replay request,
+      Duration eventTimeout,
+      LongSupplier clock) {
+    this.recoveries = recoveries;
+    this.request = request;
+    this.clock = clock;
+    this.maxSilenceNanos = eventTimeout.toNanos() / 10 * 9;
+    this.lastSentNanos = clock.getAsLong();
+    this.begun = recoveries.beginReplay(request.actor(), request.persistenceId(), request.from());
+    if (begun.isMisled()) {
+      fail("overlaps with an earlier one of the same actor");
+    }
+  }
+
+  /** Returns the claim that was made for the actor's snapshot; 0 if there was none. */
+  public long snapshotClaim() {
+    return begun.snapshotClaim();
+  }
+
+  /** Returns whether the replay has ended or nobody waits for it, so that nothing more is sent. */
+  public boolean isAbandoned() {
+    return begun.recovery().isAbandoned();
+  }
+
+  /** Sends an event, or the success or failure that ends the replay. */
+  public void send(Object message) {
+    if (!RecoveryMessages.isReplayFailure(message) && isLate()) {
+      fail("waited for the journal for longer than recovery-event-timeout allows");
+    } else if (RecoveryMessages.isReplayedEvent(message)) {
+      begun.recovery().tell(message);
+    } else {
+      end(message);
+    }
+  }
+
+  private boolean isLate() {
+    long now = clock.getAsLong();
+    boolean isLate = now - lastSentNanos > maxSilenceNanos;
+    lastSentNanos = now;
+    return isLate;
+  }
+
+  private void fail(String why) {
+    end(
+        RecoveryMessages.replayFailed(
+            new JournalException.Unavailable(
+                "the recovery of %s %s; the actor must start again"
+                    .formatted(request.persistenceId(), why))));
+  }
+
+  private void end(Object last) {
+    recoveries.endReplay(request.actor(), request.persistenceId(), begun.recovery(), last);
+  }
+}

@@ -1,0 +1,217 @@
+package io.troupe.sharding.internal.journal;
+
+import com.typesafe.config.Config;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.plugin.GuardedReplay;
+import io.troupe.persistence.plugin.Pending;
+import io.troupe.sharding.internal.client.HostTerm;
+import io.troupe.sharding.internal.pekko.JournalAdapters;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.PersistentRepr;
+
+/** Writes, deletes and replays the events of persistent actors. Thread-safe. */
+public final class EventStorage {
+  private static final CompletionStage<Done> DONE =
+      CompletableFuture.completedStage(Done.getInstance());
+
+  private final Plugins plugins;
+  private final Runnable requireAdmitted;
+  private final EventCodec codec;
+  private final Appends appends;
+  private final Pending pending;
+
+  private EventStorage(ActorSystem system, Runnable requireAdmitted) {
+    this.plugins = Plugins.get(system);
+    this.requireAdmitted = requireAdmitted;
+    this.codec = new EventCodec(system);
+    this.appends = new Appends(plugins.store(), codec);
+    this.pending = new Pending(plugins.executor());
+  }
+
+  /** Returns the storage of the journal with this section and id. */
+  public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
+    return new EventStorage(
+        system,
+        Plugins.get(system).ids().of(config, id, "pekko.persistence.journal.plugin")::require);
+  }
+
+  /** Returns the storage for a writer that uses no journal. */
+  public static EventStorage direct(ActorSystem system) {
+    return new EventStorage(system, () -> {});
+  }
+
+  /**
+   * Stores events, and returns for each write why it was rejected.
+   *
+   * @param adapter is applied to each event, where users' code runs
+   */
+  public CompletionStage<List<Optional<Exception>>> write(
+      Iterable<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
+    CompletionStage<List<Optional<Exception>>> all = null;
+    for (List<AtomicWrite> run : runsOfOneId(writes)) {
+      String id = run.get(0).persistenceId();
+      var written = pending.after(id, () -> write(id, run, adapter));
+      all =
+          all == null
+              ? written
+              : all.thenCombine(
+                  written, (before, now) -> Stream.concat(before.stream(), now.stream()).toList());
+    }
+    return all == null ? CompletableFuture.completedStage(List.of()) : all;
+  }
+
+  private static List<List<AtomicWrite>> runsOfOneId(Iterable<AtomicWrite> writes) {
+    List<List<AtomicWrite>> runs = new ArrayList<>();
+    String id = null;
+    for (AtomicWrite write : writes) {
+      if (!write.persistenceId().equals(id)) {
+        id = write.persistenceId();
+        runs.add(new ArrayList<>());
+      }
+      runs.get(runs.size() - 1).add(write);
+    }
+    return runs;
+  }
+
+  private CompletionStage<List<Optional<Exception>>> write(
+      String id, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
+    requireAdmitted.run();
+    Appends.Encoded encoded = appends.encode(id, writes, adapter);
+    CompletionStage<Done> written = DONE;
+    for (Append.Builder append : encoded.commands()) {
+      written =
+          written.thenCompose(done -> plugins.write(id, Command.newBuilder().setAppend(append)));
+    }
+    return written.thenApply(done -> encoded.rejections());
+  }
+
+  /** Deletes events, after the writes that are under way. */
+  public CompletionStage<Done> delete(String id, long toSequenceNr) {
+    DeleteEvents.Builder delete =
+        DeleteEvents.newBuilder()
+            .setPersistenceId(id)
+            .setTo(toSequenceNr)
+            .setHost(plugins.store().host());
+    CompletionStage<Done> deleted =
+        pending.nowOrAfter(
+            id,
+            () -> {
+              requireAdmitted.run();
+              return plugins.write(id, Command.newBuilder().setDeleteEvents(delete));
+            });
+    return plugins.claims().noteDeletion(id, deleted);
+  }
+
+  /**
+   * Takes a persistence id over, as every recovery does, and returns its highest sequence number.
+   */
+  public CompletionStage<Long> claim(String id) {
+    return highest(id, 0, Optional.empty(), () -> false);
+  }
+
+  /**
+   * Returns the highest sequence number, after the writes of an earlier incarnation have ended.
+   *
+   * @param snapshotClaim the claim that was made for the actor's snapshot; 0 to make one now
+   */
+  private CompletionStage<Long> highest(
+      String id, long snapshotClaim, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+    Claims claims = plugins.claims();
+    CompletionStage<Done> deleted = claims.afterDeletions(id);
+    return pending.nowOrAfter(
+        id,
+        () -> {
+          requireAdmitted.run();
+          appends.forgetRejected(id);
+          return snapshotClaim != 0
+              ? claims.confirm(id, snapshotClaim)
+              : deleted
+                  .thenCompose(done -> claims.take(id, entity, isAbandoned))
+                  .thenApply(Claims.Taken::newest);
+        });
+  }
+
+  /**
+   * Sends an actor its events.
+   *
+   * @param eventTimeout the journal's {@code recovery-event-timeout}
+   */
+  public void recover(
+      RecoveryMessages.Replay request, JournalAdapters adapters, Duration eventTimeout) {
+    GuardedReplay replay =
+        new GuardedReplay(plugins.recoveries(), request, eventTimeout, plugins.store().clock());
+    if (replay.isAbandoned()) {
+      return;
+    }
+    String id = request.persistenceId();
+    Consumer<PersistentRepr> send =
+        event ->
+            adapters.fromJournal(event).forEach(it -> replay.send(RecoveryMessages.replayed(it)));
+    highest(id, replay.snapshotClaim(), HostTerm.of(request.actor().path()), replay::isAbandoned)
+        .thenCompose(
+            highest -> {
+              long to = Math.min(request.to(), highest);
+              return replay(id, request.from(), to, request.max(), send, replay::isAbandoned)
+                  .thenApply(done -> RecoveryMessages.replayEnded(highest));
+            })
+        .exceptionally(failure -> RecoveryMessages.replayFailed(Results.causeOf(failure)))
+        .thenAccept(replay::send);
+  }
+
+  /** Passes events to a consumer, where users' code runs. Fails if the consumer throws. */
+  public CompletionStage<Done> replay(
+      String id,
+      long from,
+      long to,
+      long max,
+      Consumer<PersistentRepr> consumer,
+      BooleanSupplier isAbandoned) {
+    if (max <= 0 || from > to || to <= 0) {
+      return DONE;
+    }
+    ReadEvents.Builder which =
+        ReadEvents.newBuilder()
+            .setPersistenceId(id)
+            .setFrom(from)
+            .setTo(to)
+            .setHost(plugins.store().host());
+    return plugins
+        .read(
+            id,
+            Query.newBuilder().setEvents(which),
+            isAbandoned,
+            page -> {
+              page.getItemsList().stream()
+                  .limit(max)
+                  .takeWhile(item -> !isAbandoned.getAsBoolean())
+                  .forEach(item -> consumer.accept(codec.decode(id, item.getBytes())));
+              return page;
+            })
+        .thenCompose(
+            page -> {
+              if (page.getIsEnd()) {
+                return DONE;
+              }
+              int count = page.getItemsCount();
+              long next = page.getItems(count - 1).getNumber() + 1;
+              return replay(id, next, to, max - count, consumer, isAbandoned);
+            });
+  }
+}

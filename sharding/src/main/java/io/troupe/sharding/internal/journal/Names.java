@@ -1,0 +1,39 @@
+package io.troupe.sharding.internal.journal;
+
+import io.troupe.sharding.internal.client.Shard;
+
+/** Checks the texts by which data is found: persistence ids, tags and entity types. */
+public final class Names {
+  private static final int SHOWN_CHARACTERS = 40;
+
+  private Names() {}
+
+  /**
+   * Returns a text that can be stored and queried.
+   *
+   * @param kind names it in the error, such as "tag"
+   * @throws IllegalArgumentException if a query with it would not fit into a message, or if it has
+   *     no UTF-8 form of its own, so that it would share its data with another
+   */
+  public static String require(String kind, String text) {
+    if (Shard.isTooLong(text)) {
+      throw refused(
+          kind, text, "takes more than " + Shard.MAX_ID_BYTES + " bytes: use a shorter one");
+    }
+    for (int at = 0; at < text.length(); ) {
+      int character = text.codePointAt(at);
+      if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
+        throw refused(
+            kind, text, "has a lone surrogate at index " + at + ": use well-formed Unicode");
+      }
+      at += Character.charCount(character);
+    }
+    return text;
+  }
+
+  private static IllegalArgumentException refused(String kind, String text, String why) {
+    String shown =
+        text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text;
+    return new IllegalArgumentException("the " + kind + " \"" + shown + "\" " + why);
+  }
+}
