@@ -208,6 +208,36 @@ class EventCopyTest {
   }
 
   @Test
+  void timestamps_and_metadata_are_kept() {
+    EventEnvelope old =
+        EventEnvelope.apply(Offset.noOffset(), "anna", 1, "e", 1_234).withMetadata("from eu");
+    record One(EventEnvelope event)
+        implements CurrentPersistenceIdsQuery, CurrentEventsByPersistenceIdQuery {
+      @Override
+      public Source<String, NotUsed> currentPersistenceIds() {
+        return Source.from(List.of("anna", "eve\ud83d"));
+      }
+
+      @Override
+      public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
+          String id, long from, long to) {
+        return from <= 1 && to >= 1 ? Source.single(event) : Source.empty();
+      }
+    }
+
+    Copied copied = Nodes.get(EventCopy.run(kit.system(), new One(old), event -> Set.of()));
+
+    EventEnvelope copy =
+        Nodes.get(
+            replicated()
+                .currentEventsByPersistenceId("anna", 1, 1)
+                .runWith(Sink.head(), kit.system()));
+    assertThat(copy.timestamp()).isEqualTo(1_234);
+    assertThat(copy.getEventMetaData()).contains("from eu");
+    assertThat(copied.refused()).containsOnlyKeys("eve\ud83d");
+  }
+
+  @Test
   void who_has_run_here_already_is_named_and_not_mixed_up() {
     say(OLD, "anna", false, "one", "two");
     say(NEW, "anna", false, "uno");

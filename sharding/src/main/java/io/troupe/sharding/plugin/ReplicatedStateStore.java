@@ -3,12 +3,24 @@ package io.troupe.sharding.plugin;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.journal.Plugins;
 import io.troupe.sharding.internal.journal.StateStorage;
+import io.troupe.sharding.internal.query.Selection;
+import io.troupe.sharding.internal.query.StateQueries;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.query.DurableStateChange;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.javadsl.DurableStateStorePagedPersistenceIdsQuery;
+import org.apache.pekko.persistence.query.javadsl.DurableStateStoreQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.DurableStateStoreBySliceQuery;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Replicated durable states: {@code
@@ -20,18 +32,31 @@ import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
  * does not fails with {@link JournalException.NotContiguous}, a deletion with {@code
  * DeleteRevisionException}, and nothing is changed. A deletion takes a revision too and keeps it.
  *
- * <p>A tag is stored; there is no query by it. Threads: any; nothing blocks the caller.
+ * <p>Queries of changes give the last change of each state, deletions included, in the order of
+ * their offsets. An offset is a {@code Sequence}; a query from it on, at any node, misses no later
+ * change that is still the last of its state. Queries wait until all nodes are upgraded from
+ * release 58752d80, and fail after {@code hold-timeout} if they are not.
+ *
+ * <p>Threads: any; nothing blocks the caller.
  */
-public final class ReplicatedStateStore implements DurableStateUpdateStore<Object> {
+public final class ReplicatedStateStore
+    implements DurableStateUpdateStore<Object>,
+        DurableStateStoreQuery<Object>,
+        DurableStateStoreBySliceQuery<Object>,
+        DurableStateStorePagedPersistenceIdsQuery<Object> {
   /** The plugin's place in the configuration. */
   public static final String IDENTIFIER = "troupe.sharding.durable-state";
 
   private final Plugins plugins;
   private final StateStorage states;
+  private final StateQueries queries;
+  private final Persistence persistence;
 
   ReplicatedStateStore(ExtendedActorSystem system, StateStorage states) {
     this.plugins = Plugins.get(system);
     this.states = states;
+    this.queries = new StateQueries(system);
+    this.persistence = Persistence.get(system);
   }
 
   /**
@@ -47,7 +72,7 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
    * Replaces the state; fails with what its serializer throws, or as the class says.
    *
    * @param revision one more than that of the state it follows
-   * @param tag may be empty
+   * @param tag may be empty; at most 120 KiB
    */
   @Override
   public CompletionStage<Done> upsertObject(
@@ -65,5 +90,64 @@ public final class ReplicatedStateStore implements DurableStateUpdateStore<Objec
   @Override
   public CompletionStage<Done> deleteObject(String persistenceId, long revision) {
     return plugins.forCaller(states.delete(persistenceId, revision));
+  }
+
+  /**
+   * The states with a tag that were changed after an offset; completes at the last. A state that
+   * changes while this runs may be left to a query from the last offset on.
+   *
+   * @param offset {@code NoOffset} or a {@code Sequence}
+   */
+  @Override
+  public Source<DurableStateChange<Object>, NotUsed> currentChanges(String tag, Offset offset) {
+    return queries.changes(Selection.tag(tag), offset, /* isLive= */ false);
+  }
+
+  /** The same, then new changes; never completes. */
+  @Override
+  public Source<DurableStateChange<Object>, NotUsed> changes(String tag, Offset offset) {
+    return queries.changes(Selection.tag(tag), offset, /* isLive= */ true);
+  }
+
+  /**
+   * As {@link #currentChanges}, for the entities of a type in some slices.
+   *
+   * @param entityType what stands before the first {@code |} of their persistence ids
+   */
+  @Override
+  public Source<DurableStateChange<Object>, NotUsed> currentChangesBySlices(
+      String entityType, int minSlice, int maxSlice, Offset offset) {
+    return queries.changes(
+        Selection.slices(entityType, minSlice, maxSlice), offset, /* isLive= */ false);
+  }
+
+  /** The same, then new changes; never completes. */
+  @Override
+  public Source<DurableStateChange<Object>, NotUsed> changesBySlices(
+      String entityType, int minSlice, int maxSlice, Offset offset) {
+    return queries.changes(
+        Selection.slices(entityType, minSlice, maxSlice), offset, /* isLive= */ true);
+  }
+
+  /**
+   * A page of the ids of states that are not deleted. They are not sorted, and their order does not
+   * change.
+   *
+   * @param afterId the last id of the page before; empty for the first page
+   * @throws IllegalArgumentException if the limit is below 1
+   */
+  @Override
+  public Source<String, NotUsed> currentPersistenceIds(Optional<String> afterId, long limit) {
+    return queries.pagedIds(afterId, limit);
+  }
+
+  @Override
+  public int sliceForPersistenceId(String persistenceId) {
+    return persistence.sliceForPersistenceId(persistenceId);
+  }
+
+  @Override
+  public List<Pair<Integer, Integer>> sliceRanges(int numberOfRanges) {
+    return persistence.getSliceRanges(numberOfRanges);
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.persistence.plugin.ScalaStateStore;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.journal.StateStorage;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 
 /** The plugin {@code troupe.sharding.durable-state}; Pekko creates it. */
@@ -16,7 +17,7 @@ public final class ReplicatedStateStoreProvider implements DurableStateStoreProv
     Settings.rejectUnknownKeys(config, path, ReplicatedStateStore.IDENTIFIER);
     StateStorage states = new StateStorage(system, config, path);
     this.store = new ReplicatedStateStore(system, states);
-    this.scalaStore = new ScalaReplicatedStateStore(store, states);
+    this.scalaStore = new ScalaReplicatedStateStore(store, states, Persistence.get(system));
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.troupe.sharding.plugin;
 
 import io.troupe.persistence.plugin.ScalaReadJournal;
+import io.troupe.sharding.internal.journal.Results;
 import java.time.Instant;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.scaladsl.PagedPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
 import org.apache.pekko.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
 import org.apache.pekko.persistence.query.typed.scaladsl.EventTimestampQuery;
@@ -15,12 +17,15 @@ import scala.Option;
 import scala.collection.immutable.Range;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /** Gives the queries of {@link ReplicatedReadJournal} to Scala. */
 public final class ScalaReplicatedReadJournal extends ScalaReadJournal
-    implements EventsBySliceQuery, CurrentEventsBySliceQuery, EventTimestampQuery, LoadEventQuery {
+    implements EventsBySliceQuery,
+        CurrentEventsBySliceQuery,
+        EventTimestampQuery,
+        LoadEventQuery,
+        PagedPersistenceIdsQuery {
   private final ReplicatedReadJournal journal;
   private final Persistence persistence;
 
@@ -28,6 +33,11 @@ public final class ScalaReplicatedReadJournal extends ScalaReadJournal
     super(journal);
     this.journal = journal;
     this.persistence = persistence;
+  }
+
+  @Override
+  public Source<String, NotUsed> currentPersistenceIds(Option<String> afterId, long limit) {
+    return journal.currentPersistenceIds(OptionConverters.toJava(afterId), limit).asScala();
   }
 
   @Override
@@ -44,13 +54,13 @@ public final class ScalaReplicatedReadJournal extends ScalaReadJournal
 
   @Override
   public Future<Option<Instant>> timestampOf(String persistenceId, long sequenceNr) {
-    return FutureConverters.asScala(
+    return Results.toScala(
         journal.timestampOf(persistenceId, sequenceNr).thenApply(OptionConverters::toScala));
   }
 
   @Override
   public <E> Future<EventEnvelope<E>> loadEnvelope(String persistenceId, long sequenceNr) {
-    return FutureConverters.asScala(journal.<E>loadEnvelope(persistenceId, sequenceNr));
+    return Results.toScala(journal.<E>loadEnvelope(persistenceId, sequenceNr));
   }
 
   @Override

@@ -8,13 +8,19 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.machine.ReplicaLink;
+import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadChanges;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -22,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -35,11 +42,17 @@ import scala.concurrent.ExecutionContextExecutor;
  * What is too large for one message goes and comes in pieces. Thread-safe.
  */
 public final class Shard {
-  /** The longest persistence id, in bytes of UTF-8: with it, a query fits into a message. */
+  /** The longest persistence id or tag, in bytes of UTF-8: with it, a query fits into a message. */
   public static final int MAX_ID_BYTES = 120 << 10;
 
   /** The level of compatibility from which commands are sent as numbered requests. */
   static final int LEVEL_OF_REQUESTS = 2;
+
+  /** Finds nothing, and so only says which offset the shard has passed. */
+  private static final Query NO_EVENTS =
+      Query.newBuilder()
+          .setByOffset(ReadByOffset.newBuilder().setAfter(Long.MAX_VALUE - 1).setTo(Long.MAX_VALUE))
+          .build();
 
   /**
    * The parts that all shards of a node share.
@@ -63,11 +76,13 @@ public final class Shard {
 
   private final int number;
   private final HostedGroup<Command, Query, Reply> group;
-  private final EventNotifier news;
+  private final ReplicaLink link;
   private final Shared shared;
   private final Retries retries;
   private final RequestNumbers requests;
   private final LargeWrites largeWrites;
+  private final LongAdder reads = new LongAdder();
+  private final LongAdder writes = new LongAdder();
   private volatile boolean isHere;
   private volatile List<NodeId> nodes;
   private volatile @Nullable NodeId leader;
@@ -76,13 +91,13 @@ public final class Shard {
       int number,
       HostedGroup<Command, Query, Reply> group,
       List<NodeId> nodes,
-      EventNotifier news,
+      ReplicaLink link,
       Shared shared) {
     this.number = number;
     this.group = group;
     this.nodes = nodes;
     this.isHere = nodes.contains(shared.self());
-    this.news = news;
+    this.link = link;
     this.shared = shared;
     this.retries =
         new Retries(
@@ -111,9 +126,36 @@ public final class Shard {
     return group;
   }
 
-  /** Returns what tells of new events. */
-  public EventNotifier news() {
-    return news;
+  /** Returns the link to this node's replica, which is silent if there is none. */
+  public ReplicaLink link() {
+    return link;
+  }
+
+  /** Returns how many pages and changes this node has asked for. */
+  public long readCount() {
+    return reads.sum();
+  }
+
+  /** Returns how many commands this node has sent. */
+  public long writeCount() {
+    return writes.sum();
+  }
+
+  /** Runs a task after a delay, where the application cannot block it. */
+  public void schedule(Duration delay, Runnable task) {
+    shared.scheduler().scheduleOnce(delay, task, shared.executor());
+  }
+
+  /** Completes at level 2, and fails as a request does if that is not reached in time. */
+  public CompletionStage<?> awaitLevel2() {
+    return retries.untilAnswered(
+        () ->
+            CompletableFuture.completedStage(
+                isAtLevel2()
+                    ? new Outcome.Committed<>(Reply.getDefaultInstance(), 0)
+                    : new Outcome.Unknown<>(
+                        "this query needs compatibility level 2: upgrade all nodes, and do not set"
+                            + " troupe.compatibility.max-level below 2")));
   }
 
   /** Returns whether all nodes understand numbered requests, and what came with them. */
@@ -127,6 +169,7 @@ public final class Shard {
    * it may be carried out or not, but never after a later command from this node.
    */
   public CompletionStage<Reply> write(Command command) {
+    writes.increment();
     int maxBytes = shared.settings().maxObjectBytes();
     if (command.getSerializedSize() > maxBytes) {
       return CompletableFuture.failedFuture(
@@ -244,8 +287,39 @@ public final class Shard {
     return retries.untilAnswered(() -> group.read(Query.newBuilder().setNewest(which).build()));
   }
 
+  /**
+   * Returns what was written after an offset. At level 1 that is only the offset that the shard has
+   * passed.
+   *
+   * @param mayBeStale whether this node's replica may answer as it is
+   */
+  public CompletionStage<ChangedTopics> changesAfter(long offset, boolean mayBeStale) {
+    if (!isAtLevel2()) {
+      return (mayBeStale ? readHere(NO_EVENTS) : read(NO_EVENTS))
+          .thenApply(Page::getCompleteTo)
+          .thenApply(passed -> ChangedTopics.newBuilder().setAfter(passed).setTo(passed).build());
+    }
+    reads.increment();
+    Query query = Query.newBuilder().setChanges(ReadChanges.newBuilder().setAfter(offset)).build();
+    return retries
+        .untilAnswered(() -> mayBeStale && isHere ? group.readLocal(query) : group.read(query))
+        .thenApply(Reply::getChanges);
+  }
+
+  /** Returns an offset that no write exceeds that was acknowledged before this call. */
+  public CompletionStage<Long> passedOffset() {
+    return read(NO_EVENTS).thenApply(Page::getCompleteTo);
+  }
+
+  /** Has all later writes get offsets beyond this one. */
+  public CompletionStage<?> pass(long offset) {
+    return write(
+        Command.newBuilder().setPassOffset(PassOffset.newBuilder().setOffset(offset)).build());
+  }
+
   private CompletionStage<Page> page(
       Query query, Function<Query, CompletionStage<Outcome<Reply>>> read) {
+    reads.increment();
     return new PageRead(
             query, next -> retries.untilAnswered(() -> read.apply(next)), shared.largeReads())
         .whole();

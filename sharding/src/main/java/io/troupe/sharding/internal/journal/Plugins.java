@@ -112,7 +112,7 @@ public final class Plugins implements Extension {
   }
 
   /** Reads a page, and decodes it where users' code runs. */
-  <T> CompletionStage<T> read(
+  public <T> CompletionStage<T> read(
       String persistenceId,
       Query.Builder query,
       BooleanSupplier isAbandoned,

@@ -4,7 +4,7 @@ import io.troupe.sharding.internal.proto.store.Slices;
 
 /** Groups persistence ids as Pekko does: by the type of their entity, and within it by slices. */
 public final class EntityTypes {
-  private static final int SLICES = 1_024;
+  static final int SLICES = 1_024;
 
   private EntityTypes() {}
 
@@ -13,9 +13,13 @@ public final class EntityTypes {
     return persistenceId.substring(0, Math.max(0, persistenceId.indexOf('|')));
   }
 
+  static int sliceOf(String persistenceId) {
+    return Math.abs(persistenceId.hashCode() % SLICES);
+  }
+
   /** Returns whether a persistence id, whose type is the right one, falls into some slices. */
   static boolean isIn(Slices slices, String persistenceId) {
-    int slice = Math.abs(persistenceId.hashCode() % SLICES);
+    int slice = sliceOf(persistenceId);
     return slice >= slices.getMin() && slice <= slices.getMax();
   }
 }

@@ -31,9 +31,16 @@ final class Events {
   private final Counters counters;
   private final OffsetIndex offsetIndex;
   private final Digest digest;
+  private final RecentChanges recent;
 
   Events(
-      ShardKeys keys, Overlay overlay, Counters counters, OffsetIndex offsetIndex, Digest digest) {
+      ShardKeys keys,
+      Overlay overlay,
+      Counters counters,
+      OffsetIndex offsetIndex,
+      Digest digest,
+      RecentChanges recent) {
+    this.recent = recent;
     this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
@@ -124,6 +131,7 @@ final class Events {
       next.setNewest(event.getSequenceNr());
     }
     put(id, next.setWriter(append.getWriter()).setIsClaimed(false));
+    recent.add(counters.passed(), append, stream.getNumber() == 0);
     return Replies.DONE;
   }
 

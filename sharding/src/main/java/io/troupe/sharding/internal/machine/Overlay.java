@@ -129,6 +129,22 @@ final class Overlay {
     return found;
   }
 
+  /**
+   * Returns the first key from a key on, among those with a prefix, of which none is ever deleted.
+   */
+  Optional<byte[]> firstKey(byte[] from, byte[] prefix) {
+    byte[][] first = {changed.ceilingKey(from)};
+    database.scan(
+        from,
+        (key, value) -> {
+          if (first[0] == null || Arrays.compareUnsigned(key, first[0]) < 0) {
+            first[0] = key;
+          }
+          return false;
+        });
+    return Optional.ofNullable(first[0]).filter(key -> ShardKeys.hasPrefix(key, prefix));
+  }
+
   /** Writes all changes at once. */
   void write() {
     Changes changes = new Changes();

@@ -119,6 +119,29 @@ public record ShardKeys(int shard) {
     return ofText('d', persistenceId);
   }
 
+  /** Returns the persistence id that a {@link #state} key stands for. */
+  static String idInState(byte[] key) {
+    return new String(key, PREFIX_BYTES, key.length - PREFIX_BYTES, UTF_8);
+  }
+
+  /** Returns the prefix of the keys of the {@link StateIndex} for a tag. */
+  byte[] statesTagged(String tag) {
+    return sized('j', tag, 0).array();
+  }
+
+  /** Returns the prefix of the keys of the {@link StateIndex} for an entity type. */
+  byte[] statesOfType(String entityType) {
+    return sized('k', entityType, 0).array();
+  }
+
+  /**
+   * Where {@link States#indexOlder} goes on, as a byte 1 and a persistence id; no bytes when it is
+   * done.
+   */
+  byte[] statesToIndex() {
+    return of('i', 0).array();
+  }
+
   /** Tells that an entity is remembered: no bytes. */
   byte[] remembered(String type, String entityId) {
     byte[] id = entityId.getBytes(UTF_8);

@@ -27,6 +27,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Counters counters;
+  private final RecentChanges recent;
   private final Events events;
   private final Snapshots snapshots;
   private final States states;
@@ -41,7 +42,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Digest digest;
   private final ReplicaLink link;
   private final int maxUnwrittenBytes;
-  private boolean hasNewEvents;
+  private long announcedOffset;
   private long applied;
   private long written;
 
@@ -66,15 +67,18 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     OffsetIndex offsetIndex = new OffsetIndex(shards, overlay, database);
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
-    this.events = new Events(keys, overlay, counters, offsetIndex, digest);
+    this.recent = new RecentChanges(counters, shards);
+    StateIndex stateIndex = new StateIndex(keys, overlay, database);
+    this.events = new Events(keys, overlay, counters, offsetIndex, digest, recent);
     this.snapshots = new Snapshots(keys, overlay, events, digest);
-    this.states = new States(keys, overlay, events, digest);
+    this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent);
     this.remembered = new Remembered(keys, overlay);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
     this.purge = new Purge(keys, database, overlay, events, offsetIndex, space);
     this.reader =
-        new ShardReader(keys, database, overlay, this::write, events, counters, offsetIndex);
+        new ShardReader(
+            keys, database, overlay, this::write, events, counters, offsetIndex, stateIndex);
     this.transfer = new Transfer(keys, database);
     this.durability = durability;
     this.link = link;
@@ -88,6 +92,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   /** Takes from the database what is kept in memory, too. */
   private void readState() {
     counters.read();
+    recent.stop();
+    announcedOffset = 0;
     sessions.read();
     digest.read();
     space.read();
@@ -123,10 +129,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private Reply carryOut(Command command, long index) {
     return switch (command.getBodyCase()) {
       case CLAIM -> events.claim(command.getClaim());
-      case APPEND -> {
-        hasNewEvents = true;
-        yield events.append(command.getAppend());
-      }
+      case APPEND -> events.append(command.getAppend());
       case DELETE_EVENTS -> {
         purge.wake();
         yield events.delete(command.getDeleteEvents());
@@ -134,6 +137,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case SAVE_SNAPSHOT -> snapshots.save(command.getSaveSnapshot());
       case DELETE_SNAPSHOTS -> snapshots.delete(command.getDeleteSnapshots());
       case CHANGE_STATE -> states.change(command.getChangeState());
+      case INDEX_STATES -> states.indexOlder();
       case PASS_OFFSET -> {
         counters.pass(command.getPassOffset().getOffset());
         yield Replies.DONE;
@@ -176,7 +180,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public Reply query(Query query) {
-    if (!query.hasFreeSpace()) {
+    if (query.hasChanges()) {
+      return Reply.newBuilder().setChanges(recent.after(query.getChanges().getAfter())).build();
+    } else if (!query.hasFreeSpace()) {
       return reader.answer(query, link.largeItems());
     }
     purge.step(this::write);
@@ -195,11 +201,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     if (overlay.bytes() >= maxUnwrittenBytes) {
       write();
     }
-    if (hasNewEvents) {
-      hasNewEvents = false;
-      link.announceEvents();
-    }
+    announceChanges();
     publishStatus();
+  }
+
+  private void announceChanges() {
+    if (link.isWatched() && counters.passed() > announcedOffset) {
+      link.announce(recent.after(announcedOffset));
+    }
+    announcedOffset = counters.passed();
   }
 
   private void write() {
@@ -239,6 +249,6 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     durability.begin();
     transfer.restore(snapshot);
     readState();
-    link.announceEvents();
+    announceChanges();
   }
 }

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.store.ReadIds;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.ReadStateIds;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -28,6 +29,9 @@ import java.util.List;
 final class ShardReader {
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
+  /** A page of ids ends when so many bytes of their states were read. */
+  private static final int MAX_STATE_BYTES = 4 << 20;
+
   private final ShardKeys keys;
   private final StateDatabase database;
   private final Overlay overlay;
@@ -35,6 +39,7 @@ final class ShardReader {
   private final Events events;
   private final Counters counters;
   private final OffsetIndex offsetIndex;
+  private final StateIndex stateIndex;
 
   /**
    * @param write writes all changes of the overlay
@@ -46,7 +51,9 @@ final class ShardReader {
       Runnable write,
       Events events,
       Counters counters,
-      OffsetIndex offsetIndex) {
+      OffsetIndex offsetIndex,
+      StateIndex stateIndex) {
+    this.stateIndex = stateIndex;
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
@@ -74,7 +81,8 @@ final class ShardReader {
       case STATE -> reply(state(query.getState().getPersistenceId(), page));
       case REMEMBERED -> reply(remembered(query.getRemembered(), page));
       case NEWEST -> newest(query.getNewest());
-      case FREE_SPACE, BODY_NOT_SET ->
+      case STATE_IDS -> reply(stateIds(query.getStateIds(), page));
+      case FREE_SPACE, CHANGES, BODY_NOT_SET ->
           throw new IllegalArgumentException("a query of a later release");
     };
   }
@@ -92,8 +100,8 @@ final class ShardReader {
     }
   }
 
-  private static Reply reply(Page.Builder page) {
-    return Reply.newBuilder().setPage(page).build();
+  private Reply reply(Page.Builder page) {
+    return Reply.newBuilder().setPage(page.setPassed(counters.passed())).build();
   }
 
   /** Each event names the one before it, so that a missing one is noticed. */
@@ -144,11 +152,15 @@ final class ShardReader {
   }
 
   private Page.Builder byOffset(ReadByOffset query, PageBuilder page) {
+    if (query.getOfStates()) {
+      writeChanges(stateIndex.prefixOf(query));
+      return stateIndex.read(query, page, counters.passed());
+    }
     byte[] index =
         query.hasSlices()
             ? keys.ofType(query.getSlices().getEntityType())
             : keys.tagged(query.getTag());
-    write.run();
+    writeChanges(index);
     List<Position> found =
         offsetIndex.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
     boolean isEnd = found.size() < PageBuilder.MAX_ITEMS;
@@ -184,14 +196,38 @@ final class ShardReader {
 
   private Page.Builder ids(ReadIds query, PageBuilder page) {
     writeChanges(keys.allNames());
+    long after =
+        query.hasAfterId() ? events.stream(query.getAfterId()).getNumber() : query.getAfter();
     boolean[] isEnd = {true};
     database.scan(
-        keys.name(query.getAfter() + 1),
+        keys.name(after + 1),
         (key, value) -> {
           boolean belongs = ShardKeys.hasPrefix(key, keys.allNames());
           if (belongs) {
             isEnd[0] =
                 page.add(Events.nameIn(value.duplicate()), ShardKeys.lastLong(key), 0, EMPTY);
+          }
+          return belongs && isEnd[0];
+        });
+    return page.build(isEnd[0]);
+  }
+
+  private Page.Builder stateIds(ReadStateIds query, PageBuilder page) {
+    byte[] prefix = keys.state("");
+    writeChanges(prefix);
+    boolean[] isEnd = {true};
+    long[] bytes = {0};
+    database.scan(
+        keys.state(query.getFrom()),
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs) {
+            bytes[0] += value.remaining();
+            StateRecord state = Overlay.parse(value, StateRecord.parser());
+            long revision = state.hasState() ? state.getRevision() : 0;
+            isEnd[0] =
+                page.add(ShardKeys.idInState(key), revision, 0, EMPTY)
+                    && bytes[0] < MAX_STATE_BYTES;
           }
           return belongs && isEnd[0];
         });

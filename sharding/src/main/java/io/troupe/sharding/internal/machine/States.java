@@ -1,22 +1,44 @@
 package io.troupe.sharding.internal.machine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** The durable states of a shard's persistence ids. A deletion keeps its revision, for ever. */
 final class States {
+  private static final int STATES_IN_STEP = 200;
+  private static final int BYTES_IN_STEP = 1 << 20;
+  private static final Reply ALL_INDEXED = Replies.done(1);
+
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Events events;
   private final Digest digest;
+  private final Counters counters;
+  private final StateIndex index;
+  private final RecentChanges recent;
 
-  States(ShardKeys keys, Overlay overlay, Events events, Digest digest) {
-    this.digest = digest;
-    this.events = events;
+  States(
+      ShardKeys keys,
+      Overlay overlay,
+      Events events,
+      Digest digest,
+      Counters counters,
+      StateIndex index,
+      RecentChanges recent) {
     this.keys = keys;
     this.overlay = overlay;
+    this.events = events;
+    this.digest = digest;
+    this.counters = counters;
+    this.index = index;
+    this.recent = recent;
   }
 
   Reply change(ChangeState change) {
@@ -52,13 +74,54 @@ final class States {
             .setChange(change.getChange());
     if (change.hasState()) {
       record.setState(change.getState());
+    } else {
+      overlay.freed(newest.getSerializedSize());
+      if (digest.isKept()) { // so that a query by that tag sees the deletion
+        record.setTag(newest.getTag());
+      }
+    }
+    put(id, newest, record);
+    return Replies.DONE;
+  }
+
+  /** At level 1 a state gets no offset, as in release 58752d80. */
+  private void put(String id, StateRecord before, StateRecord.Builder record) {
+    if (digest.isKept()) {
+      record.setOffset(counters.nextOffset(TimeUnit.MILLISECONDS.toMicros(record.getTimestamp())));
+      index.replace(id, before, record.build());
+      recent.add(id, record.build());
     }
     byte[] value = record.build().toByteArray();
     digest.add(value);
-    overlay.put(key, value);
-    if (!change.hasState()) {
-      overlay.freed(newest.getSerializedSize());
+    overlay.put(keys.state(id), value);
+  }
+
+  /**
+   * Gives offsets to the next few states that were stored at level 1. This is a command, so all
+   * replicas give the same. Only a shard at level 2 gets it.
+   */
+  Reply indexOlder() {
+    Optional<ByteBuffer> stored = overlay.get(keys.statesToIndex());
+    if (stored.isPresent() && !stored.get().hasRemaining()) {
+      return ALL_INDEXED;
     }
+    String from = stored.map(bytes -> Events.nameIn(bytes).substring(1)).orElse("");
+    long bytes = 0;
+    for (int count = 0; count < STATES_IN_STEP && bytes < BYTES_IN_STEP; count++) {
+      Optional<byte[]> key = overlay.firstKey(keys.state(from), keys.state(""));
+      if (key.isEmpty()) {
+        overlay.putLongs(keys.statesToIndex());
+        return ALL_INDEXED;
+      }
+      String id = ShardKeys.idInState(key.get());
+      StateRecord state = overlay.get(key.get(), StateRecord.parser()).orElseThrow();
+      if (state.getOffset() == 0) {
+        put(id, state, state.toBuilder());
+      }
+      bytes += state.getSerializedSize();
+      from = id + '\0';
+    }
+    overlay.put(keys.statesToIndex(), ('\1' + from).getBytes(UTF_8));
     return Replies.DONE;
   }
 }

@@ -10,7 +10,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.ConcurrencyLimit;
-import io.troupe.sharding.internal.client.EventNotifier;
 import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ProtobufCodec;
@@ -73,7 +72,6 @@ public final class StoreNode implements Extension {
   private final LocalNode.Joined self;
   private final StoreSettings settings;
   private final ShardDatabase database;
-  private final EventNotifier news = new EventNotifier();
 
   private final Shard.Shared shared;
   private final LargeItems largeItems;
@@ -225,11 +223,10 @@ public final class StoreNode implements Extension {
     KeySpace keys = first.table().keys();
     for (int number = 0; number < keys.shards(); number++) {
       List<NodeId> nodes = first.nodesOf(number);
-      EventNotifier shardNews = new EventNotifier();
-      ReplicaLink link = new ReplicaLink(() -> tell(shardNews), largeItems);
+      ReplicaLink link = new ReplicaLink(largeItems);
       LocalReplica<Command, Query, Reply> replica = open(number, first, link);
       links.add(link);
-      all.add(new Shard(number, replica.group(), nodes, shardNews, shared));
+      all.add(new Shard(number, replica.group(), nodes, link, shared));
       opened.add(replica);
     }
     replicas = List.copyOf(opened);
@@ -320,11 +317,6 @@ public final class StoreNode implements Extension {
         database.hasState(number));
   }
 
-  private void tell(EventNotifier shardNews) {
-    shardNews.tell();
-    news.tell();
-  }
-
   /** Returns what tells whether this node keeps its shards busy. */
   public Activity activity() {
     return shared.activity();
@@ -363,11 +355,6 @@ public final class StoreNode implements Extension {
   /** Returns the entities that run here because this node leads their shard. */
   public HostedEntities hosted() {
     return hosted;
-  }
-
-  /** Returns what tells of new events in any shard that this node has. */
-  public EventNotifier news() {
-    return news;
   }
 
   /** The extension's id. */

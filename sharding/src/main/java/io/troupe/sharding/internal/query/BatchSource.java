@@ -1,91 +1,54 @@
 package io.troupe.sharding.internal.query;
 
-import io.troupe.sharding.internal.client.EventNotifier;
-import java.time.Duration;
+import io.troupe.sharding.internal.journal.Results;
+import io.troupe.sharding.internal.proto.store.Item;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
-import org.apache.pekko.Done;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 
-/**
- * The results of a query as a stream: the next batch is read when the last was consumed.
- *
- * @param <S> how far it has read
- * @param <E> one item
- */
-public final class BatchSource<S, E> {
-  /** Reads what follows a place. */
-  public interface Reader<S, E> {
-    CompletionStage<Batch<S, E>> read(S from);
-  }
-
+/** Makes a stream of what is read in batches. The next batch is read when the last was consumed. */
+final class BatchSource {
   /**
-   * Some of what there is.
+   * Some results of a query.
    *
-   * @param next where the next batch begins
-   * @param isEnd whether there was no more
+   * @param next where the next batch begins; empty after the last
    */
-  public record Batch<S, E>(List<E> items, S next, boolean isEnd) {}
+  record Batch<S>(List<Item> items, Optional<S> next) {}
 
-  private final Reader<S, E> reader;
+  private BatchSource() {}
 
-  public BatchSource(Reader<S, E> reader) {
-    this.reader = reader;
-  }
-
-  /** Returns what is there; completes at the end. */
-  public Source<E, NotUsed> current(S from) {
-    return Source.unfoldAsync(
-            Optional.of(from),
+  /** An empty batch goes through the stream, too, so that a stream that has ended reads no more. */
+  static <S> Source<Item, NotUsed> of(S first, Function<S, CompletionStage<Batch<S>>> read) {
+    return Source.<Optional<S>, List<Item>>unfoldAsync(
+            Optional.of(first),
             at ->
                 at.isEmpty()
                     ? CompletableFuture.completedStage(Optional.empty())
-                    : reader
-                        .read(at.get())
-                        .thenApply(
-                            batch ->
-                                Optional.of(
-                                    Pair.create(
-                                        batch.isEnd()
-                                            ? Optional.<S>empty()
-                                            : Optional.of(batch.next()),
-                                        batch.items()))))
+                    : Results.unwrapped(
+                        read.apply(at.get())
+                            .thenApply(it -> Optional.of(Pair.create(it.next(), it.items())))))
         .mapConcat(items -> items);
   }
 
-  /**
-   * Returns what is there and what comes; completes at a place that is over.
-   *
-   * @param refresh how often to look if there is no news
-   */
-  public Source<E, NotUsed> live(
-      S from, Predicate<S> isOver, EventNotifier news, Duration refresh) {
-    return Source.unfoldAsync(
-            from,
-            at ->
-                isOver.test(at)
-                    ? CompletableFuture.completedStage(Optional.<Pair<S, List<E>>>empty())
-                    : next(at, news, refresh))
-        .mapConcat(items -> items);
+  /** Returns the source that is made of a stage's value, once for each materialization. */
+  static <V, T> Source<T, NotUsed> after(
+      Supplier<CompletionStage<V>> stage, Function<V, Source<T, NotUsed>> source) {
+    return Source.single(NotUsed.getInstance())
+        .mapAsync(1, begun -> Results.unwrapped(stage.get()))
+        .flatMapConcat(source::apply);
   }
 
-  /** An empty batch goes through the stream, too, so that a stream that has ended reads no more. */
-  private CompletionStage<Optional<Pair<S, List<E>>>> next(
-      S at, EventNotifier news, Duration refresh) {
-    CompletableFuture<Done> later = news.next(refresh);
-    return reader
-        .read(at)
-        .thenCompose(
-            batch -> {
-              if (!batch.isEnd() || !batch.items().isEmpty()) {
-                later.complete(Done.getInstance());
-              }
-              return later.thenApply(done -> Optional.of(Pair.create(batch.next(), batch.items())));
-            });
+  /** Returns all values in order, or the failure of one stage. */
+  static <T> CompletionStage<List<T>> allOf(Stream<? extends CompletionStage<T>> stages) {
+    List<CompletableFuture<T>> all = stages.map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
   }
 }

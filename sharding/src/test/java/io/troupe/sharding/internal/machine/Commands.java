@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.DigestReport;
 import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.IndexStates;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Remember;
@@ -133,6 +134,16 @@ final class Commands {
 
   private static ChangeState.Builder changeState(String id, long revision, long change) {
     return ChangeState.newBuilder().setPersistenceId(id).setRevision(revision).setChange(change);
+  }
+
+  static Command indexStates() {
+    return Command.newBuilder().setIndexStates(IndexStates.getDefaultInstance()).build();
+  }
+
+  static Command tagged(Command changeOfState, String tag) {
+    Command.Builder tagged = changeOfState.toBuilder();
+    tagged.getChangeStateBuilder().setTag(tag);
+    return tagged.build();
   }
 
   static Command remember(String type, boolean isForgotten, String... entityIds) {

@@ -33,7 +33,7 @@ final class OneShard implements AutoCloseable {
   private final Path directory;
   private final int number;
   private final List<Command> log = new ArrayList<>();
-  private final ReplicaLink link = new ReplicaLink(() -> {}, new LargeItems(64 << 20));
+  private final ReplicaLink link = new ReplicaLink(new LargeItems(64 << 20));
   private final LongAdder bytesMoved = new LongAdder();
   private final LongAdder compactions = new LongAdder();
   private StateDatabase database;

@@ -104,6 +104,31 @@ class ShardFormatTest {
         List.of(request(1, 1, 1, ofLeader.build()), request(2, 1, 1, outdated.build())));
   }
 
+  @Test
+  void so_does_it_with_the_index_of_durable_states() throws IOException {
+    requireGolden(
+        "shard-level-2-states.txt",
+        List.of(
+            Commands.tagged(putState("a|old", 1, 1, "state"), "red"),
+            request(1, 1, 1, Commands.tagged(putState("a|new", 1, 2, "state"), "blue")),
+            request(1, 2, 2, Commands.indexStates()),
+            request(1, 3, 3, deleteState("a|new", 2, 3))));
+  }
+
+  /** Nodes send each other these hashes. */
+  @Test
+  void topics_have_the_same_hashes_as_ever() {
+    assertThat(
+            List.of(
+                Topics.NEW_ID,
+                Topics.ofId("a|1"),
+                Topics.ofTag(false, "red"),
+                Topics.ofTag(true, "red"),
+                Topics.ofSlice(false, "a|1"),
+                Topics.ofSlice(true, "a|1")))
+        .containsExactly(0, 1202895063, -163018140, -161366525, -226026164, -224374549);
+  }
+
   private void requireGolden(String name, List<Command> commands) throws IOException {
     StringBuilder text = new StringBuilder();
     try (OneShard shard = new OneShard(directory, 7)) {
