@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
       EventsBenchmark.class,
       StoreBenchmark.class,
       OverloadBenchmark.class,
+      QueriesBenchmark.class,
       CellCommand.class,
       EventsCellCommand.class,
       GroupsCellCommand.class,

@@ -1,9 +1,13 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.journal.EventStorage;
+import io.troupe.sharding.internal.journal.Names;
+import io.troupe.sharding.internal.journal.Plugins;
+import io.troupe.sharding.internal.journal.Results;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -15,10 +19,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.EventAdapter;
+import org.apache.pekko.persistence.journal.EventAdapters;
+import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
@@ -27,12 +35,13 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Copies the events of an application from its present journal to the replicated one, with their
- * sequence numbers. Can be repeated: then it copies what has come since. So the application may run
- * while most is copied, and stands still for the rest only. Its entities must not run on Troupe
- * before the last copy has ended.
+ * sequence numbers, timestamps and metadata. Can be repeated: then it copies what has come since.
+ * So the application may run while most is copied, and stands still for the rest only. Its entities
+ * must not run on Troupe before the last copy has ended.
  *
  * <pre>{@code
  * EventCopy.run(system, oldReadJournal, event -> Set.of());
@@ -41,13 +50,14 @@ import org.apache.pekko.stream.javadsl.Source;
 public final class EventCopy {
   private static final int IDS_AT_ONCE = 16;
   private static final int EVENTS_AT_ONCE = 100;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final ExtendedActorSystem system;
   private final CurrentEventsByPersistenceIdQuery from;
   private final Function<Object, Set<String>> tags;
   private final ReplicatedReadJournal replicated;
   private final Serialization serialization;
+  private final EventStorage storage;
+  private final EventAdapters adapters;
 
   private EventCopy(
       ExtendedActorSystem system,
@@ -60,6 +70,8 @@ public final class EventCopy {
         PersistenceQuery.get(system)
             .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
     this.serialization = SerializationExtension.get(system);
+    this.storage = EventStorage.direct(system);
+    this.adapters = Persistence.get(system).adaptersFor("troupe.sharding.journal");
   }
 
   /**
@@ -89,7 +101,7 @@ public final class EventCopy {
 
   /**
    * Copies everything that {@code from} has and the replicated journal lacks. Fails if an event
-   * cannot be read or stored; what was copied before stays, and a repetition goes on behind it.
+   * cannot be read or stored; what was copied before stays, and a repetition goes on after it.
    *
    * @param from the read journal of the present plugin
    * @param tags gives each event its tags, as the application does; a read journal does not tell
@@ -100,23 +112,26 @@ public final class EventCopy {
           ActorSystem<?> system, J from, Function<Object, Set<String>> tags) {
     EventCopy copy = new EventCopy((ExtendedActorSystem) Adapter.toClassic(system), from, tags);
     return from.currentPersistenceIds()
-        .mapAsyncUnordered(IDS_AT_ONCE, copy::copy)
+        .mapAsyncUnordered(IDS_AT_ONCE, id -> Results.unwrapped(copy.copy(id)))
         .runWith(Sink.fold(Copied.NOTHING, Copied::and), system);
   }
 
   private CompletionStage<Copied> copy(String id) {
-    ActorRef writer =
-        system.systemActorOf(EventCopyActor.props(id, tags), "event-copy-" + UUID.randomUUID());
-    return ask(writer, new EventCopyActor.GetLast())
-        .thenCompose(
-            last -> requireSame(id, last).thenCompose(same -> copyBehind(id, last, writer)))
+    try {
+      Names.require("persistence id", id);
+    } catch (IllegalArgumentException refused) {
+      return CompletableFuture.completedStage(
+          Copied.refused(id, String.valueOf(refused.getMessage())));
+    }
+    return Plugins.get(system)
+        .forCaller(storage.claim(id))
+        .thenCompose(last -> requireSame(id, last).thenCompose(same -> copyAfter(id, last)))
         .thenApply(events -> new Copied(1, events, new TreeMap<>()))
         .exceptionallyCompose(
             failure ->
-                failure.getCause() instanceof Refusal refusal
+                Results.causeOf(failure) instanceof Refusal refusal
                     ? CompletableFuture.completedStage(Copied.refused(id, refusal.why))
-                    : CompletableFuture.failedStage(failure))
-        .whenComplete((copied, failure) -> writer.tell(PoisonPill.getInstance(), writer));
+                    : CompletableFuture.failedStage(failure));
   }
 
   /** Refuses an id unless its last event here is the one that has this number there. */
@@ -138,12 +153,13 @@ public final class EventCopy {
   }
 
   /** Returns how many events were copied. */
-  private CompletionStage<Long> copyBehind(String id, long last, ActorRef writer) {
+  private CompletionStage<Long> copyAfter(String id, long last) {
+    String writer = UUID.randomUUID().toString();
     return from.currentEventsByPersistenceId(id, last + 1, Long.MAX_VALUE)
         .zipWithIndex()
         .map(each -> requireNumber(each.first(), last + 1 + each.second()))
         .grouped(EVENTS_AT_ONCE)
-        .mapAsync(1, events -> ask(writer, new EventCopyActor.Write(events)))
+        .mapAsync(1, events -> write(id, writer, events))
         .runWith(Sink.fold(0L, Long::sum), system)
         .thenApply(
             events -> {
@@ -164,8 +180,36 @@ public final class EventCopy {
     return event;
   }
 
-  private CompletionStage<Long> ask(ActorRef writer, Object message) {
-    return Patterns.ask(writer, message, PATIENCE).thenApply(Long.class::cast);
+  /** Stores all of the events or none, and returns how many they are. */
+  private CompletionStage<Long> write(String id, String writer, List<EventEnvelope> events) {
+    List<PersistentRepr> copies = events.stream().map(event -> copyOf(id, writer, event)).toList();
+    AtomicWrite write = AtomicWrite.apply(CollectionConverters.asScala(copies).toList());
+    return storage
+        .write(List.of(write), this::adapted)
+        .thenCompose(
+            rejections ->
+                rejections
+                    .get(0)
+                    .map(CompletableFuture::<Long>failedStage)
+                    .orElseGet(() -> CompletableFuture.completedStage((long) events.size())));
+  }
+
+  private PersistentRepr copyOf(String id, String writer, EventEnvelope event) {
+    Set<String> all = tags.apply(event.event());
+    Object payload = all.isEmpty() ? event.event() : new Tagged(event.event(), all);
+    PersistentRepr copy =
+        PersistentRepr.apply(
+                payload, event.sequenceNr(), id, "", false, ActorRef.noSender(), writer)
+            .withTimestamp(event.timestamp());
+    return event.getEventMetaData().map(copy::withMetadata).orElse(copy);
+  }
+
+  /** Applies the event adapters of the replicated journal, as a persistent actor's write does. */
+  private PersistentRepr adapted(PersistentRepr event) {
+    EventAdapter adapter = adapters.get(event.payload().getClass());
+    return event
+        .withPayload(adapter.toJournal(event.payload()))
+        .withManifest(adapter.manifest(event.payload()));
   }
 
   /** The events of a persistence id cannot be copied with their numbers. */
