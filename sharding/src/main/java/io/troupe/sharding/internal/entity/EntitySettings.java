@@ -10,8 +10,7 @@ import java.time.Duration;
  * @param maxHeldTime of one message
  * @param refusesHopelessAsks whether asks fail at once in an overload
  */
-public record EntitySettings(
-    int maxHeldMessages, Duration maxHeldTime, boolean refusesHopelessAsks) {
+record EntitySettings(int maxHeldMessages, Duration maxHeldTime, boolean refusesHopelessAsks) {
   /** Reads them from an ActorSystem's configuration. */
   public static EntitySettings read(Config system) {
     Config entities = system.getConfig("troupe.sharding.entities");

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * compare their {@link Digest}s, and raises the level of compatibility when all nodes understand
  * it. It sends nothing for a shard that is idle.
  */
-public final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
+final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** Between two rounds of {@link Purge} steps, the writers have the disk and the CPU. */

@@ -232,7 +232,7 @@ public final class StoreNode implements Extension {
     replicas = List.copyOf(opened);
     Shards known = new Shards(keys, all);
     system.systemActorOf(
-        LeaderSpreadActor.create(self.node(), known, surroundings),
+        LeaderSpreadActor.create(self.node(), known.all(), surroundings),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     raiseLevel();

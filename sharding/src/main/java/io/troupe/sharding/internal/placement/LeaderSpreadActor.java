@@ -4,7 +4,7 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LeaderPreference;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   private record Offer() implements Event {}
 
   private final NodeId self;
-  private final Shards shards;
+  private final List<Shard> shards;
   private final Surroundings surroundings;
   private final RandomGenerator random;
 
@@ -54,24 +54,23 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       ActorContext<Event> context,
       TimerScheduler<Event> timers,
       NodeId self,
-      Shards shards,
+      List<Shard> shards,
       Surroundings surroundings) {
     super(context);
     this.self = self;
     this.shards = shards;
     this.surroundings = surroundings;
     this.random = surroundings.newRandom();
-    for (int number = 0; number < shards.all().size(); number++) {
+    for (int number = 0; number < shards.size(); number++) {
       int shard = number;
       preferences.add(
           new LeaderPreference(
               self,
-              () -> Optional.of(shards.all().get(shard).preferredLeader()),
+              () -> Optional.of(shards.get(shard).preferredLeader()),
               SETTLE.toNanos(),
               /* intervalNanos= */ 0,
               surroundings.nanoTime()));
       shards
-          .all()
           .get(number)
           .group()
           .watchLeader(leadership -> context.getSelf().tell(new LeaderChanged(shard, leadership)));
@@ -79,7 +78,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     timers.startTimerWithFixedDelay(new Offer(), INTERVAL);
   }
 
-  public static Behavior<Event> create(NodeId self, Shards shards, Surroundings surroundings) {
+  public static Behavior<Event> create(NodeId self, List<Shard> shards, Surroundings surroundings) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -125,10 +124,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       Collections.rotate(due, random.nextInt(due.size())); // the nodes of some may be down
     }
     for (int shard : due.subList(0, Math.min(due.size(), OFFERS_AT_ONCE))) {
-      preferences
-          .get(shard)
-          .takeOffer(now)
-          .ifPresent(shards.all().get(shard).group()::offerLeadership);
+      preferences.get(shard).takeOffer(now).ifPresent(shards.get(shard).group()::offerLeadership);
     }
     return this;
   }

@@ -12,7 +12,6 @@ import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -50,7 +49,7 @@ public final class LocalReplica<C, Q, R> {
   private final GroupOptions options;
   private final HostedGroup<C, Q, R> group;
   private final AtomicReference<State> state;
-  private volatile Optional<NodeId> leader = Optional.empty();
+  private volatile @Nullable NodeId leader;
 
   private LocalReplica(
       ReplicaHost host,
@@ -63,7 +62,7 @@ public final class LocalReplica<C, Q, R> {
     this.options = options;
     this.group = group;
     this.state = new AtomicReference<>(state);
-    group.watchLeader(now -> leader = now.leader());
+    group.watchLeader(now -> leader = now.leader().orElse(null));
   }
 
   /**
@@ -111,7 +110,7 @@ public final class LocalReplica<C, Q, R> {
    * Returns whether this node leads the group, and so is the one to {@linkplain #moveTo move} it.
    */
   public boolean leads() {
-    return leader.equals(Optional.of(self)) && !(state.get() instanceof Changing);
+    return self.equals(leader) && !(state.get() instanceof Changing);
   }
 
   /**

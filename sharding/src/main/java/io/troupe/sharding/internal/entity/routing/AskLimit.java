@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * slower than that before get more: else each window would let in fewer than the one before, and
  * the bound would never end. Thread-safe.
  */
-public final class AskLimit {
+final class AskLimit {
   private static final long WINDOW_NANOS = Duration.ofMillis(100).toNanos();
   private static final int WINDOWS_TO_BEGIN = 2;
   private static final int WINDOWS_TO_END = 10;

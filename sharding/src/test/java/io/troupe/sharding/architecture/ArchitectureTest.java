@@ -1,0 +1,120 @@
+package io.troupe.sharding.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.AbstractActor;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.internal.ActorRefImpl;
+import org.junit.jupiter.api.Test;
+import scala.PartialFunction;
+import scala.runtime.BoxedUnit;
+
+/** The rules for the packages of this module. Those for Pekko hold in {@code actors}, too. */
+class ArchitectureTest {
+  private static final JavaClasses BOTH =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages("io.troupe.actors", "io.troupe.sharding");
+  private static final JavaClasses SHARDING =
+      BOTH.that(JavaClass.Predicates.resideInAPackage("io.troupe.sharding.."));
+
+  @Test
+  void groups_are_used_as_an_application_uses_them() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            describe(
+                "are internal to io.troupe.actors",
+                (JavaClass used) ->
+                    used.getPackageName().startsWith("io.troupe.actors.")
+                        && !used.getPackageName().equals("io.troupe.actors.spi")))
+        .check(SHARDING);
+  }
+
+  /** The public packages are facades, which internal ones use for their values. */
+  @Test
+  void internal_packages_know_each_other_one_way() {
+    slices()
+        .matching("io.troupe.sharding.internal.(*)..")
+        .should()
+        .beFreeOfCycles()
+        .check(SHARDING);
+    slices().matching("io.troupe.sharding.internal.(**)").should().beFreeOfCycles().check(SHARDING);
+  }
+
+  /** Goes by the sources, as bytecode has no trace of a constant's class. */
+  @Test
+  void an_internal_class_is_public_only_if_another_package_or_the_configuration_names_it()
+      throws IOException {
+    StringBuilder sources = new StringBuilder();
+    try (Stream<Path> files = Files.walk(Path.of("src"))) {
+      for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|conf)")).toList()) {
+        sources.append(Files.readString(file));
+      }
+    }
+
+    assertThat(
+            SHARDING.stream()
+                .filter(type -> type.getPackageName().contains(".internal."))
+                .filter(type -> !type.getPackageName().contains(".proto."))
+                .filter(
+                    type ->
+                        type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+                .map(JavaClass::getName)
+                .filter(name -> sources.indexOf(name) < 0))
+        .isEmpty();
+  }
+
+  @Test
+  void the_internals_of_pekko_are_used_in_one_package_of_each_module() {
+    PekkoInternals internals = new PekkoInternals();
+
+    assertThat(
+            BOTH.stream()
+                .filter(type -> !type.getPackageName().endsWith(".internal.pekko"))
+                .flatMap(
+                    type ->
+                        internals.usedBy(type).stream().map(it -> type.getName() + " uses " + it))
+                .sorted())
+        .isEmpty();
+  }
+
+  @Test
+  void each_kind_of_internal_use_is_found() {
+    JavaClass intruder = new ClassFileImporter().importClass(Intruder.class);
+
+    assertThat(new PekkoInternals().usedBy(intruder))
+        .anyMatch(use -> use.endsWith(".internal.ActorRefImpl"))
+        .anyMatch(use -> use.endsWith(".ActorCell"))
+        .anyMatch(use -> use.contains(".aroundReceive("))
+        .anyMatch(use -> use.contains(".isTerminated("))
+        .noneMatch(use -> use.endsWith(".ActorRef") || use.contains(".path("));
+  }
+
+  private abstract static class Intruder extends AbstractActor {
+    abstract void inInternalPackage(ActorRefImpl<?> ref);
+
+    abstract void privateClass(ActorCell cell);
+
+    @SuppressWarnings("deprecation")
+    boolean privateMethod(ActorRef ref) {
+      return ref.isTerminated() && ref.path().name().isEmpty();
+    }
+
+    @Override
+    public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {}
+  }
+}
