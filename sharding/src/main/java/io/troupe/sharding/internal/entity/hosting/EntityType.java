@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
-import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.pekko.ClassicSettings;
-import io.troupe.sharding.internal.pekko.RecoveryInterceptor;
 import io.troupe.sharding.internal.pekko.StopSignal;
 import java.util.function.Function;
 import org.apache.pekko.actor.Props;
@@ -26,15 +24,15 @@ public record EntityType(
   /** Makes the {@link Props} of an entity. Called on the host's thread. */
   @FunctionalInterface
   public interface Factory {
-    Props props(String entityId, ActorRef<ShardCommand> host, HostedEntities hosted);
+    Props props(String entityId, ActorRef<ShardCommand> host);
   }
 
   /** Returns the type of an entity of the typed API. */
   public static <M> EntityType typed(Entity<M, ?> entity, ActorSystem<?> system) {
     return new EntityType(
         entity.typeKey().name(),
-        (entityId, host, hosted) ->
-            Adapter.props(() -> behavior(entity, entityId, host, hosted), entity.entityProps()),
+        (entityId, host) ->
+            Adapter.props(() -> behavior(entity, entityId, host), entity.entityProps()),
         entity.stopMessage().map(Object.class::cast).orElse(StopSignal.MESSAGE),
         ClassicSettings.of(
             entity
@@ -46,13 +44,9 @@ public record EntityType(
   }
 
   private static <M> Behavior<M> behavior(
-      Entity<M, ?> entity, String entityId, ActorRef<ShardCommand> host, HostedEntities hosted) {
+      Entity<M, ?> entity, String entityId, ActorRef<ShardCommand> host) {
     EntityContext<M> context = new EntityContext<>(entity.typeKey(), entityId, host);
-    String key = keyOf(entity.typeKey().name(), entityId);
-    Behavior<M> behavior =
-        RecoveryInterceptor.around(
-            Behaviors.setup(actor -> entity.createBehavior().apply(context)),
-            step -> hosted.beginRecovery(key, step));
+    Behavior<M> behavior = Behaviors.setup(actor -> entity.createBehavior().apply(context));
     return entity.stopMessage().isPresent() ? behavior : StopSignal.obeyedBy(behavior);
   }
 
@@ -62,16 +56,11 @@ public record EntityType(
       Function<String, Props> props,
       Object stopMessage,
       ClusterShardingSettings settings) {
-    return new EntityType(
-        name, (entityId, host, hosted) -> props.apply(entityId), stopMessage, settings);
+    return new EntityType(name, (entityId, host) -> props.apply(entityId), stopMessage, settings);
   }
 
   /** Returns the text that names an entity among those of all types, and decides its shard. */
   public String keyOf(String entityId) {
-    return keyOf(name, entityId);
-  }
-
-  private static String keyOf(String type, String entityId) {
-    return type + "|" + entityId;
+    return name + "|" + entityId;
   }
 }

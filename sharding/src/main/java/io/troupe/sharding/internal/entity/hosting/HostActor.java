@@ -192,8 +192,7 @@ final class HostActor {
   }
 
   private ActorRef spawn(String entityId) {
-    Props props =
-        setup.type().factory().props(entityId, context.getSelf().narrow(), setup.store().hosted());
+    Props props = setup.type().factory().props(entityId, context.getSelf().narrow());
     if (props.dispatcher().equals(SAME_AS_PARENT)) {
       props = props.withDispatcher(Dispatchers.DefaultDispatcherId()); // not on Troupe's threads
     }
