@@ -1,12 +1,12 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.Regions;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
-import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy$;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -26,15 +26,17 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  * <p>An entity whose {@code PersistenceId} is {@code PersistenceId.of(typeKey.name(), entityId)}
  * reads and writes on its own node; with any other id it works as well, over the network.
  *
- * <p>Differences to Pekko's: shards are those of {@code troupe.sharding}, so {@code
- * number-of-shards}, allocation strategies, roles and data centers of an {@link Entity} have no
- * effect.
+ * <p>The shards are those of {@code troupe.sharding}. Settings that therefore have no effect, such
+ * as {@code number-of-shards} or an allocation strategy, are logged once at start. Thread-safe.
+ *
+ * @see ClassicReplicatedSharding
+ * @see ReplicatedDaemonProcess
  */
 public final class ReplicatedSharding extends ClusterSharding implements Extension {
   private final Regions regions;
 
   private ReplicatedSharding(ActorSystem<?> system) {
-    this.regions = new Regions(system);
+    this.regions = Regions.get(system);
   }
 
   /**
@@ -47,7 +49,13 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     return Id.INSTANCE.apply(system);
   }
 
-  /** Starts a type of entity. Call it on every node that holds shards, and on those that send. */
+  /**
+   * Starts a type of entity. Call it on every node that holds shards, and on those that send.
+   *
+   * @throws IllegalArgumentException if the name was started for another class of messages
+   * @throws io.troupe.actors.TroupeConfigurationException if this node holds shards and lacks the
+   *     entity's role
+   */
   @Override
   public <M, E> ActorRef<E> init(Entity<M, E> entity) {
     return regions.init(entity);
@@ -55,25 +63,25 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
 
   @Override
   public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> typeKey, String entityId) {
-    return regions.entityRefFor(typeKey, entityId);
+    return regions.entityRefFor(typeKey, entityId, Optional.empty());
   }
 
-  /** There are no data centers: the same as without one. */
+  /** Reaches the same entity as without a data center: it runs once for all of them. */
   @Override
   public <M> EntityRef<M> entityRefFor(
       EntityTypeKey<M> typeKey, String entityId, String dataCenter) {
-    return regions.entityRefFor(typeKey, entityId);
+    return regions.entityRefFor(typeKey, entityId, Optional.of(dataCenter));
   }
 
   /** Returns one of Pekko's; it has no effect here. */
   @Override
   public ShardAllocationStrategy defaultShardAllocationStrategy(ClusterShardingSettings settings) {
-    return ShardAllocationStrategy$.MODULE$.leastShardAllocationStrategy(1, 0.1);
+    return regions.differences().defaultStrategy();
   }
 
   /**
-   * Returns who answers queries about which entities are in memory: {@code GetShardRegionState} for
-   * this node, {@code GetClusterShardingStats} for all.
+   * Returns the actor that answers queries about which entities are in memory: {@code
+   * GetShardRegionState} for this node, {@code GetClusterShardingStats} for all.
    */
   @Override
   public ActorRef<ClusterShardingQuery> shardState() {

@@ -1,5 +1,6 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.pekko.JavaAndScala;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
@@ -24,13 +25,12 @@ final class ScalaReplicatedSharding implements ClusterSharding {
     return sharding.init(asJava(entity));
   }
 
-  /** Leaves out what has no effect: the allocation strategy, the role and the data center. */
   @SuppressWarnings("unchecked") // without an extractor, messages come in Pekko's envelope
   private static <M, E> org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, E> asJava(
       Entity<M, E> entity) {
     org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, ShardingEnvelope<M>> converted =
         org.apache.pekko.cluster.sharding.typed.javadsl.Entity.of(
-                entity.typeKey().asJava(),
+                JavaAndScala.asJava(entity.typeKey()),
                 context -> entity.createBehavior().apply(asScala(context)))
             .withEntityProps(entity.entityProps());
     if (entity.stopMessage().isDefined()) {
@@ -38,6 +38,15 @@ final class ScalaReplicatedSharding implements ClusterSharding {
     }
     if (entity.settings().isDefined()) {
       converted = converted.withSettings(entity.settings().get());
+    }
+    if (entity.allocationStrategy().isDefined()) {
+      converted = converted.withAllocationStrategy(entity.allocationStrategy().get());
+    }
+    if (entity.role().isDefined()) {
+      converted = converted.withRole(entity.role().get());
+    }
+    if (entity.dataCenter().isDefined()) {
+      converted = converted.withDataCenter(entity.dataCenter().get());
     }
     return entity.messageExtractor().isDefined()
         ? converted.withMessageExtractor(entity.messageExtractor().get())
@@ -47,20 +56,21 @@ final class ScalaReplicatedSharding implements ClusterSharding {
   private static <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityContext<M> asScala(
       EntityContext<M> context) {
     return new org.apache.pekko.cluster.sharding.typed.scaladsl.EntityContext<>(
-        context.getEntityTypeKey().asScala(),
+        JavaAndScala.asScala(context.getEntityTypeKey()),
         context.getEntityId(),
         context.getShard().unsafeUpcast());
   }
 
   @Override
   public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> typeKey, String entityId) {
-    return sharding.entityRefFor(typeKey.asJava(), entityId).asScala();
+    return JavaAndScala.asScala(sharding.entityRefFor(JavaAndScala.asJava(typeKey), entityId));
   }
 
   @Override
   public <M> EntityRef<M> entityRefFor(
       EntityTypeKey<M> typeKey, String entityId, String dataCenter) {
-    return entityRefFor(typeKey, entityId);
+    return JavaAndScala.asScala(
+        sharding.entityRefFor(JavaAndScala.asJava(typeKey), entityId, dataCenter));
   }
 
   @Override

@@ -132,7 +132,7 @@ class BadInputTest {
       heard.expectMessage(PATIENCE, "a leave");
       heard.expectMessage(PATIENCE, "a stop");
 
-      LoggingTestKit.warn("max-held-messages wait already")
+      LoggingTestKit.warn("are being passivated is full")
           .expect(
               nodes.system(0),
               () -> {

@@ -86,7 +86,7 @@ abstract class Cases {
       Object observed = method.invoke(this, run);
       if (isTroupe) {
         for (String key : method.getAnnotation(Case.class).differs()) {
-          run.systems().forEach(system -> LoggedDifferences.requireOnce(system, key));
+          run.lastSystems().forEach(system -> LoggedDifferences.requireOnce(system, key));
         }
       }
       return observed;

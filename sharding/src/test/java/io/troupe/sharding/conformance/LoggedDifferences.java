@@ -2,6 +2,7 @@ package io.troupe.sharding.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -24,10 +25,17 @@ final class LoggedDifferences extends AppenderBase<ILoggingEvent> {
     while (!ALL.isStarted()) {
       if (LoggerFactory.getLogger(LOGGER) instanceof Logger logger) {
         ALL.start();
+        logger.setLevel(Level.INFO);
+        logger.setAdditive(false);
         logger.addAppender(ALL);
       }
       Thread.onSpinWait();
     }
+  }
+
+  /** An earlier node may have had the same address. */
+  static void forget(ActorSystem<?> system) {
+    ALL.lines.removeIf(line -> line.address().equals(system.address().toString()));
   }
 
   static List<String> of(ActorSystem<?> system) {

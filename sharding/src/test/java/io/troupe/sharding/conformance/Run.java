@@ -2,6 +2,8 @@ package io.troupe.sharding.conformance;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.ClassicReplicatedSharding;
+import io.troupe.sharding.ReplicatedDaemonProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +20,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 
 /**
  * One run of a case, on Cluster Sharding or on Troupe. The case sends from the first node; with
@@ -36,6 +39,7 @@ final class Run implements AutoCloseable {
   private final String name;
   private final CompletableFuture<?> writers;
   private volatile boolean isOver;
+  private List<ActorSystem<?>> ownSystems = List.of();
 
   Run(TestCluster cluster, Variant variant, String caseName) {
     this.cluster = cluster;
@@ -103,6 +107,16 @@ final class Run implements AutoCloseable {
     return cluster.sharding(system);
   }
 
+  org.apache.pekko.cluster.sharding.ClusterSharding classic(ActorSystem<?> system) {
+    return isTroupe()
+        ? ClassicReplicatedSharding.get(system)
+        : org.apache.pekko.cluster.sharding.ClusterSharding.get(system);
+  }
+
+  ShardedDaemonProcess daemons(ActorSystem<?> system) {
+    return isTroupe() ? ReplicatedDaemonProcess.get(system) : ShardedDaemonProcess.get(system);
+  }
+
   ActorSystem<?> system() {
     return systems().get(0);
   }
@@ -128,8 +142,20 @@ final class Run implements AutoCloseable {
   <T> T onOwnNodes(int nodes, IntFunction<String> settings, Function<Run, T> rest) {
     try (TestCluster own = new TestCluster(cluster.isTroupe, nodes, settings);
         Run run = new Run(own, nodes == 1 ? Variant.ONE_IDLE : Variant.THREE_IDLE, name)) {
-      return rest.apply(run);
+      T observed = rest.apply(run);
+      ownSystems = own.systems();
+      return observed;
     }
+  }
+
+  /** Returns the nodes on which the case has run last. */
+  List<ActorSystem<?>> lastSystems() {
+    return ownSystems.isEmpty() ? systems() : ownSystems;
+  }
+
+  /** Adds a node that holds none of Troupe's shards. Only within {@link #onOwnNodes}. */
+  ActorSystem<?> startNodeWithoutShards(String settings) {
+    return cluster.startNodeWithoutShards(settings);
   }
 
   /** Ends a node by its coordinated shutdown. Only within {@link #onOwnNodes}. */

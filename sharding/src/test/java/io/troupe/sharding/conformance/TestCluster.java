@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -27,7 +27,8 @@ import org.apache.pekko.cluster.typed.Cluster;
 final class TestCluster implements AutoCloseable {
   final boolean isTroupe;
   private final Path directory;
-  private final List<ActorTestKit> kits;
+  private final List<Integer> seedPorts;
+  private final List<ActorTestKit> kits = new CopyOnWriteArrayList<>();
 
   /**
    * Returns when all nodes are up and have shards.
@@ -42,21 +43,38 @@ final class TestCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    List<Integer> ports = FreePorts.take(size);
-    this.kits =
-        IntStream.range(0, size)
-            .mapToObj(
-                node ->
-                    ActorTestKit.create("conformance", config(ports, node, settings.apply(node))))
-            .toList();
+    this.seedPorts = FreePorts.take(size);
+    for (int node = 0; node < size; node++) {
+      start(seedPorts.get(node), settings.apply(node));
+    }
     systems().forEach(system -> sharding(system).init(Writers.entity()));
+    awaitAllUp();
+    if (size > 1) {
+      kits.get(0).createTestProbe().awaitAssert(Run.TIMEOUT, this::requireShardsOnAllNodes);
+    }
+  }
+
+  /** Starts a node that is no seed node, and so holds none of Troupe's shards. */
+  ActorSystem<?> startNodeWithoutShards(String settings) {
+    ActorSystem<?> system = start(0, settings);
+    awaitAllUp();
+    return system;
+  }
+
+  private ActorSystem<?> start(int port, String settings) {
+    ActorTestKit kit = ActorTestKit.create("conformance", config(port, settings));
+    LoggedDifferences.forget(kit.system());
+    kits.add(kit);
+    return kit.system();
+  }
+
+  private void awaitAllUp() {
     for (ActorTestKit kit : kits) {
       kit.createTestProbe().awaitAssert(Run.TIMEOUT, () -> requireAllUp(kit.system()));
     }
-    kits.get(0).createTestProbe().awaitAssert(Run.TIMEOUT, this::requireShardsOnAllNodes);
   }
 
-  private Config config(List<Integer> ports, int node, String settings) {
+  private Config config(int port, String settings) {
     Config all = ConfigFactory.parseResources("conformance.conf");
     String own =
         """
@@ -67,11 +85,11 @@ final class TestCluster implements AutoCloseable {
         troupe.data-dir = "%s"
         """
             .formatted(
-                ports.get(node),
-                ports.stream()
-                    .map(port -> "\"pekko://conformance@127.0.0.1:" + port + "\"")
+                port,
+                seedPorts.stream()
+                    .map(seed -> "\"pekko://conformance@127.0.0.1:" + seed + "\"")
                     .collect(Collectors.joining(", ")),
-                ports.size(),
+                seedPorts.size(),
                 directory.resolve("snapshots"),
                 directory);
     return ConfigFactory.load(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.UnsafeByteOperations;
@@ -68,13 +69,14 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   }
 
   private void write(EntityMessage message, RegionEnvelope.Builder envelope) {
+    Object travelling = Objects.requireNonNullElse(message.envelope(), message.content());
     Serialized content;
     try {
-      content = new ObjectCodec(system).serialize(message.content());
+      content = new ObjectCodec(system).serialize(travelling);
     } catch (Exception e) {
       throw new IllegalArgumentException(
           "a message of "
-              + message.content().getClass()
+              + travelling.getClass()
               + " to entity "
               + message.entityId()
               + " of type "
@@ -91,7 +93,11 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
         .setSinceNanos(message.sinceNanos())
         .setSerializerId(content.serializerId())
         .setManifest(content.manifest())
-        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()));
+        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()))
+        .setIsEnvelope(message.envelope() != null);
+    if (message.sender() != null) {
+      envelope.setSender(Serialization.serializedActorPath(message.sender()));
+    }
   }
 
   @Override
@@ -126,10 +132,13 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   private EntityMessage message(RegionEnvelope read) {
     Serialized content =
         new Serialized(read.getSerializerId(), read.getManifest(), read.getMessage().toByteArray());
+    Object message = new ObjectCodec(system).deserialize(content);
     return new EntityMessage(
         read.getEntityId(),
-        new ObjectCodec(system).deserialize(content),
+        message,
         read.getNumber(),
-        read.getSinceNanos());
+        read.getSinceNanos(),
+        read.getSender().isEmpty() ? null : system.provider().resolveActorRef(read.getSender()),
+        read.getIsEnvelope() ? message : null);
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.hosting.Hosts.HandOver;
@@ -25,8 +26,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.DeadLetterSuppression;
@@ -39,34 +40,34 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.sharding.ShardRegion;
-import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
-import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
-import org.apache.pekko.japi.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Serves one type of entity on this node. It gives the messages that are sent here to the {@link
- * Route} of their shard, and those that routes send here to the {@link Hosts}.
- *
- * @param <M> the entities' messages
- * @param <E> the envelopes in which they come
+ * Route} of their shard, and those that routes send here to the {@link Hosts}. Without hosts it is
+ * a proxy.
  */
-public final class RegionActor<M, E> extends AbstractBehavior<Object> {
+final class RegionActor extends AbstractBehavior<Object> {
   private static final Logger LOG = LoggerFactory.getLogger(RegionActor.class);
 
   /** The time between two attempts to find a host for held messages. */
-  private static final Duration TRY_AGAIN = Duration.ofMillis(20);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
 
-  /** A leader that gets messages from here is asked so often whether it still leads. */
-  private static final Duration CHECK_LEADER = Duration.ofSeconds(1);
+  /** The time between two checks that the leader to which messages go still leads. */
+  private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** A node that ends gives up the messages that it holds if they get no fewer in this time. */
-  private static final Duration FLUSH = Duration.ofSeconds(2);
+  /** A node that ends gives up its held messages if their number does not fall in this time. */
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
-  private record Known(Shards shards) {}
+  /** Entities of the type run on this node from now on. Comes at most once. */
+  record StartHosting(EntityType type, Extractor extractor) {}
+
+  /** Stops the entities that run here, and then calls {@code done}. */
+  record StopEntities(Runnable done) {}
+
+  private record ShardsKnown(Shards shards) {}
 
   private record LeaderChanged(int shard, Leadership leadership) {}
 
@@ -79,54 +80,46 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private record LeaderSought(int shard) {}
 
-  /**
-   * The entity type that a region is for, and its settings.
-   *
-   * @param doors the way to other nodes' regions
-   */
-  public record Setup<M, E>(
-      Entity<M, E> entity,
-      EntityType hosted,
-      StoreNode store,
-      RegionTransport doors,
-      EntitySettings settings) {
-    public String type() {
-      return entity.typeKey().name();
-    }
-  }
+  /** The name of the entity type that a region is for, and its settings. */
+  record Setup(String type, StoreNode store, RegionTransport transport, EntitySettings settings) {}
 
   /** The route to one shard, and the search for its leader. */
-  private static final class Place {
+  private static final class Destination {
     private final Route route;
+    private Leadership leadership = new Leadership(0, Optional.empty());
     private boolean isSeeking;
     private long nextSeekNanos = Long.MIN_VALUE;
 
-    private Place(Route route) {
+    private Destination(Route route) {
       this.route = route;
     }
   }
 
-  private final Setup<M, E> setup;
+  private final Setup setup;
   private final TimerScheduler<Object> timers;
-  private final Hosts hosts;
+  private final org.apache.pekko.actor.ActorContext classic;
+  private final RandomGenerator random;
+  private final RegionQueries queries;
   private final Backlog backlog;
   private final Route.Setup routes;
   private final HeldMessages early;
-  private final Map<Integer, Place> places = new HashMap<>();
+  private final Map<Integer, Destination> destinations = new HashMap<>();
+  private Extractor extractor;
+  private @Nullable Hosts hosts;
   private @Nullable Shards shards;
   private @Nullable CompletableFuture<Done> flushed;
-
   private boolean isRetryDue;
   private long lastNumber;
 
-  private RegionActor(
-      ActorContext<Object> context, TimerScheduler<Object> timers, Setup<M, E> setup) {
+  private RegionActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
     super(context);
     this.setup = setup;
     this.timers = timers;
     ReplicaHost host = ReplicaHost.get(context.getSystem());
-    RandomGenerator random = host.surroundings().newRandom();
-    this.hosts = new Hosts(context, timers, setup.hosted(), setup.store(), random, this::post);
+    this.random = host.surroundings().newRandom();
+    this.classic = Adapter.toClassic(context);
+    this.queries = new RegionQueries(context.getSystem(), setup.store(), setup.type());
+    this.extractor = Extractor.typed(setup.type());
     this.backlog =
         new Backlog(
             DroppedMessages.of(setup.type(), context),
@@ -143,81 +136,103 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
             backlog);
     this.early = new HeldMessages(backlog);
     ActorRef<Object> self = context.getSelf();
-    setup.store().shards().thenAccept(known -> self.tell(new Known(known)));
+    setup.store().shards().thenAccept(known -> self.tell(new ShardsKnown(known)));
   }
 
-  static <M, E> Behavior<Object> create(Setup<M, E> setup) {
+  static Behavior<Object> create(Setup setup) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new RegionActor<>(context, timers, setup)));
+        context -> Behaviors.withTimers(timers -> new RegionActor(context, timers, setup)));
   }
 
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onMessage(ToHost.class, same(hosts::onToHost))
+        .onMessage(ToHost.class, this::onToHost)
         .onMessage(FindHost.class, this::onFindHost)
         .onMessage(HostFound.class, this::onHostFound)
         .onMessage(Returned.class, this::onReturned)
-        .onMessage(Known.class, this::onKnown)
+        .onMessage(ShardsKnown.class, this::onShardsKnown)
         .onMessage(LeaderChanged.class, this::onLeader)
-        .onMessage(Hosts.Command.class, same(hosts::on))
+        .onMessage(Hosts.Command.class, this::onHostsCommand)
         .onMessage(LeaderSought.class, this::onLeaderSought)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(FlushTimeout.class, this::onFlushTimeout)
         .onMessage(TryAgain.class, again -> onTryAgain())
-        .onMessage(ShardRegion.GetShardRegionStats$.class, get -> onGetStats())
-        .onAnyMessage(this::onEnvelope)
+        .onMessage(StartHosting.class, this::onStartHosting)
+        .onMessage(StopEntities.class, this::onStopEntities)
+        .onMessage(ShardRegion.SetActiveEntityLimit.class, this::onSetLimit)
+        .onMessage(ShardRegion.ShardRegionQuery.class, this::onQuery)
+        .onMessage(Addressed.class, this::accept)
+        .onAnyMessage(message -> extractor.address(message, classic).map(this::accept).orElse(this))
         .build();
   }
 
-  private <T> Function<T, Behavior<Object>> same(Consumer<T> handler) {
-    return message -> {
-      handler.accept(message);
-      return this;
-    };
-  }
-
-  /** Entity references wrap in Pekko's envelope, whatever the type's own is. */
-  @SuppressWarnings("unchecked") // only the type's own references and envelopes come here
-  private Behavior<Object> onEnvelope(Object envelope) {
-    Optional<ShardingMessageExtractor<E, M>> extractor = setup.entity().messageExtractor();
-    if (envelope instanceof ShardingEnvelope<?> wrapped) {
-      return accept(wrapped.entityId(), wrapped.message());
-    }
-    if (extractor.isPresent()) {
-      try {
-        E own = (E) envelope;
-        return accept(extractor.get().entityId(own), extractor.get().unwrapMessage(own));
-      } catch (RuntimeException thrown) {
-        LOG.error(
-            "a message to entities of type {} is dropped: the extractor threw on {}",
-            setup.type(),
-            envelope,
-            thrown);
-        return this;
-      }
-    }
-    LOG.error("{} is no envelope for entities of type {}", envelope, setup.type());
+  private Behavior<Object> onStartHosting(StartHosting start) {
+    Hosts started =
+        new Hosts(getContext(), timers, start.type(), setup.store(), random, this::post);
+    hosts = started;
+    extractor = start.extractor();
+    destinations.forEach((shard, destination) -> started.onLeader(shard, destination.leadership));
     return this;
   }
 
-  private Behavior<Object> accept(@Nullable String entityId, Object message) {
-    if (entityId == null || entityId.isEmpty()) {
-      LOG.error(
-          "a message to an entity of type {} is dropped, as its id is empty: {}",
-          setup.type(),
-          message);
-      return this;
+  /** A proxy has no entities to wait for. */
+  private Behavior<Object> onHostsCommand(Hosts.Command command) {
+    if (hosts != null) {
+      hosts.on(command);
+    } else if (command instanceof HandOver handOver) {
+      handOver.finished().complete(Done.getInstance());
+    } else if (command instanceof Hosts.StopAll stop) {
+      stop.stopped().complete(Done.getInstance());
     }
-    if (Shard.isTooLong(setup.type() + "|" + entityId)) {
-      LOG.error(
-          "a message to an entity of type {} is dropped: type and id take more than {} bytes",
-          setup.type(),
-          Shard.MAX_ID_BYTES);
-      return this;
+    return this;
+  }
+
+  private Behavior<Object> onStopEntities(StopEntities stop) {
+    Objects.requireNonNull(hosts, "a proxy has no entities").stopEntities(stop.done());
+    return this;
+  }
+
+  private Behavior<Object> onSetLimit(ShardRegion.SetActiveEntityLimit limit) {
+    if (hosts != null) {
+      hosts.setLimit(limit.perRegionLimit());
     }
-    route(new EntityMessage(entityId, message, ++lastNumber, setup.store().clock().getAsLong()));
+    return this;
+  }
+
+  private Behavior<Object> onQuery(ShardRegion.ShardRegionQuery query) {
+    Set<Integer> running = hosts == null ? Set.of() : hosts.runningShards();
+    queries.answer(query, running, classic.sender(), classic.self());
+    return this;
+  }
+
+  private Behavior<Object> accept(Addressed addressed) {
+    org.apache.pekko.actor.ActorRef sender = classic.sender();
+    route(
+        new EntityMessage(
+            addressed.entityId(),
+            addressed.message(),
+            ++lastNumber,
+            setup.store().clock().getAsLong(),
+            sender.equals(classic.system().deadLetters()) ? null : sender,
+            addressed.isEnvelope() ? addressed.message() : null));
     return keepTrying();
+  }
+
+  private Behavior<Object> onToHost(ToHost sent) {
+    Object envelope = sent.message().envelope();
+    if (hosts == null) {
+      refuse(sent);
+    } else if (envelope == null) {
+      hosts.onToHost(sent);
+    } else {
+      extractor.open(envelope, classic).map(sent::withContent).ifPresent(hosts::onToHost);
+    }
+    return this;
+  }
+
+  private void refuse(RegionMessage message) {
+    RegionTransport.refusal(message).ifPresent(answer -> post(message.origin().node(), answer));
   }
 
   private void route(EntityMessage message) {
@@ -225,46 +240,51 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
       early.add(message);
     } else {
       int shard = shards.numberOf(setup.type() + "|" + message.entityId());
-      Place place = place(shard);
-      place.route.send(message);
-      seekLeader(shard, place);
+      Destination destination = destination(shard);
+      destination.route.send(message);
+      seekLeader(shard, destination);
     }
   }
 
-  private Place place(int shard) {
-    return places.computeIfAbsent(shard, number -> new Place(new Route(routes, number)));
+  private Destination destination(int shard) {
+    return destinations.computeIfAbsent(
+        shard, number -> new Destination(new Route(routes, number)));
   }
 
   /** A message for a host of this node does not pass the region's mailbox again. */
   private void post(NodeId node, RegionMessage message) {
     if (!node.equals(routes.self())) {
-      if (!setup.doors().send(node, message) && message instanceof Returned returned) {
+      if (!setup.transport().send(node, message) && message instanceof Returned returned) {
         backlog.drop(
             returned.message(), "their shard has moved, and the node that sent them is gone");
         keepTrying();
       }
     } else if (message instanceof ToHost sent) {
-      hosts.onToHost(sent);
+      onToHost(sent);
     } else {
       getContext().getSelf().tell(message);
     }
   }
 
   private Behavior<Object> onFindHost(FindHost find) {
-    hosts.onFindHost(find.origin());
+    if (hosts == null) {
+      refuse(find);
+    } else {
+      hosts.onFindHost(find.origin());
+    }
     if (shards != null) {
-      seekLeader(find.origin().shard(), place(find.origin().shard()));
+      seekLeader(find.origin().shard(), destination(find.origin().shard()));
     }
     return this;
   }
 
   private Behavior<Object> onHostFound(HostFound found) {
-    place(found.origin().shard()).route.onHostFound(found);
+    destination(found.origin().shard()).route.onHostFound(found);
     return this;
   }
 
   private Behavior<Object> onReturned(Returned returned) {
-    place(returned.origin().shard()).route.onReturned(returned);
+    destination(returned.origin().shard()).route.onReturned(returned);
     return keepTrying();
   }
 
@@ -277,27 +297,28 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
    * leader is asked now and then, too, as messages to entities get no answer that would show its
    * end.
    */
-  private void seekLeader(int number, Place place) {
-    Leadership leadership = hosts.leadership(number);
+  private void seekLeader(int number, Destination destination) {
+    Leadership leadership = destination.leadership;
     if (leadership.isOf(setup.store().self())) {
       return;
     }
     Shard shard = shard(number);
     long now = setup.store().clock().getAsLong();
-    boolean isDue = leadership.leader().isEmpty() ? !shard.isHere() : now >= place.nextSeekNanos;
-    if (isDue && !place.isSeeking) {
-      place.nextSeekNanos = now + CHECK_LEADER.toNanos();
-      place.isSeeking = true;
+    boolean isDue =
+        leadership.leader().isEmpty() ? !shard.isHere() : now >= destination.nextSeekNanos;
+    if (isDue && !destination.isSeeking) {
+      destination.nextSeekNanos = now + LEADER_CHECK_INTERVAL.toNanos();
+      destination.isSeeking = true;
       getContext().pipeToSelf(shard.findLeader(), (found, failure) -> new LeaderSought(number));
     }
   }
 
   private Behavior<Object> onLeaderSought(LeaderSought sought) {
-    place(sought.shard()).isSeeking = false;
+    destination(sought.shard()).isSeeking = false;
     return this;
   }
 
-  private Behavior<Object> onKnown(Known known) {
+  private Behavior<Object> onShardsKnown(ShardsKnown known) {
     shards = known.shards();
     ActorRef<Object> self = getContext().getSelf();
     for (int number = 0; number < known.shards().all().size(); number++) {
@@ -316,29 +337,33 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> onLeader(LeaderChanged changed) {
-    Place place = place(changed.shard());
-    hosts.onLeader(changed.shard(), changed.leadership());
-    place.route.leaderIs(changed.leadership().leader());
-    if (place.route.holdsMessages()) {
-      seekLeader(changed.shard(), place);
+    Destination destination = destination(changed.shard());
+    destination.leadership = changed.leadership();
+    if (hosts != null) {
+      hosts.onLeader(changed.shard(), changed.leadership());
     }
-    return place.route.isBusy() ? tryAgainSoon() : this;
+    destination.route.leaderIs(changed.leadership().leader());
+    if (destination.route.holdsMessages()) {
+      seekLeader(changed.shard(), destination);
+    }
+    return destination.route.isBusy() ? tryAgainSoon() : this;
   }
 
   private Behavior<Object> tryAgain() {
     early.expire("no shard table was found");
-    places.forEach(
-        (shard, place) -> {
-          if (place.route.isBusy()) {
-            place.route.retry();
-            seekLeader(shard, place);
+    destinations.forEach(
+        (shard, destination) -> {
+          if (destination.route.isBusy()) {
+            destination.route.retry();
+            seekLeader(shard, destination);
           }
         });
     backlog.report();
     if (flushed != null && !flushed.isDone()) {
-      places.values().forEach(place -> place.route.checkHost());
+      destinations.values().forEach(destination -> destination.route.checkHost());
     }
-    if (!early.isEmpty() || places.values().stream().anyMatch(place -> place.route.isBusy())) {
+    if (!early.isEmpty()
+        || destinations.values().stream().anyMatch(destination -> destination.route.isBusy())) {
       return tryAgainSoon();
     } else if (flushed != null) {
       flushed.complete(Done.getInstance());
@@ -348,13 +373,13 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
 
   private Behavior<Object> onFlush(Flush flush) {
     flushed = flush.done();
-    timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH);
+    timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH_TIMEOUT);
     return tryAgain();
   }
 
   private Behavior<Object> onFlushTimeout(FlushTimeout timeout) {
     if (backlog.size() < timeout.heldBefore()) {
-      timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH);
+      timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH_TIMEOUT);
     } else if (flushed != null && flushed.complete(Done.getInstance()) && backlog.size() > 0) {
       LOG.warn(
           "this node ends while {} messages to entities of type {} wait for a leader",
@@ -382,15 +407,8 @@ public final class RegionActor<M, E> extends AbstractBehavior<Object> {
           .store()
           .scheduler()
           .scheduleOnce(
-              TRY_AGAIN, () -> self.tell(new TryAgain()), getContext().getExecutionContext());
+              RETRY_INTERVAL, () -> self.tell(new TryAgain()), getContext().getExecutionContext());
     }
-    return this;
-  }
-
-  /** Comes from a {@link ShardStateActor} of any node, as Pekko's own message. */
-  private Behavior<Object> onGetStats() {
-    org.apache.pekko.actor.ActorContext context = Adapter.toClassic(getContext());
-    context.sender().tell(ShardStateActor.stats(setup.store(), setup.type()), context.self());
     return this;
   }
 }

@@ -1,78 +1,208 @@
 package io.troupe.sharding.internal.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.routing.Asks;
+import io.troupe.sharding.internal.journal.Names;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.EntityRefs;
+import io.troupe.sharding.internal.pekko.PekkoRegions;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
-import org.apache.pekko.cluster.sharding.typed.internal.EntityRefImpl;
-import org.apache.pekko.cluster.sharding.typed.internal.EntityTypeKeyImpl;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import scala.Option;
+import scala.jdk.javaapi.OptionConverters;
 
-/** The types of entities that were started on a node. Thread-safe. */
-public final class Regions {
+/** Starts and finds the regions of a node, for the typed and the classic API. Thread-safe. */
+public final class Regions implements Extension {
+  /** The level of compatibility from which nodes open the envelopes of typed entities. */
+  private static final int LEVEL_OF_ENVELOPES = 2;
+
+  private record Region(ActorRef actor, Asks asks) {}
+
   private final ActorSystem<?> system;
   private final StoreNode store;
   private final EntitySettings settings;
-  private final RegionTransport doors;
-  private final ActorRef<ClusterShardingQuery> state;
+  private final RegionTransport transport;
+  private final Differences differences;
+  private final org.apache.pekko.actor.typed.ActorRef<ClusterShardingQuery> state;
+
+  /** A type has one {@link RegionActor} on a node, however it was started. */
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
 
-  private record Region(ActorRef<Object> actor, Asks asks) {}
+  /** The references that the application has got for types that may run here, and for others. */
+  private final Map<String, ActorRef> started = new ConcurrentHashMap<>();
 
-  public Regions(ActorSystem<?> system) {
+  private final Map<String, ActorRef> proxies = new ConcurrentHashMap<>();
+  private final Map<String, EntityTypeKey<?>> typeKeys = new HashMap<>();
+
+  private Regions(ActorSystem<?> system) {
     this.system = system;
     this.settings = EntitySettings.read(system.settings().config());
     this.store = StoreNode.get(system);
-    this.doors = new RegionTransport(system);
+    this.transport = new RegionTransport(system);
+    this.differences = new Differences(system, store.mayHoldShards());
     this.state =
         system.systemActorOf(
-            ShardStateActor.create(system, store),
+            RegionQueries.typed(type -> Optional.ofNullable(regions.get(type)).map(Region::actor)),
             "troupe-shard-state",
             ShardingDispatcher.SELECTOR);
   }
 
-  static String actorName(String type) {
-    return "troupe-region-" + URLEncoder.encode(type, StandardCharsets.UTF_8);
+  /** Returns the regions of {@code system}, and starts this node's shards if need be. */
+  public static Regions get(ActorSystem<?> system) {
+    return Id.INSTANCE.apply(system);
   }
 
-  /** Returns who answers queries about which entities are in memory. */
-  public ActorRef<ClusterShardingQuery> state() {
+  static String actorName(String type) {
+    return "troupe-region-" + URLEncoder.encode(type, UTF_8);
+  }
+
+  /** Returns the actor that answers typed queries about the entities in memory. */
+  public org.apache.pekko.actor.typed.ActorRef<ClusterShardingQuery> state() {
     return state;
   }
 
-  /** Starts a type of entity, or returns its region if it was started before. */
-  public <M, E> ActorRef<E> init(Entity<M, E> entity) {
-    return regions
-        .computeIfAbsent(entity.typeKey().name(), type -> start(entity, type))
-        .actor()
-        .unsafeUpcast();
+  public Differences differences() {
+    return differences;
   }
 
-  private <M, E> Region start(Entity<M, E> entity, String type) {
-    ActorRef<Object> region =
+  /**
+   * Starts a typed entity type, or returns its region if it was started before.
+   *
+   * @throws IllegalArgumentException if that was for another class of messages
+   */
+  public synchronized <M, E> org.apache.pekko.actor.typed.ActorRef<E> init(Entity<M, E> entity) {
+    String name = entity.typeKey().name();
+    EntityTypeKey<?> earlier = typeKeys.get(name);
+    if (earlier != null && !earlier.equals(entity.typeKey())) {
+      throw new IllegalArgumentException(
+          "%s cannot be started, as %s has that name already: give each type its own name"
+              .formatted(entity.typeKey(), earlier));
+    }
+    if (earlier == null && !started.containsKey(name)) {
+      EntityType type = EntityType.typed(entity, system);
+      boolean hasRole = check(type, entity.role());
+      entity.settings().ifPresent(own -> differences.checkNumberOfShards(own.numberOfShards()));
+      differences.checkStrategy(entity.allocationStrategy());
+      differences.checkDataCenter(
+          entity
+              .dataCenter()
+              .or(
+                  () ->
+                      entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
+      publish(name, startHosting(type, extractorOf(entity)), !hasRole);
+    }
+    typeKeys.put(name, entity.typeKey());
+    return Adapter.toTyped(shardRegion(name));
+  }
+
+  private <M, E> Extractor extractorOf(Entity<M, E> entity) {
+    String name = entity.typeKey().name();
+    if (entity.messageExtractor().isEmpty()) {
+      return Extractor.typed(name);
+    }
+    differences.reportExtractor();
+    Compatibility compatibility = ReplicaHost.get(system).compatibility();
+    return Extractor.typed(
+        name, entity.messageExtractor().get(), () -> compatibility.level() >= LEVEL_OF_ENVELOPES);
+  }
+
+  /** Starts a classic entity type, or returns its region if it was started before. */
+  public synchronized ActorRef start(EntityType type, Extractor extractor) {
+    String name = type.name();
+    if (started.containsKey(name)) {
+      return shardRegion(name);
+    } else if (!check(type, Optional.empty())) {
+      return startProxy(name, Optional.empty(), extractor);
+    }
+    differences.reportExtractor();
+    return startClassic(name, startHosting(type, extractor), extractor, false);
+  }
+
+  /** Starts a proxy of a type, or returns the one that was started before. */
+  public synchronized ActorRef startProxy(String type, Optional<String> role, Extractor extractor) {
+    ActorRef earlier = proxies.get(type);
+    if (earlier != null) {
+      return earlier;
+    }
+    ClusterShardingSettings configured = ClusterShardingSettings.create(system.classicSystem());
+    Names.require("entity type", type);
+    differences.checkRole(type, role);
+    differences.checkSettings(configured);
+    differences.reportExtractor();
+    if (!started.containsKey(type)) {
+      differences.reportProxy();
+    }
+    return startClassic(type, region(type, configured), extractor, true);
+  }
+
+  /** Returns whether this node has the type's role, and reports the settings without effect. */
+  private boolean check(EntityType type, Optional<String> role) {
+    Names.require("entity type", type.name());
+    boolean hasRole =
+        differences.checkRole(
+            type.name(), role.or(() -> OptionConverters.toJava(type.settings().role())));
+    differences.checkSettings(type.settings());
+    return hasRole;
+  }
+
+  private ActorRef startHosting(EntityType type, Extractor extractor) {
+    ActorRef region = region(type.name(), type.settings());
+    region.tell(new RegionActor.StartHosting(type, extractor), ActorRef.noSender());
+    return region;
+  }
+
+  private ActorRef startClassic(
+      String type, ActorRef region, Extractor extractor, boolean isProxy) {
+    ActorRef classic =
+        ((ExtendedActorSystem) system.classicSystem())
+            .systemActorOf(
+                ClassicRegionActor.create(region, extractor, isProxy, differences),
+                (isProxy ? "troupe-proxy-" : "troupe-classic-") + URLEncoder.encode(type, UTF_8));
+    publish(type, classic, isProxy);
+    return classic;
+  }
+
+  private void publish(String type, ActorRef region, boolean isProxy) {
+    (isProxy ? proxies : started).put(type, region);
+    PekkoRegions.add(system.classicSystem(), type, region, isProxy);
+  }
+
+  private ActorRef region(String type, ClusterShardingSettings sharding) {
+    return regions.computeIfAbsent(type, name -> spawn(name, sharding)).actor();
+  }
+
+  private Region spawn(String type, ClusterShardingSettings sharding) {
+    org.apache.pekko.actor.typed.ActorRef<Object> region =
         system.systemActorOf(
             RegionActor.create(
-                new RegionActor.Setup<>(
-                    entity, EntityType.typed(entity, system), store, doors, settings)),
+                new RegionActor.Setup(type, store, transport, settings.with(sharding))),
             actorName(type),
             ShardingDispatcher.SELECTOR);
-    doors.add(type, region);
+    transport.add(type, region);
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
@@ -85,30 +215,63 @@ public final class Regions {
               return done;
             });
     return new Region(
-        region, new Asks(type, settings.refusesHopelessAsks(), store.clock(), store.activity()));
+        Adapter.toClassic(region),
+        new Asks(type, settings.refusesHopelessAsks(), store.clock(), store.activity()));
+  }
+
+  /** Returns the names of the types that may run on this node, as a view. */
+  public Set<String> typeNames() {
+    return Collections.unmodifiableSet(started.keySet());
   }
 
   /**
-   * Returns a reference to an entity. It stands on Pekko's own, which wraps messages in Pekko's
-   * envelope and gives them to a region: here, to one of Troupe's.
+   * Returns the region of a type, or else its proxy.
+   *
+   * @throws IllegalStateException if neither was started on this node
+   */
+  public ActorRef shardRegion(String type) {
+    ActorRef region = started.get(type);
+    return region == null ? proxy(type) : region;
+  }
+
+  /**
+   * Returns the proxy of a type.
+   *
+   * @throws IllegalStateException if no proxy of the type was started on this node
+   */
+  public ActorRef proxy(String type) {
+    return Optional.ofNullable(proxies.get(type)).orElseThrow(() -> notStarted(type));
+  }
+
+  /**
+   * Returns a reference to an entity.
    *
    * @throws IllegalStateException if the type was not started on this node
    */
-  public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> type, String entityId) {
-    Region region =
-        Optional.ofNullable(regions.get(type.name()))
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "entities of type "
-                            + type.name()
-                            + " are not started on this node: call init first"));
+  public <M> EntityRef<M> entityRefFor(
+      EntityTypeKey<M> type, String entityId, Optional<String> dataCenter) {
+    Region region = regions.get(type.name());
+    if (region == null) {
+      throw notStarted(type.name());
+    }
+    differences.checkDataCenter(dataCenter);
     return new LimitedEntityRef<>(
-        new EntityRefImpl<>(
-            Adapter.toClassic(region.actor()),
-            entityId,
-            (EntityTypeKeyImpl<M>) type,
-            Option.empty()),
-        region.asks());
+        EntityRefs.of(shardRegion(type.name()), type, entityId, dataCenter), region.asks());
+  }
+
+  private static IllegalStateException notStarted(String type) {
+    return new IllegalStateException(
+        "entities of type "
+            + type
+            + " are not started on this node: call init first, or start or startProxy");
+  }
+
+  private static final class Id extends ExtensionId<Regions> {
+    private static final Id INSTANCE = new Id();
+
+    @Override
+    public Regions createExtension(ActorSystem<?> system) {
+      return new Regions(system);
+    }
   }
 }

@@ -145,6 +145,11 @@ public final class StoreNode implements Extension {
     return self.node();
   }
 
+  /** Returns whether this node holds shards or may get some, and so may lead them. */
+  public boolean mayHoldShards() {
+    return self.holds();
+  }
+
   /** Returns the shards, once it is known which node has which. */
   public CompletionStage<Shards> shards() {
     return shards;

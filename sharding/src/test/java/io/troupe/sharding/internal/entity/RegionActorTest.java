@@ -27,7 +27,7 @@ class RegionActorTest {
       TestProbe<String> got = kit.createTestProbe();
       Behavior<String> entity = Behaviors.monitor(String.class, got.ref(), Behaviors.ignore());
       ActorRef<Object> region =
-          new Regions(kit.system())
+          Regions.get(kit.system())
               .init(Entity.of(EntityTypeKey.create(String.class, "type"), context -> entity))
               .unsafeUpcast();
       region.tell(new ShardingEnvelope<>(null, "does not end the region"));

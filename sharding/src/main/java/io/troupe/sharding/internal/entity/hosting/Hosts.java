@@ -91,11 +91,6 @@ public final class Hosts {
     this.activeEntityLimit = settings.activeEntityLimit();
   }
 
-  /** Returns who leads a shard, as far as this node knows. */
-  public Leadership leadership(int shard) {
-    return host(shard).leadership();
-  }
-
   private ShardHost host(int shard) {
     return hosts.computeIfAbsent(
         shard,

@@ -6,15 +6,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message on its way to an entity.
  *
+ * @param content the message for the entity; until a host's region has opened it, the envelope
  * @param number is larger for messages that came to the sending region later
  * @param sinceNanos the clock of that region's node when it came; it may be held for a time from
  *     then
- * @param sender what a classic entity sees as {@code sender()}
+ * @param sender the {@code sender()} that a classic entity sees
+ * @param envelope the application's own, if that travels between nodes in place of the content
  */
 public record EntityMessage(
-    String entityId, Object content, long number, long sinceNanos, @Nullable ActorRef sender) {
-  /** Makes a message without a sender. */
+    String entityId,
+    Object content,
+    long number,
+    long sinceNanos,
+    @Nullable ActorRef sender,
+    @Nullable Object envelope) {
+  /** Makes a message without a sender and an envelope. */
   public EntityMessage(String entityId, Object content, long number, long sinceNanos) {
-    this(entityId, content, number, sinceNanos, null);
+    this(entityId, content, number, sinceNanos, null, null);
+  }
+
+  EntityMessage withContent(Object opened) {
+    return new EntityMessage(entityId, opened, number, sinceNanos, sender, envelope);
   }
 }

@@ -38,6 +38,11 @@ public sealed interface RegionMessage {
     public Returned returned() {
       return new Returned(origin, message);
     }
+
+    /** Returns the same with what was found in its envelope. */
+    public ToHost withContent(Object content) {
+      return new ToHost(origin, host, message.withContent(content));
+    }
   }
 
   /** A message that was not delivered, as its host has left. */

@@ -1,0 +1,119 @@
+package io.troupe.sharding;
+
+import io.troupe.sharding.internal.daemon.DaemonProcess;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
+
+/**
+ * Keeps a fixed number of workers, such as projections, running in the cluster. It is used as
+ * Pekko's {@link ShardedDaemonProcess}; only this line changes:
+ *
+ * <pre>{@code
+ * ShardedDaemonProcess daemons = ReplicatedDaemonProcess.get(system);
+ * }</pre>
+ *
+ * <p>Each worker is an entity of {@link ReplicatedSharding}. It starts as soon as a node leads its
+ * shard, and never handles messages on two nodes at once. A worker that stops by itself starts
+ * again within {@code keep-alive-interval}.
+ *
+ * <p>A stream that a worker has started runs outside the actor. Give such a worker a stop message,
+ * as {@code ProjectionBehavior} has one. It gets that message also when it is stopped by force
+ * because its node was paused or cut off; until then, the stream may overlap with its successor.
+ *
+ * <p>Call {@code init} once for each name, on every node that holds shards. Thread-safe.
+ */
+public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
+  private final ActorSystem<?> system;
+
+  private ReplicatedDaemonProcess(ActorSystem<?> system) {
+    this.system = system;
+  }
+
+  /** Returns the daemon processes of {@code system}. */
+  public static ReplicatedDaemonProcess get(ActorSystem<?> system) {
+    return new ReplicatedDaemonProcess(system);
+  }
+
+  @Override
+  public <T> void init(
+      Class<T> messageClass,
+      String name,
+      int numberOfInstances,
+      IntFunction<Behavior<T>> behaviorFactory) {
+    init(messageClass, name, numberOfInstances, behaviorFactory, defaults(), Optional.empty());
+  }
+
+  @Override
+  public <T> void init(
+      Class<T> messageClass,
+      String name,
+      int numberOfInstances,
+      IntFunction<Behavior<T>> behaviorFactory,
+      T stopMessage) {
+    init(
+        messageClass,
+        name,
+        numberOfInstances,
+        behaviorFactory,
+        defaults(),
+        Optional.of(stopMessage));
+  }
+
+  @Override
+  public <T> void init(
+      Class<T> messageClass,
+      String name,
+      int numberOfInstances,
+      IntFunction<Behavior<T>> behaviorFactory,
+      ShardedDaemonProcessSettings settings,
+      Optional<T> stopMessage) {
+    init(
+        messageClass,
+        name,
+        numberOfInstances,
+        behaviorFactory,
+        settings,
+        stopMessage,
+        Optional.empty());
+  }
+
+  /**
+   * Starts the workers with the numbers from 0 to {@code numberOfInstances - 1}.
+   *
+   * @throws io.troupe.actors.TroupeConfigurationException if this node holds shards and lacks the
+   *     role of {@code settings}
+   */
+  @Override
+  public <T> void init(
+      Class<T> messageClass,
+      String name,
+      int numberOfInstances,
+      IntFunction<Behavior<T>> behaviorFactory,
+      ShardedDaemonProcessSettings settings,
+      Optional<T> stopMessage,
+      Optional<ShardAllocationStrategy> shardAllocationStrategy) {
+    new DaemonProcess<>(
+            messageClass,
+            name,
+            numberOfInstances,
+            behaviorFactory,
+            settings,
+            stopMessage,
+            shardAllocationStrategy)
+        .start(system);
+  }
+
+  /** Returns the same for Scala: {@code ReplicatedDaemonProcess.get(system).asScala}. */
+  public org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess asScala() {
+    return new ScalaReplicatedDaemonProcess(this);
+  }
+
+  ShardedDaemonProcessSettings defaults() {
+    return ShardedDaemonProcessSettings.create(system);
+  }
+}

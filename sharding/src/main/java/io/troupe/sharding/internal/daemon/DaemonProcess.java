@@ -1,0 +1,76 @@
+package io.troupe.sharding.internal.daemon;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.node.StoreNode;
+import java.net.URLEncoder;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
+import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import scala.jdk.javaapi.DurationConverters;
+import scala.jdk.javaapi.OptionConverters;
+
+/** The workers of one daemon process: entities whose ids are their numbers, and never passivate. */
+public record DaemonProcess<T>(
+    Class<T> messageClass,
+    String name,
+    int workers,
+    IntFunction<Behavior<T>> behavior,
+    ShardedDaemonProcessSettings settings,
+    Optional<T> stopMessage,
+    Optional<ShardAllocationStrategy> strategy) {
+
+  /** Starts the entity type, and the actor that keeps the workers of this node running. */
+  public void start(ActorSystem<?> system) {
+    Entity<T, ShardingEnvelope<T>> entity = entity(system);
+    ActorRef region = Adapter.toClassic(Regions.get(system).init(entity));
+    system.systemActorOf(
+        KeepAliveActor.create(
+            new KeepAliveActor.Setup(
+                entity.typeKey().name(),
+                workers,
+                DurationConverters.toJava(settings.keepAliveInterval()),
+                region,
+                StoreNode.get(system))),
+        "troupe-daemon-" + URLEncoder.encode(name, UTF_8),
+        ShardingDispatcher.SELECTOR);
+  }
+
+  private Entity<T, ShardingEnvelope<T>> entity(ActorSystem<?> system) {
+    Entity<T, ShardingEnvelope<T>> entity =
+        Entity.of(
+                EntityTypeKey.create(messageClass, "sharded-daemon-process-" + name),
+                context -> worker(Integer.parseInt(context.getEntityId())))
+            .withSettings(sharding(system).withRememberEntities(false).withNoPassivationStrategy());
+    entity = stopMessage.map(entity::withStopMessage).orElse(entity);
+    entity = strategy.map(entity::withAllocationStrategy).orElse(entity);
+    return OptionConverters.toJava(settings.role()).map(entity::withRole).orElse(entity);
+  }
+
+  private Behavior<T> worker(int number) {
+    Behavior<T> worker = behavior.apply(number);
+    return stopMessage.map(stop -> StopMessageInterceptor.around(worker, stop)).orElse(worker);
+  }
+
+  private ClusterShardingSettings sharding(ActorSystem<?> system) {
+    return OptionConverters.toJava(settings.shardingSettings())
+        .orElseGet(
+            () ->
+                ClusterShardingSettings.fromConfig(
+                    system
+                        .settings()
+                        .config()
+                        .getConfig("pekko.cluster.sharded-daemon-process.sharding")));
+  }
+}

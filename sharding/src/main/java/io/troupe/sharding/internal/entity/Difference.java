@@ -1,0 +1,53 @@
+package io.troupe.sharding.internal.entity;
+
+/**
+ * The things that Cluster Sharding does and Troupe does not. docs/entities.md lists their keys, and
+ * the conformance suite shows each.
+ */
+public enum Difference {
+  SHARDS(
+      "has no effect: entities are divided among the shards of troupe.sharding.shards, by a hash of"
+          + " their type and id"),
+  ALLOCATION(
+      "has no effect: entities run on the node that leads their shard, and Troupe spreads the"
+          + " leaders evenly"),
+  COORDINATOR(
+      "has no effect: Troupe runs no shard coordinator and none of Pekko's shard actors; the"
+          + " replicas of each shard elect its leader"),
+  REMEMBERED_ENTITIES("has no effect: remembered entities are stored in their shard"),
+  LEASE(
+      "has no effect: the lease of a shard's leader, troupe.sharding.raft.leases, keeps an entity"
+          + " from running twice"),
+  DISPATCHER("has no effect: regions and message extractors run on troupe.sharding.dispatcher"),
+  PATH(
+      "does not name Troupe's regions: they are below /system, with names that begin with troupe-"),
+  HAND_OFF(
+      "is not waited for when a node shuts down or is drained: its entities then have 4 seconds to"
+          + " stop"),
+  LIMIT_WITHOUT_POLICY(
+      "has an active-entity-limit and no replacement policy: Cluster Sharding would ignore the"
+          + " limit, and Troupe passivates the least recently used entities"),
+  DATA_CENTER(
+      "has no effect: an entity runs once for all data centers, on the node that leads its shard"),
+  ROLE(
+      "cannot be honoured on this node, which lacks the role and holds shards: entities run on"
+          + " every such node. Add the role to pekko.cluster.roles, or let the node hold no shards:"
+          + " it then has no troupe.node-id and is none of troupe.sharding.founding-nodes"),
+  PROXY(
+      "is not enough on this node, which holds shards: unless it also starts the type, messages to"
+          + " the entities of the shards that it leads are held and then dropped"),
+  GRACEFUL_SHUTDOWN(
+      "stops this node's entities and the region, but moves no shard: until the node ends, messages"
+          + " from other nodes start entities here again"),
+  UNTRUSTED_MODE(
+      "drops the messages to entities that come from other nodes: add \""
+          + RegionTransport.PATH
+          + "\" to pekko.remote.artery.trusted-selection-paths");
+
+  /** Follows the key in the log, and says what happens instead. */
+  final String text;
+
+  Difference(String text) {
+    this.text = text;
+  }
+}

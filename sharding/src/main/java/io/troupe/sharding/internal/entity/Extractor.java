@@ -1,0 +1,141 @@
+package io.troupe.sharding.internal.entity;
+
+import io.troupe.sharding.internal.journal.Names;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.ActorContext;
+import org.apache.pekko.actor.Dropped;
+import org.apache.pekko.cluster.sharding.ShardRegion;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the entity that a message to a region is for, with the application's message extractor.
+ *
+ * <p>As in Cluster Sharding, the application's envelope travels to the entity's node and is opened
+ * there: its content may have no serializer of its own.
+ */
+public final class Extractor {
+  private static final Logger LOG = LoggerFactory.getLogger(Extractor.class);
+
+  /**
+   * A message whose entity is known.
+   *
+   * @param isEnvelope whether it must still be opened
+   */
+  record Addressed(String entityId, Object message, boolean isEnvelope) {}
+
+  private final String type;
+  private final boolean isTyped;
+  private final Function<Object, @Nullable String> entityId;
+  private final UnaryOperator<Object> content;
+  private final BooleanSupplier sendsEnvelopes;
+
+  private Extractor(
+      String type,
+      boolean isTyped,
+      Function<Object, @Nullable String> entityId,
+      UnaryOperator<Object> content,
+      BooleanSupplier sendsEnvelopes) {
+    this.type = type;
+    this.isTyped = isTyped;
+    this.entityId = entityId;
+    this.content = content;
+    this.sendsEnvelopes = sendsEnvelopes;
+  }
+
+  /** Returns one that knows only Pekko's envelope. */
+  static Extractor typed(String type) {
+    return new Extractor(type, true, message -> null, message -> message, () -> false);
+  }
+
+  /**
+   * Returns one that also knows the application's envelopes.
+   *
+   * @param sendsEnvelopes whether all nodes can open them
+   */
+  @SuppressWarnings("unchecked") // a message of another class fails in the extractor
+  static <E> Extractor typed(
+      String type, ShardingMessageExtractor<E, ?> extractor, BooleanSupplier sendsEnvelopes) {
+    return new Extractor(
+        type,
+        true,
+        message -> extractor.entityId((E) message),
+        message -> extractor.unwrapMessage((E) message),
+        sendsEnvelopes);
+  }
+
+  /**
+   * Returns one for classic sharding.
+   *
+   * @param entityId returns null for a message that it does not know
+   */
+  public static Extractor classic(
+      String type, Function<Object, @Nullable String> entityId, UnaryOperator<Object> content) {
+    return new Extractor(type, false, entityId, content, () -> true);
+  }
+
+  /** Returns the message with its entity; or empty, after dropping it with a line in the log. */
+  Optional<Addressed> address(Object message, ActorContext region) {
+    try {
+      String id = idOf(message);
+      if (id == null || id.isEmpty()) {
+        return drop(message, "its id is empty, or the message extractor does not know it", region);
+      }
+      Names.require("entity", type + "|" + id);
+      boolean staysClosed = isOwnEnvelope(message) && sendsEnvelopes.getAsBoolean();
+      return Optional.of(
+          new Addressed(id, staysClosed ? message : contentOf(message), staysClosed));
+    } catch (Exception thrown) {
+      return drop(message, thrown.toString(), region);
+    }
+  }
+
+  /** Returns what the entity gets of an envelope; or empty, after dropping it likewise. */
+  Optional<Object> open(Object envelope, ActorContext region) {
+    try {
+      return Optional.of(contentOf(envelope));
+    } catch (Exception thrown) {
+      return drop(envelope, thrown.toString(), region);
+    }
+  }
+
+  private boolean isOwnEnvelope(Object message) {
+    return !(message instanceof ShardRegion.StartEntity)
+        && !(isTyped && message instanceof ShardingEnvelope);
+  }
+
+  private @Nullable String idOf(Object message) {
+    if (message instanceof ShardRegion.StartEntity start) {
+      return start.entityId();
+    }
+    return isOwnEnvelope(message)
+        ? entityId.apply(message)
+        : ((ShardingEnvelope<?>) message).entityId();
+  }
+
+  private Object contentOf(Object message) {
+    if (message instanceof ShardRegion.StartEntity) {
+      return message;
+    }
+    return Objects.requireNonNull(
+        isOwnEnvelope(message) ? content.apply(message) : ((ShardingEnvelope<?>) message).message(),
+        "the message is null");
+  }
+
+  private <T> Optional<T> drop(Object message, String why, ActorContext region) {
+    LOG.error(
+        "a message of {} to an entity of type {} is dropped: {}", message.getClass(), type, why);
+    region
+        .system()
+        .eventStream()
+        .publish(new Dropped(message, why, region.sender(), region.self()));
+    return Optional.empty();
+  }
+}

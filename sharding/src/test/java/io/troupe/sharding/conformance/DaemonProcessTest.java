@@ -1,0 +1,135 @@
+package io.troupe.sharding.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.ReplicatedDaemonProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess;
+import scala.reflect.ClassTag;
+
+/** The workers of {@code ShardedDaemonProcess}. */
+class DaemonProcessTest extends Cases {
+  private record Event(int worker, String what, ActorRef<String> actor, ActorSystem<?> node) {}
+
+  private static Behavior<String> worker(int number, TestProbe<Event> events) {
+    return Behaviors.setup(
+        context -> {
+          java.util.function.Consumer<String> report =
+              what ->
+                  events
+                      .getRef()
+                      .tell(new Event(number, what, context.getSelf(), context.getSystem()));
+          report.accept("started");
+          return Behaviors.receive(String.class)
+              .onAnyMessage(
+                  message -> {
+                    report.accept(message);
+                    return Behaviors.stopped();
+                  })
+              .onSignal(
+                  PostStop.class,
+                  stop -> {
+                    report.accept("stopped");
+                    return Behaviors.same();
+                  })
+              .build();
+        });
+  }
+
+  private static TestProbe<Event> start(Run run, int workers, String sharding) {
+    TestProbe<Event> events = run.probe();
+    for (ActorSystem<?> system : run.systems()) {
+      run.daemons(system)
+          .init(
+              String.class,
+              run.typeName(),
+              workers,
+              number -> worker(number, events),
+              ShardedDaemonProcessSettings.create(system)
+                  .withKeepAliveInterval(Duration.ofMillis(200))
+                  .withShardingSettings(run.settings(sharding)),
+              Optional.of("stop"));
+    }
+    return events;
+  }
+
+  @Case
+  Object each_worker_runs_once_and_is_never_passivated(Run run) {
+    TestProbe<Event> events =
+        start(run, 5, "passivation.default-idle-strategy.idle-entity.timeout = 100ms");
+    List<Event> started = events.receiveSeveralMessages(5);
+    events.expectNoMessage(Duration.ofSeconds(1));
+    return started.stream()
+        .map(event -> event.worker() + " " + event.what() + " " + event.actor().path().name())
+        .sorted()
+        .toList();
+  }
+
+  @Case
+  Object a_worker_that_stops_is_started_again(Run run) {
+    TestProbe<Event> events = start(run, 1, "");
+    ActorRef<String> first = events.receiveMessage().actor();
+    run.pause();
+    first.tell("give up");
+    return events.receiveSeveralMessages(3).stream().map(Event::what).toList();
+  }
+
+  @Case
+  Object scala_starts_workers_as_well(Run run) {
+    TestProbe<Event> events = run.probe();
+    for (ActorSystem<?> system : run.systems()) {
+      ShardedDaemonProcess daemons =
+          run.isTroupe()
+              ? ReplicatedDaemonProcess.get(system).asScala()
+              : (ShardedDaemonProcess) ShardedDaemonProcess.apply(system);
+      daemons.<String>init(
+          run.typeName(),
+          2,
+          number -> worker((Integer) number, events),
+          ClassTag.apply(String.class));
+    }
+    return events.receiveSeveralMessages(2).stream().map(Event::worker).sorted().toList();
+  }
+
+  @Case(soak = true)
+  Object the_workers_of_a_node_that_leaves_stop_before_they_start_on_another(Run run) {
+    return run.onOwnNodes(
+        3,
+        node -> "",
+        own -> {
+          TestProbe<Event> events = start(own, 12, "");
+          List<Event> first = events.receiveSeveralMessages(12);
+          ActorSystem<?> leaving =
+              first.stream()
+                  .map(Event::node)
+                  .filter(node -> !node.address().equals(own.system().address()))
+                  .findAny()
+                  .orElseThrow();
+          List<Integer> moving =
+              first.stream().filter(one -> one.node().equals(leaving)).map(Event::worker).toList();
+          own.stop(
+              IntStream.range(0, 3)
+                  .filter(node -> own.systems().get(node).address().equals(leaving.address()))
+                  .findAny()
+                  .orElseThrow());
+          List<Event> then = events.receiveSeveralMessages(3 * moving.size());
+          assertThat(moving).isNotEmpty();
+          return moving.stream()
+              .map(
+                  worker ->
+                      then.stream().filter(one -> one.worker() == worker).map(Event::what).toList())
+              .distinct()
+              .toList();
+        });
+  }
+}
