@@ -61,8 +61,12 @@ final class Leader implements RaftRole {
    */
   private final long othersUntilNanos;
 
+  /** That time, until it has passed: the leader commits then, and not at its next heartbeat. */
+  private long mayCommitNanos;
+
   private Leader(RaftContext context, long othersUntilNanos, long nowNanos) {
     this.othersUntilNanos = othersUntilNanos;
+    this.mayCommitNanos = othersUntilNanos > nowNanos ? othersUntilNanos : Long.MAX_VALUE;
     this.context = context;
     this.ballots = new VotingRules(context);
     this.replication = new Replication(context, nowNanos);
@@ -112,7 +116,7 @@ final class Leader implements RaftRole {
 
   @Override
   public long wakeAtNanos() {
-    return heartbeatDueNanos;
+    return Math.min(heartbeatDueNanos, mayCommitNanos);
   }
 
   @Override
@@ -393,7 +397,11 @@ final class Leader implements RaftRole {
    * leader's own term (§5.4.2, Figure 8).
    */
   private void advanceCommit(long nowNanos) {
-    if (nowNanos < othersUntilNanos || context.lacksState) {
+    if (nowNanos < othersUntilNanos) {
+      return;
+    }
+    mayCommitNanos = Long.MAX_VALUE;
+    if (context.lacksState) {
       return;
     }
     long before = context.commitIndex();

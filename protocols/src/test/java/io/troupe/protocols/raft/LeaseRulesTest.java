@@ -129,6 +129,24 @@ class LeaseRulesTest {
   }
 
   @Test
+  void a_new_leader_commits_as_soon_as_the_old_lease_ends_and_not_at_its_next_heartbeat() {
+    ReplicaFixture leader = ReplicaFixture.withLeases(here, log(1));
+    leader.pass(SUPPORT_MS);
+    leader.tick();
+    leader.winPreVote();
+    long oldLeaseEnds = leader.nowNanos() + 7 * MS;
+    leader.receive(B, new VoteReply(leader.term(), true, 7 * MS));
+    leader.sync();
+    leader.accept(B, leader.last().index());
+
+    leader.tick();
+
+    assertThat(leader.nowNanos()).isEqualTo(oldLeaseEnds);
+    assertThat(leader.all(Output.Apply.class)).isNotEmpty();
+    assertThat(leader.replica.wakeAtNanos()).isGreaterThan(oldLeaseEnds);
+  }
+
+  @Test
   void a_new_leader_commits_nothing_while_another_may_be_certain_to_lead() {
     ReplicaFixture leader = ReplicaFixture.withLeases(here, log(1));
     leader.pass(SUPPORT_MS);
