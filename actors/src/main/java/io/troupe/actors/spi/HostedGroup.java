@@ -21,6 +21,13 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   CompletionStage<LeaderConfirmation> confirmLeader(long term);
 
   /**
+   * Returns until when this node is the only leader, if it leads in {@code term}. While a majority
+   * supports it, no other node is asked and a group at rest stays so. Otherwise, and for the code
+   * that relies on the answer, as {@link #confirmLeader}.
+   */
+  CompletionStage<LeaderConfirmation> claimLease(long term);
+
+  /**
    * Lets {@code user} finish before this node hands leadership over. Afterwards watchers hear who
    * leads, which is still this node if the other one did not take over.
    */

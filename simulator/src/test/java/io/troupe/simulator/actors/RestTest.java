@@ -2,7 +2,10 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.GroupStatus;
+import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
@@ -30,6 +33,35 @@ class RestTest {
               world.pass(Duration.ofSeconds(50));
 
               assertThat(trace).isEmpty();
+            })
+        .run();
+  }
+
+  @Test
+  void its_lease_goes_on_and_is_claimed_without_a_message_to_another_node() {
+    new GroupWorld(
+            "raft.leases = on",
+            trace,
+            world -> {
+              HostedGroup<?, ?, ?> leader =
+                  (HostedGroup<?, ?, ?>) world.groupAt(world.leader().orElseThrow());
+              CompletableFuture<GroupStatus> status = leader.status().toCompletableFuture();
+              world.pass(SECOND);
+              trace.setLength(0);
+              long untilNanos = Long.MIN_VALUE;
+              for (int i = 0; i < 10; i++) {
+                world.pass(SECOND);
+                CompletableFuture<LeaderConfirmation> lease =
+                    leader.claimLease(status.join().term()).toCompletableFuture();
+                world.runAll();
+
+                assertThat(lease).isDone();
+                assertThat(lease.join().aloneUntilNanos()).isGreaterThan(untilNanos);
+                untilNanos = lease.join().aloneUntilNanos();
+              }
+              assertThat(trace.toString().lines())
+                  .hasSize(20)
+                  .allMatch(step -> step.contains("\"Read[") || step.contains("\"ReadReady["));
             })
         .run();
   }

@@ -124,12 +124,12 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
     return confirmLeader(term, /* byQuorum= */ true);
   }
 
-  /**
-   * Confirms that this node leads in {@code term}.
-   *
-   * @param byQuorum whether a quorum must be asked also by a leader with a lease
-   */
-  public CompletionStage<LeaderConfirmation> confirmLeader(long term, boolean byQuorum) {
+  @Override
+  public CompletionStage<LeaderConfirmation> claimLease(long term) {
+    return confirmLeader(term, /* byQuorum= */ false);
+  }
+
+  private CompletionStage<LeaderConfirmation> confirmLeader(long term, boolean byQuorum) {
     CompletableFuture<LeaderConfirmation> result = new CompletableFuture<>();
     callers.tell(new ClientCommand.ConfirmLeader(term, byQuorum, result));
     return result;

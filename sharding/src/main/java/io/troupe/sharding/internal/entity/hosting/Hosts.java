@@ -225,7 +225,7 @@ public final class Hosts {
             "entities of type " + type.name() + " in shard " + shard.number(),
             settings.leases(),
             store.clock(),
-            () -> shard.group().confirmLeader(term),
+            () -> shard.group().claimLease(term),
             task -> scheduler.scheduleOnce(HostTasks.RETRY, task, dispatcher)));
   }
 
