@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Route {
   /** A node that is reachable counts as silent after so many retries. */
-  static final int MOST_RETRIES = 100;
+  static final int MAX_RETRIES = 100;
 
   /** After messages to more entities than this, all that a silent node returns is dropped. */
-  static final int MOST_ENTITIES = 4096;
+  static final int MAX_ENTITIES = 4096;
 
   /** So many held messages go out before the route waits for an answer: Artery's queue is short. */
-  static final int MOST_AT_ONCE = 256;
+  static final int MAX_AT_ONCE = 256;
 
   private static final String NO_LEADER = "their shard had no leader that could be reached";
 
@@ -90,7 +90,7 @@ public final class Route {
   /** Sends a message, or holds it. */
   public void send(EntityMessage message) {
     forgetSilentLeader();
-    if (host != null && takesMessages(host) && held.isEmpty()) {
+    if (host != null && takesMessages(host) && held.isEmpty() && isReachable(host.node())) {
       post(host, message);
     } else {
       held.add(message);
@@ -224,10 +224,16 @@ public final class Route {
     }
   }
 
-  /** Also sends as many as have come since the last part, so that the route catches up. */
+  /**
+   * Also sends as many as have come since the last part, so that the route catches up. Sends none to
+   * a node that seems to have died: they would be lost, and a new leader is about to be known.
+   */
   private void sendHeld(Host to) {
+    if (!isReachable(to.node())) {
+      return;
+    }
     int added = heldAfterPart == 0 ? 0 : Math.max(0, held.size() - heldAfterPart);
-    held.drainTo(MOST_AT_ONCE + added, message -> post(to, message));
+    held.drainTo(MAX_AT_ONCE + added, message -> post(to, message));
     heldAfterPart = held.size();
     if (holdsMessages()) {
       ask(to.node());
@@ -243,8 +249,12 @@ public final class Route {
   }
 
   private boolean isSilent(NodeId node) {
-    return !node.equals(setup.self())
-        && ((question != null && retries >= MOST_RETRIES) || !setup.isReachable().test(node));
+    return !isReachable(node)
+        || (!node.equals(setup.self()) && question != null && retries >= MAX_RETRIES);
+  }
+
+  private boolean isReachable(NodeId node) {
+    return node.equals(setup.self()) || setup.isReachable().test(node);
   }
 
   private void use(@Nullable Host next) {
@@ -268,7 +278,7 @@ public final class Route {
   private void post(Host to, EntityMessage message) {
     if (silent != null) {
       silent.newest().merge(message.entityId(), message.number(), Math::max);
-      if (silent.newest().size() > MOST_ENTITIES
+      if (silent.newest().size() > MAX_ENTITIES
           || setup.backlog().hasExpired(silent.sinceNanos())) {
         silent = null;
       }

@@ -26,7 +26,7 @@ class RouteTest {
   private static final NodeId OLD = new NodeId("old");
   private static final NodeId NEXT = new NodeId("next");
   private static final Duration LONGEST = Duration.ofSeconds(30);
-  private static final int MOST_HELD = Route.MOST_AT_ONCE + 5;
+  private static final int MAX_HELD = Route.MAX_AT_ONCE + 5;
 
   private final Map<NodeId, Origin> questions = new HashMap<>();
   private final Map<NodeId, List<ToHost>> got =
@@ -35,7 +35,7 @@ class RouteTest {
   private final AtomicLong clock = new AtomicLong();
   private final Backlog backlog =
       new Backlog(
-          new DroppedMessages("type", (message, reason) -> {}), MOST_HELD, LONGEST, clock::get);
+          new DroppedMessages("type", (message, reason) -> {}), MAX_HELD, LONGEST, clock::get);
   private final Route route =
       new Route(
           new Route.Setup(
@@ -68,6 +68,28 @@ class RouteTest {
 
     assertThat(gotBy(NEXT)).containsExactly("a-1", "a-2", "a-3");
     assertThat(backlog.isEmpty()).isTrue();
+  }
+
+  @Test
+  void a_message_waits_for_the_next_leader_once_the_old_one_cannot_be_reached() {
+    reachable.remove(OLD);
+    send("a-3");
+    route.retry();
+    route.leaderIs(Optional.of(NEXT));
+    answer(NEXT, 2);
+
+    assertThat(gotBy(OLD)).doesNotContain("a-3");
+    assertThat(gotBy(NEXT)).containsExactly("a-3");
+  }
+
+  @Test
+  void it_goes_to_the_same_host_if_that_can_be_reached_again() {
+    reachable.remove(OLD);
+    send("a-3");
+    reachable.add(OLD);
+    send("a-4");
+
+    assertThat(gotBy(OLD)).endsWith("a-3", "a-4");
   }
 
   @Test
@@ -117,7 +139,7 @@ class RouteTest {
   @Test
   void the_entities_that_are_remembered_for_a_silent_node_are_bounded() {
     failOver();
-    IntStream.range(0, Route.MOST_ENTITIES).forEach(entity -> send(entity + "-1"));
+    IntStream.range(0, Route.MAX_ENTITIES).forEach(entity -> send(entity + "-1"));
 
     giveBack("a-1", "b-1");
 
@@ -138,7 +160,7 @@ class RouteTest {
   void a_reachable_node_that_never_answers_is_given_up() {
     route.leaderIs(Optional.of(NEXT));
     send("a-3");
-    IntStream.range(1, Route.MOST_RETRIES).forEach(i -> route.retry());
+    IntStream.range(1, Route.MAX_RETRIES).forEach(i -> route.retry());
     assertThat(questions).doesNotContainKey(NEXT);
 
     route.retry();
@@ -150,15 +172,15 @@ class RouteTest {
   @Test
   void held_messages_are_bounded_and_go_out_in_parts() {
     route.leaderIs(Optional.of(NEXT));
-    IntStream.rangeClosed(0, MOST_HELD).forEach(i -> send("c-" + i));
+    IntStream.rangeClosed(0, MAX_HELD).forEach(i -> send("c-" + i));
 
     answer(OLD, NO_HOST);
     answer(NEXT, 2);
     send("c-last");
-    assertThat(gotBy(NEXT)).hasSize(Route.MOST_AT_ONCE);
+    assertThat(gotBy(NEXT)).hasSize(Route.MAX_AT_ONCE);
 
     answer(NEXT, 2);
-    assertThat(gotBy(NEXT)).hasSize(MOST_HELD + 1).startsWith("c-0").endsWith("c-last");
+    assertThat(gotBy(NEXT)).hasSize(MAX_HELD + 1).startsWith("c-0").endsWith("c-last");
   }
 
   @Test
@@ -216,9 +238,9 @@ class RouteTest {
   @Test
   void the_route_catches_up_while_more_messages_come() {
     giveBack("a-2");
-    IntStream.range(0, Route.MOST_AT_ONCE).forEach(i -> send("c-" + i));
+    IntStream.range(0, Route.MAX_AT_ONCE).forEach(i -> send("c-" + i));
     answer(OLD, 2);
-    IntStream.range(0, Route.MOST_AT_ONCE).forEach(i -> send("d-" + i));
+    IntStream.range(0, Route.MAX_AT_ONCE).forEach(i -> send("d-" + i));
 
     answer(OLD, 2);
 
