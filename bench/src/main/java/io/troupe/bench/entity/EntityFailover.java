@@ -18,26 +18,36 @@ import java.util.stream.IntStream;
 
 /**
  * Kills the node of some entities again and again, while others are written to, and measures until
- * each of them answers again.
+ * each of them answers again. Each is asked at once with an ordinary timeout: by an HTTP handler on a
+ * node that survives, and by a thread of a node without shards. An ask that is lost costs its whole
+ * timeout.
  */
 final class EntityFailover implements AutoCloseable {
   private static final int ENTITIES = 100;
   private static final int WATCHED = 10;
   private static final int WRITERS = 4;
 
-  /**
-   * The result of one kill.
-   *
-   * @param millis from the kill until each watched entity answered, sorted
-   */
-  record Kill(List<Long> millis) {
-    long median() {
-      return millis.get(millis.size() / 2);
-    }
+  private static final Duration ORDINARY_TIMEOUT = Duration.ofSeconds(5);
 
+  /**
+   * The times from one kill until each watched entity answered, in milliseconds and sorted.
+   *
+   * @param byHttp to a handler on a node with shards
+   * @param byClient to the node without shards
+   */
+  record Kill(List<Long> byHttp, List<Long> byClient) {
     long longest() {
-      return millis.get(millis.size() - 1);
+      return Math.max(byHttp.get(byHttp.size() - 1), byClient.get(byClient.size() - 1));
     }
+  }
+
+  /** Returns the median of sorted times, or the higher of two. */
+  static long median(List<Long> sorted) {
+    return sorted.get(sorted.size() / 2);
+  }
+
+  private interface Question {
+    void await(int number) throws InterruptedException;
   }
 
   private final TallyCluster cluster;
@@ -96,33 +106,52 @@ final class EntityFailover implements AutoCloseable {
             .orElseThrow()
             .getKey();
     List<String> watched = places.getOrDefault(port, List.of()).stream().limit(WATCHED).toList();
+    // What is sent to a frozen node is lost for as long as that stays frozen, so callers repeat it.
+    Duration timeout = isFreezing ? TallyCluster.ASK : ORDINARY_TIMEOUT;
+    long deadline = System.nanoTime() + TallyCluster.UP.toNanos();
+    List<Integer> survivors = cluster.nodesBut(port);
+    Question byHttp =
+        i -> cluster.awaitByHttp(survivors.get(i % 2), watched.get(i), timeout, deadline);
+    Question byClient = i -> cluster.await(watched.get(i), timeout, deadline);
+    sorted(askAll(watched.size(), byHttp, System.nanoTime())); // the handlers are in use before
     JvmProcess victim = cluster.node(port);
+    long killed = System.nanoTime();
     if (isFreezing) {
       victim.pause();
     } else {
       victim.kill();
     }
-    long killed = System.nanoTime();
-    List<Future<Long>> answers = new ArrayList<>();
-    for (String entity : watched) {
-      answers.add(
-          threads.submit(
-              () -> {
-                cluster.await(entity, killed + TallyCluster.UP.toNanos());
-                return Duration.ofNanos(System.nanoTime() - killed).toMillis();
-              }));
-    }
-    List<Long> millis = new ArrayList<>();
-    for (Future<Long> answer : answers) {
-      millis.add(answer.get());
-    }
+    List<Future<Long>> handlers = askAll(watched.size(), byHttp, killed);
+    List<Future<Long>> clients = askAll(watched.size(), byClient, killed);
+    Kill kill = new Kill(sorted(handlers), sorted(clients));
     if (isFreezing) {
       victim.resume();
     } else {
       victim.start();
     }
+    return kill;
+  }
+
+  /** Asks all at once; each result is the time of the answer in milliseconds. */
+  private List<Future<Long>> askAll(int count, Question question, long sinceNanos) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            number ->
+                threads.submit(
+                    () -> {
+                      question.await(number);
+                      return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis();
+                    }))
+        .toList();
+  }
+
+  private static List<Long> sorted(List<Future<Long>> answers) throws Exception {
+    List<Long> millis = new ArrayList<>();
+    for (Future<Long> answer : answers) {
+      millis.add(answer.get());
+    }
     millis.sort(null);
-    return new Kill(millis);
+    return millis;
   }
 
   /** Waits until the node that was killed runs entities again, or for a while. */

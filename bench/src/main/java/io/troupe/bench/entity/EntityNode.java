@@ -18,7 +18,11 @@ final class EntityNode {
     ShardingContestant contestant = ShardingContestant.valueOf(args[0]);
     int port = Integer.parseInt(args[2]);
     List<Integer> ports = Arrays.stream(args).skip(3).map(Integer::valueOf).toList();
-    start(contestant, port, ports, Path.of(args[1]));
+    ActorSystem<Void> system = start(contestant, port, ports, Path.of(args[1]));
+    Integer httpPort = Integer.getInteger(TallyHttp.PORT);
+    if (httpPort != null) {
+      TallyHttp.serve(httpPort, contestant.sharding(system));
+    }
   }
 
   /** Starts a node in this JVM; the client has port 0. */

@@ -1,5 +1,7 @@
 package io.troupe.bench.entity;
 
+import static io.troupe.bench.entity.EntityFailover.median;
+
 import io.troupe.bench.ClusterSpec;
 import io.troupe.bench.entity.EntityFailover.Kill;
 import java.nio.file.Files;
@@ -10,6 +12,8 @@ import java.util.List;
 
 /** Kills nodes of both contestants, and prints a table as it goes. */
 public final class EntityReport {
+  private static final String ROW = "| %s | %s | %,d | %,d | %,d |%n";
+
   private final Path scratch;
   private final boolean isFreezing;
 
@@ -24,8 +28,9 @@ public final class EntityReport {
 
   /** Returns whether Troupe lost nothing. */
   public boolean run(int kills, int rivalKills) throws Exception {
-    System.out.println("| entities of | kill | until they answered: median, ms | longest, ms |");
-    System.out.println("|---|--:|--:|--:|");
+    System.out.println(
+        "| entities of | kill | HTTP handlers: median, ms | client: median, ms | longest, ms |");
+    System.out.println("|---|--:|--:|--:|--:|");
     boolean isComplete = measure(ShardingContestant.TROUPE, kills);
     if (rivalKills > 0) {
       measure(ShardingContestant.PEKKO, rivalKills);
@@ -39,16 +44,21 @@ public final class EntityReport {
         new EntityFailover(contestant, ClusterSpec.NODE_OPTIONS, directory)) {
       failover.begin();
       failover.recover(Duration.ofMinutes(1));
-      List<Long> medians = new ArrayList<>();
+      List<Long> byHttp = new ArrayList<>();
+      List<Long> byClient = new ArrayList<>();
+      long longest = 0;
       for (int number = 1; number <= kills; number++) {
         Kill kill = failover.kill(isFreezing);
-        medians.add(kill.median());
+        byHttp.add(median(kill.byHttp()));
+        byClient.add(median(kill.byClient()));
+        longest = Math.max(longest, kill.longest());
         System.out.printf(
-            "| %s | %d | %,d | %,d |%n", contestant, number, kill.median(), kill.longest());
+            ROW, contestant, number, median(kill.byHttp()), median(kill.byClient()), kill.longest());
         failover.recover(Duration.ofMinutes(1));
       }
-      medians.sort(null);
-      System.out.printf("| %s | median | %,d | |%n", contestant, medians.get(medians.size() / 2));
+      byHttp.sort(null);
+      byClient.sort(null);
+      System.out.printf(ROW, contestant, "all", median(byHttp), median(byClient), longest);
       if (contestant == ShardingContestant.TROUPE) {
         failover.killAll();
         long missing = failover.missing();
