@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 
 /**
  * Kills the node of some entities again and again, while others are written to, and measures until
- * each of them answers again. Each is asked at once with an ordinary timeout: by an HTTP handler on a
- * node that survives, and by a thread of a node without shards. An ask that is lost costs its whole
- * timeout.
+ * each of them answers again. Each is asked at once with an ordinary timeout: by an HTTP handler on
+ * a node that survives, and by a thread of a node without shards. An ask that is lost costs its
+ * whole timeout.
  */
 final class EntityFailover implements AutoCloseable {
   private static final int ENTITIES = 100;

@@ -53,7 +53,12 @@ public final class EntityReport {
         byClient.add(median(kill.byClient()));
         longest = Math.max(longest, kill.longest());
         System.out.printf(
-            ROW, contestant, number, median(kill.byHttp()), median(kill.byClient()), kill.longest());
+            ROW,
+            contestant,
+            number,
+            median(kill.byHttp()),
+            median(kill.byClient()),
+            kill.longest());
         failover.recover(Duration.ofMinutes(1));
       }
       byHttp.sort(null);

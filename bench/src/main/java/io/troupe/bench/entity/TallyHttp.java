@@ -70,7 +70,9 @@ final class TallyHttp {
   boolean isAnswered(int port, String entity, Duration timeout) throws InterruptedException {
     URI uri = URI.create("http://127.0.0.1:%d/%s?%d".formatted(port, entity, timeout.toMillis()));
     try {
-      return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding()).statusCode()
+      return client
+              .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
+              .statusCode()
           == ANSWERED;
     } catch (IOException notListeningYet) {
       Thread.sleep(timeout.dividedBy(10).toMillis());

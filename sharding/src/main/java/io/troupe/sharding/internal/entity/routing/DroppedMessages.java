@@ -9,6 +9,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,8 @@ public final class DroppedMessages {
         type,
         (message, reason) -> {
           ActorRef sender = Objects.requireNonNullElse(message.sender(), deadLetters);
-          deadLetters.tell(new Dropped(message.content(), reason, sender, self), self);
+          Object envelope = new ShardingEnvelope<>(message.entityId(), message.content());
+          deadLetters.tell(new Dropped(envelope, reason, sender, self), self);
         });
   }
 

@@ -225,8 +225,8 @@ public final class Route {
   }
 
   /**
-   * Also sends as many as have come since the last part, so that the route catches up. Sends none to
-   * a node that seems to have died: they would be lost, and a new leader is about to be known.
+   * Also sends as many as have come since the last part, so that the route catches up. Sends none
+   * to a node that seems to have died: they would be lost, and a new leader is about to be known.
    */
   private void sendHeld(Host to) {
     if (!isReachable(to.node())) {

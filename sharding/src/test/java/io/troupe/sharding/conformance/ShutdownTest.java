@@ -1,0 +1,97 @@
+package io.troupe.sharding.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Typed entities whose node ends by its coordinated shutdown. */
+class ShutdownTest extends Cases {
+  /** Starts an entity that takes a time from its stop message until it stops, and ends its node. */
+  private static List<Object> shutDown(Run run, String settings, Duration timeToStop) {
+    Observations seen = new Observations();
+    Behavior<Object> behavior =
+        Behaviors.setup(
+            context ->
+                Behaviors.receive(Object.class)
+                    .onMessageEquals("start", () -> seen.add(context.getSystem()))
+                    .onMessageEquals(
+                        "bye",
+                        () -> {
+                          context.scheduleOnce(timeToStop, context.getSelf(), "finished");
+                          return seen.add("bye");
+                        })
+                    .onMessageEquals(
+                        "finished", () -> Behaviors.stopped(() -> seen.add("finished")))
+                    .onSignal(PostStop.class, stop -> seen.add("stopped"))
+                    .build());
+    Entities.start(
+            run,
+            entity -> behavior,
+            type -> type.withStopMessage("bye").withSettings(run.settings(settings)))
+        .tell("start");
+    return endNode(run, seen.next(ActorSystem.class), seen);
+  }
+
+  /** Returns what was noted before the node left the cluster. */
+  private static List<Object> endNode(Run run, ActorSystem<?> node, Observations seen) {
+    CoordinatedShutdown.get(node)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterLeave(),
+            "note",
+            () -> {
+              seen.add("leaves");
+              return CompletableFuture.completedStage(Done.getInstance());
+            });
+    run.pause();
+    run.stop(run.systems().indexOf(node));
+    return seen.until("leaves");
+  }
+
+  @Case(soak = true)
+  Object an_entity_gets_its_stop_message_before_its_node_leaves(Run shared) {
+    List<Object> seen = shared.onOwnNodes("", run -> shutDown(run, "", Duration.ofSeconds(1)));
+    assertThat(seen).containsExactly("bye", "stopped", "finished", "leaves");
+    return seen;
+  }
+
+  @Case(soak = true)
+  Object an_entity_that_ignores_it_is_stopped_within_the_handoff_timeout(Run shared) {
+    List<Object> seen =
+        shared.onOwnNodes("", run -> shutDown(run, "handoff-timeout = 6s", Duration.ofSeconds(3)));
+    assertThat(seen).containsExactly("bye", "stopped", "leaves");
+    return seen;
+  }
+
+  @Case(soak = true)
+  Object a_persistent_entity_finishes_its_commands_before_its_node_leaves(Run shared) {
+    return shared.onOwnNodes(
+        "",
+        run -> {
+          Observations seen = new Observations();
+          Observations nodes = new Observations();
+          Behavior<Object> busy =
+              Behaviors.setup(
+                  context -> {
+                    nodes.add(context.getSystem());
+                    for (int i = 0; i < 500; i++) {
+                      context.getSelf().tell("a");
+                    }
+                    return new Recorder(run, seen);
+                  });
+          Entities.start(run, busy).tell("a");
+          ActorSystem<?> node = nodes.next(ActorSystem.class);
+          run.stop(run.systems().indexOf(node));
+          List<Object> all = seen.until("stopped");
+          assertThat(all).endsWith("a 501", "stopped");
+          return all;
+        });
+  }
+}
