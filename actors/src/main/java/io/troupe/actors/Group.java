@@ -31,14 +31,12 @@ public interface Group<C, Q, R> {
   GroupId id();
 
   /**
-   * Has {@code command} committed and applied. Completed on an internal thread: use the {@code
+   * Commits and applies {@code command}. The result completes on an internal thread: use the {@code
    * *Async} methods for anything that takes long.
    */
   CompletionStage<Outcome<R>> write(C command);
 
-  /**
-   * Has {@code command} committed and applied, and sends the adapted outcome to {@code replyTo}.
-   */
+  /** Commits and applies {@code command}, and sends the adapted outcome to {@code replyTo}. */
   <T> void write(C command, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt);
 
   /**
@@ -112,8 +110,8 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Has the group move to {@code voters}. New ones get the state first, which may take long; {@link
-   * #status} tells how far it is. Meanwhile the group works as before.
+   * Changes the voters of the group to {@code voters}. New ones get the state first, which may take
+   * long; {@link #status} tells how far it is. Meanwhile the group works as before.
    *
    * <p>The result completes when the group is certain to carry the change out, whoever leads then,
    * unless {@code voters} are changed again before the new ones have caught up. It fails with
@@ -125,18 +123,18 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Has {@code lost}, a voter whose disk was lost, taken in again with the empty one that it has
-   * now. For the rest, as {@link #changeMembers}.
+   * Sends the whole state to {@code lost}, a voter that now runs with an empty disk, and counts it
+   * again when it has caught up. Completes and fails as {@link #changeMembers} does.
    */
   default CompletionStage<Members> renewMember(NodeId lost) {
     return CompletableFuture.failedFuture(unsupported("renewMember"));
   }
 
   /**
-   * Has this node's replica go on alone, with what it has, after a majority of the members was lost
-   * for good. <b>What only the others had is lost.</b> Refused while this replica hears a leader;
-   * but if the others live where it cannot hear them, there are two groups of this name afterwards,
-   * and the nodes of one do not hear those of the other.
+   * Makes this node's replica the only member, with the log that it has, after a majority of the
+   * members was lost for good. <b>What only the others had is lost.</b> Refused while this replica
+   * hears a leader; but if the others live where it cannot hear them, there are two groups of this
+   * name afterwards, and the nodes of one do not hear those of the other.
    *
    * <p>Ask the node whose replica has the last entry of the largest term. Add other members then;
    * those that had the group need a new data directory. Fails as {@link #changeMembers} does.
@@ -148,8 +146,8 @@ public interface Group<C, Q, R> {
   /**
    * Ends the group for ever and deletes its state on all members. The result completes when that is
    * certain. Members that are away learn it when they are back, as long as a majority of the others
-   * has the group started. Its name stays taken: who starts it again is told that it was destroyed.
-   * Fails as {@link #changeMembers} does.
+   * has the group started. Its name stays taken: a node that starts it again is told that it was
+   * destroyed. Fails as {@link #changeMembers} does.
    */
   default CompletionStage<Done> destroy() {
     return CompletableFuture.failedFuture(unsupported("destroy"));

@@ -90,7 +90,7 @@ public final class Troupe implements Extension {
    *   <li>{@code readLocal} is {@code Rejected(STOPPED)}, and {@code status} fails;
    *   <li>{@code transferLeadership} does nothing;
    *   <li>{@code watchLeader} tells of a leader once it has answered a request, with 0 for its
-   *       term, which this node does not know. While there are no requests, there is no news.
+   *       term, which this node does not know. Without requests, it hears of no change.
    * </ul>
    *
    * @param settings as for {@link #start(ReplicatedGroup, Config)}, with {@code voters} that do not

@@ -27,12 +27,14 @@ public interface Surroundings {
   /** A monotonic clock, as {@link System#nanoTime}. */
   long nanoTime();
 
-  /** The time of day, as {@link System#currentTimeMillis}. It numbers the lives of a node. */
+  /**
+   * The time of day, as {@link System#currentTimeMillis}. It numbers the incarnations of a node.
+   */
   long currentTimeMillis();
 
   /**
-   * A source of chance for one life of one replica or role. Elections, and proposers that compete,
-   * rely on nodes drawing differently.
+   * Returns a source of randomness for one incarnation of a replica or role. Elections, and
+   * proposers that compete, rely on nodes drawing differently.
    */
   RandomGenerator newRandom();
 

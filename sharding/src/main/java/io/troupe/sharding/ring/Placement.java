@@ -10,16 +10,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which nodes hold which shard.
+ * The nodes that hold each shard, as the ring group has decided. Shards are numbered from 0.
  *
- * @param table who holds them now
- * @param moves who shall hold those that are moving, by shard
- * @param members the nodes among which shards are spread
- * @param keepers the nodes that keep the ring group's state
- * @param drained nodes that take no shards
- * @param moved the shards that had other nodes before
- * @param isCurrent whether the ring group has said so since this node started; else it may be old
- * @param refilled the nodes whose state is damaged or lost, in the order in which they said so
+ * @param table the nodes that hold each shard now
+ * @param moves the nodes that will hold a shard, for each shard that is moving
+ * @param members the nodes among which the shards are spread
+ * @param keepers the same as {@link #ringVoters}
+ * @param drained the nodes that take no shards until they are admitted
+ * @param moved the shards that have ever been on other nodes
+ * @param isCurrent whether the ring group has answered this node since it started. If not, this
+ *     comes from the node's own disk and may be old
+ * @param refilled the nodes whose state was damaged and is being copied from others, in the order
+ *     in which they reported it
  */
 public record Placement(
     ShardTable table,
@@ -39,7 +41,7 @@ public record Placement(
     moved = Set.copyOf(moved);
   }
 
-  /** Makes one in which no node lacks a state. */
+  /** Creates a placement in which no node is being refilled. */
   public Placement(
       ShardTable table,
       Map<Integer, List<NodeId>> moves,
@@ -51,9 +53,7 @@ public record Placement(
     this(table, moves, members, keepers, drained, moved, isCurrent, List.of());
   }
 
-  /**
-   * Returns the voters of the ring group, which stores this placement. Same as {@link #keepers}.
-   */
+  /** Returns the voters of the ring group, which stores this placement. */
   public List<NodeId> ringVoters() {
     return keepers;
   }
@@ -68,7 +68,7 @@ public record Placement(
     return table.replicas().stream().allMatch(nodes -> nodes.size() > 1);
   }
 
-  /** Returns the members, and all other nodes that still hold a shard, by name. */
+  /** Returns the members, and all other nodes that still hold a shard, sorted by id. */
   public List<NodeId> nodes() {
     return Stream.concat(
             members.stream().map(RingMember::node), table.replicas().stream().flatMap(List::stream))
@@ -77,13 +77,13 @@ public record Placement(
         .toList();
   }
 
-  /** Returns the number of shards that a node holds or shall hold. */
+  /** Returns the number of shards that a node holds, or that are moving to it. */
   public int heldBy(NodeId node) {
     return (int)
         IntStream.range(0, table.keys().shards()).filter(shard -> needs(node, shard)).count();
   }
 
-  /** Returns whether a node holds a shard, or shall. */
+  /** Returns whether a node holds a shard, or the shard is moving to it. */
   public boolean needs(NodeId node, int shard) {
     return nodesOf(shard).contains(node) || moves.getOrDefault(shard, List.of()).contains(node);
   }

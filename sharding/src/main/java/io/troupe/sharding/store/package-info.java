@@ -1,4 +1,4 @@
-/** The way of earlier releases to the health and the placement of shards. */
+/** Deprecated in favour of {@link io.troupe.sharding.ShardingAdmin}. */
 @NullMarked
 package io.troupe.sharding.store;
 

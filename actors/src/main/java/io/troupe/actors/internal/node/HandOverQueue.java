@@ -22,7 +22,7 @@ import scala.concurrent.ExecutionContextExecutor;
  * as all these elections take.
  */
 final class HandOverQueue {
-  private static final long PATIENCE_MILLIS = 50;
+  private static final long MAX_WAIT_MILLIS = 50;
 
   /** The time for elections that are under way. */
   private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(300);
@@ -32,7 +32,7 @@ final class HandOverQueue {
    * leaves three quarters of it to the next, so that all of them cost 0.2 s: the other nodes may be
    * leaving, too.
    */
-  private long patienceMillis = PATIENCE_MILLIS;
+  private long waitMillis = MAX_WAIT_MILLIS;
 
   private final ActorSystem<?> system;
   private final ExecutionContextExecutor executor;
@@ -103,10 +103,10 @@ final class HandOverQueue {
     CompletableFuture<Done> handedOver = group.handOver(Optional.empty()).toCompletableFuture();
     return handedOver
         .thenApply(done -> true)
-        .completeOnTimeout(false, patienceMillis, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
         .thenApply(
             inTime -> {
-              patienceMillis = inTime ? patienceMillis : patienceMillis * 3 / 4;
+              waitMillis = inTime ? waitMillis : waitMillis * 3 / 4;
               return new Begun(handedOver);
             });
   }

@@ -73,7 +73,7 @@ final class JournalPluginRecord {
   }
 
   private boolean hasReplicas() throws IOException {
-    Path replicas = directory.resolve(GroupParts.SNAPSHOTS);
+    Path replicas = directory.resolve(GroupActors.SNAPSHOTS);
     if (!Files.isDirectory(replicas)) {
       return false;
     }

@@ -28,18 +28,18 @@ import org.slf4j.LoggerFactory;
 final class LocalGroups {
   private static final Logger LOG = LoggerFactory.getLogger(LocalGroups.class);
 
-  private final GroupParts parts;
+  private final GroupActors actors;
   private final Surroundings surroundings;
   private final ByteBudget requestBytes;
   private final PendingRequests pending;
   private final Map<GroupId, GroupHandle<?, ?, ?>> groups = new HashMap<>();
 
   LocalGroups(
-      GroupParts parts,
+      GroupActors actors,
       Surroundings surroundings,
       ByteBudget requestBytes,
       PendingRequests pending) {
-    this.parts = parts;
+    this.actors = actors;
     this.surroundings = surroundings;
     this.requestBytes = requestBytes;
     this.pending = pending;
@@ -69,7 +69,7 @@ final class LocalGroups {
   synchronized CompletionStage<Done> addReplica(
       RunningNode node, GroupId id, GroupSettings settings) {
     GroupHandle<?, ?, ?> group = known(id);
-    GroupParts.Part next = replica(node, group.description(), settings);
+    GroupActors.Factory next = replica(node, group.description(), settings);
     return end(node, group).thenApply(ended -> begin(node, group, next));
   }
 
@@ -77,7 +77,7 @@ final class LocalGroups {
   synchronized CompletionStage<Done> stopReplica(
       RunningNode node, GroupId id, GroupSettings settings) {
     GroupHandle<?, ?, ?> group = known(id);
-    GroupParts.Part next = caller(node, group.description(), settings);
+    GroupActors.Factory next = caller(node, group.description(), settings);
     return end(node, group).thenApply(ended -> begin(node, group, next));
   }
 
@@ -85,7 +85,7 @@ final class LocalGroups {
   synchronized CompletionStage<Done> deleteReplica(
       RunningNode node, GroupId id, GroupSettings settings) {
     GroupHandle<?, ?, ?> group = known(id);
-    GroupParts.Part next = caller(node, group.description(), settings);
+    GroupActors.Factory next = caller(node, group.description(), settings);
     return group
         .retire(settings.voters())
         .thenCompose(retired -> end(node, group))
@@ -100,7 +100,7 @@ final class LocalGroups {
 
   /** Returns whether a replica was started here, now or before a restart, and not deleted. */
   synchronized boolean hasReplica(RunningNode node, GroupId group) {
-    return Files.isDirectory(GroupParts.snapshotsOf(node, group));
+    return Files.isDirectory(GroupActors.snapshotsOf(node, group));
   }
 
   /** Stops a group on this node, and keeps what it has stored. */
@@ -126,38 +126,38 @@ final class LocalGroups {
         .toList();
   }
 
-  private GroupParts.Part replica(
+  private GroupActors.Factory replica(
       RunningNode node, ReplicatedGroup<?, ?, ?> group, GroupSettings settings) {
-    return parts.replica(node, group, Members.of(settings.voters()), settings.replica());
+    return actors.replica(node, group, Members.of(settings.voters()), settings.replica());
   }
 
-  private GroupParts.Part caller(
+  private GroupActors.Factory caller(
       RunningNode node, ReplicatedGroup<?, ?, ?> group, GroupSettings settings) {
     settings.requireNoVoter(group.id(), node.self());
-    return parts.caller(node, group, settings.voters(), settings.replica());
+    return actors.caller(node, group, settings.voters(), settings.replica());
   }
 
   private <C, Q, R> HostedGroup<C, Q, R> add(
       RunningNode node,
       ReplicatedGroup<C, Q, R> group,
       ReplicaSettings replicaSettings,
-      GroupParts.Part part) {
+      GroupActors.Factory factory) {
     GroupHandle<C, Q, R> handle =
         new GroupHandle<>(group, replicaSettings, requestBytes, surroundings);
     groups.put(group.id(), handle);
     pending.register(handle.callers());
-    begin(node, handle, part);
+    begin(node, handle, factory);
     return handle;
   }
 
-  private Done begin(RunningNode node, GroupHandle<?, ?, ?> handle, GroupParts.Part part) {
+  private Done begin(RunningNode node, GroupHandle<?, ?, ?> handle, GroupActors.Factory factory) {
     Addressee id = Addressee.group(handle.id());
     node.actor()
         .tell(
             new NodeCommand.Start(
                 id,
                 (gateway, supervisor) ->
-                    List.of(handle.child(part.behavior(handle.users(), gateway, supervisor)))));
+                    List.of(handle.child(factory.behavior(handle.users(), gateway, supervisor)))));
     return Done.getInstance();
   }
 
@@ -180,7 +180,7 @@ final class LocalGroups {
 
   private static CompletionStage<Done> erase(RunningNode node, ReplicatedGroup<?, ?, ?> group) {
     CompletableFuture<Done> done = new CompletableFuture<>();
-    node.actor().tell(new NodeCommand.Erase(GroupParts.eraser(node, group, done)));
+    node.actor().tell(new NodeCommand.Erase(GroupActors.eraser(node, group, done)));
     return done;
   }
 

@@ -63,8 +63,8 @@ public final class Node implements ReplicaHost {
     this.requests = new ByteBudget(settings.budget().requestBytes());
     this.groupSettings = new GroupSettingsReader(settings);
     this.scheduler = RealTimeScheduler.of(system);
-    GroupParts parts = new GroupParts(settings, surroundings, scheduler);
-    this.groups = new LocalGroups(parts, surroundings, requests, pending);
+    GroupActors actors = new GroupActors(settings, surroundings, scheduler);
+    this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.nodeId().ifPresent(self -> run(self, settings.dataDir()));
   }
@@ -268,8 +268,8 @@ public final class Node implements ReplicaHost {
       throw new TroupeConfigurationException(
           "node "
               + node.self()
-              + " runs as a guest, which keeps nothing: it can call groups; to take part, give it"
-              + " a troupe.node-id");
+              + " runs as a guest, which keeps nothing: it can call groups; to store replicas, give"
+              + " it a troupe.node-id");
     }
     return node;
   }

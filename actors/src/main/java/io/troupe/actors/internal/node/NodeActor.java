@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /system/troupe}: the root of Troupe in one ActorSystem. Has the gateway and the keeper;
- * where Pekko Cluster runs, tells the gateway of its members.
+ * {@code /system/troupe}: the root of Troupe in one ActorSystem. Has the gateway and the
+ * supervisor; where Pekko Cluster runs, tells the gateway of its members.
  */
 final class NodeActor extends AbstractBehavior<NodeCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(NodeActor.class);
@@ -34,7 +34,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private final ActorRef<GatewayCommand> gateway;
-  private final ActorRef<SupervisorCommand> keeper;
+  private final ActorRef<SupervisorCommand> supervisor;
   private boolean isDuplicate;
 
   private NodeActor(ActorContext<NodeCommand> context, GatewayPlan plan) {
@@ -45,10 +45,10 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
         context
             .spawn(GatewayActor.create(setup), "gateway", TroupeDispatcher.SELECTOR)
             .unsafeUpcast();
-    this.keeper =
+    this.supervisor =
         context.spawn(
             SupervisorActor.create(setup.self(), setup.surroundings()::nanoTime),
-            "keeper",
+            "supervisor",
             TroupeDispatcher.SELECTOR);
     String path = self.path().toStringWithoutAddress() + "/";
     context.spawn(DeadLetterActor.create(path), "dead-letters", TroupeDispatcher.SELECTOR);
@@ -91,14 +91,15 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private Behavior<NodeCommand> onStart(NodeCommand.Start start) {
-    keeper.tell(
-        new SupervisorCommand.Start(start.id().toString(), start.plan().parts(gateway, keeper)));
+    supervisor.tell(
+        new SupervisorCommand.Start(
+            start.id().toString(), start.plan().children(gateway, supervisor)));
     return this;
   }
 
   private Behavior<NodeCommand> onEnd(NodeCommand.End end) {
     gateway.tell(new GatewayCommand.Forget(end.id()));
-    keeper.tell(new SupervisorCommand.End(end.id().toString(), end.done()));
+    supervisor.tell(new SupervisorCommand.End(end.id().toString(), end.done()));
     return this;
   }
 
@@ -123,7 +124,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
             + " its own name, that of its ActorSystems";
     LOG.error(what);
     isDuplicate = true;
-    keeper.tell(new SupervisorCommand.Stop(what));
+    supervisor.tell(new SupervisorCommand.Stop(what));
     return this;
   }
 }

@@ -12,17 +12,18 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages to the root of Troupe in an ActorSystem. */
 sealed interface NodeCommand {
-  /** Start this node's part in a group, a synod or registers; each is started once. */
+  /** Starts this node's actors of a group, a synod or registers; each is started once. */
   record Start(Addressee id, Plan plan) implements NodeCommand {}
 
-  /** Makes the actors of such a part, given those that they talk to. */
+  /** Creates those actors, given those that they talk to. */
   interface Plan {
-    List<SupervisorActor.Child> parts(
-        ActorRef<GatewayCommand> gateway, ActorRef<SupervisorCommand> keeper);
+    List<SupervisorActor.Child> children(
+        ActorRef<GatewayCommand> gateway, ActorRef<SupervisorCommand> supervisor);
   }
 
   /**
-   * End this node's part in a group, a synod or registers. It can be started again afterwards.
+   * Stops this node's actors of a group, a synod or registers. They can be started again
+   * afterwards.
    *
    * @param done completes when all its actors have stopped
    */

@@ -81,7 +81,7 @@ final class NodeStart {
       ArteryReconnection.problem(system.settings().config(), electionTimeout).ifPresent(LOG::warn);
     }
     DataDirectory directory = openDataDirectory(self, dataDir);
-    // Before the system counts as terminated: whoever waits for that may start the node anew.
+    // Before the system counts as terminated: whoever waits for that may start the node again.
     onEnd(system, directory::close);
     // A node that ran before may have older clients, which greet it only after some seek intervals.
     Duration delay =
@@ -145,7 +145,7 @@ final class NodeStart {
     }
   }
 
-  /** Larger than in any earlier life, also when the clock was set back. */
+  /** Larger than in any earlier run, also when the clock was set back. */
   private long nextIncarnation(DataDirectory directory) throws IOException {
     Path file = directory.resolve(INCARNATION);
     long last = Files.exists(file) ? ByteBuffer.wrap(DurableFile.readAll(file)).getLong() : 0;

@@ -118,7 +118,7 @@ final class PaxosStart {
     private final QuorumSystem quorums;
     private final JournalPlugin plugin;
     private final Callers<Awaited, O> callers;
-    private final List<SupervisorActor.Child> parts = new ArrayList<>();
+    private final List<SupervisorActor.Child> children = new ArrayList<>();
 
     private Start(Addressee id, Callers.Outcomes<O> outcomes) {
       this.id = id;
@@ -147,11 +147,11 @@ final class PaxosStart {
       node.tell(
           new NodeCommand.Start(
               id,
-              (gateway, keeper) -> {
+              (gateway, supervisor) -> {
                 RoleMail mail = new RoleMail(self, gateway);
                 gateway.tell(new GatewayCommand.Register(id, mail));
-                plan.accept(new RoleContext(id.name(), self, surroundings, mail, keeper));
-                return parts;
+                plan.accept(new RoleContext(id.name(), self, surroundings, mail, supervisor));
+                return children;
               }));
     }
 
@@ -160,20 +160,20 @@ final class PaxosStart {
       if (role != ACCEPTOR || quorums.members().contains(self)) {
         String persistenceId = id.persistenceId(role.toString(), self);
         Props actor = props.apply(new RoleJournal(persistenceId, plugin));
-        parts.add(
+        children.add(
             new SupervisedRole(
                 role,
                 callers,
-                (keeper, name) -> Adapter.toTyped(Adapter.actorOf(keeper, actor, name))));
+                (supervisor, name) -> Adapter.toTyped(Adapter.actorOf(supervisor, actor, name))));
       }
     }
 
     private void typed(PaxosRole role, Behavior<Object> actor) {
-      parts.add(
+      children.add(
           new SupervisedRole(
               role,
               callers,
-              (keeper, name) -> keeper.spawn(actor, name, TroupeDispatcher.SELECTOR)));
+              (supervisor, name) -> supervisor.spawn(actor, name, TroupeDispatcher.SELECTOR)));
     }
   }
 }

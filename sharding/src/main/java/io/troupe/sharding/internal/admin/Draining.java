@@ -4,8 +4,8 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.internal.proto.ring.RingState;
-import io.troupe.sharding.internal.ring.Ring;
 import io.troupe.sharding.internal.ring.RingClient;
+import io.troupe.sharding.internal.ring.RingRecords;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +31,7 @@ final class Draining {
 
   /** Unreachable nodes cannot take the shards of one that runs. */
   private static void requireRoom(NodeId node, RingState state, Predicate<NodeId> isReachable) {
-    List<NodeId> members = Ring.nodes(state.getMembersList());
+    List<NodeId> members = RingRecords.nodes(state.getMembersList());
     List<NodeId> away = members.stream().filter(isReachable.negate()).toList();
     int replicas = state.getFounding().getReplicas();
     boolean runs = members.contains(node) && !away.contains(node);

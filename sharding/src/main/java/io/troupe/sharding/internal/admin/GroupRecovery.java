@@ -4,8 +4,8 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.replica.LocalReplica;
-import io.troupe.sharding.internal.ring.Ring;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -130,7 +130,7 @@ final class GroupRecovery {
   }
 
   private boolean hasMajority(List<NodeId> voters) {
-    return Ring.hasMajority(voters, survivors::contains);
+    return Majority.of(voters, survivors::contains);
   }
 
   private MembersChangeException refusal(String why) {

@@ -30,7 +30,7 @@ public final class Operations {
     this.attempts =
         new Attempts(
             host.surroundings()::nanoTime,
-            system.scheduler(),
+            host.scheduler(),
             system.dispatchers().lookup(ShardingDispatcher.SELECTOR));
   }
 

@@ -54,7 +54,7 @@ final class LargeWrites {
               "a write of "
                   + bytes
                   + " bytes is refused: the large writes that wait on this node take "
-                  + StoreSettings.MOST_LARGE_WRITES
+                  + StoreSettings.MAX_LARGE_WRITES
                   + " times troupe.sharding.max-object-bytes already"));
     }
     ByteString encoded = command.toByteString();

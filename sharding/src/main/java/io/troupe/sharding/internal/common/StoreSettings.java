@@ -25,16 +25,16 @@ public record StoreSettings(
     boolean refills,
     long scanBytesPerSecond,
     Duration scanInterval) {
-  private static final long MOST_BYTES = 1 << 30;
+  private static final long MAX_BYTES = 1 << 30;
 
-  /** So many of the largest writes may wait on a node. */
-  public static final int MOST_LARGE_WRITES = 4;
+  /** The number of writes of the largest size that may wait on a node. */
+  public static final int MAX_LARGE_WRITES = 4;
 
-  /** The shards' changes that wait to be written take at most this part of the write buffer. */
+  /** The shards' changes that wait to be written take at most the write buffer divided by this. */
   private static final int SHARE_OF_UNWRITTEN = 8;
 
   /** More at once would not make a write cheaper. */
-  private static final int MOST_UNWRITTEN_BYTES = 64 << 10;
+  private static final int MAX_UNWRITTEN_BYTES = 64 << 10;
 
   /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
   private static final int MAX_COMMAND_BYTES = 128 << 10;
@@ -59,13 +59,13 @@ public record StoreSettings(
         scanInterval(sharding));
   }
 
-  public int mostUploadBytes() {
-    return (int) Math.min(Integer.MAX_VALUE, (long) MOST_LARGE_WRITES * maxObjectBytes);
+  public int maxUploadBytes() {
+    return (int) Math.min(Integer.MAX_VALUE, (long) MAX_LARGE_WRITES * maxObjectBytes);
   }
 
   /** Returns how many bytes of a shard may wait in memory to be written to LevelDB together. */
-  public int mostUnwrittenBytes(int shards) {
-    return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MOST_UNWRITTEN_BYTES);
+  public int maxUnwrittenBytes(int shards) {
+    return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MAX_UNWRITTEN_BYTES);
   }
 
   private static Duration compareInterval(Config sharding) {
@@ -96,7 +96,7 @@ public record StoreSettings(
 
   private static int bytes(Config sharding, String key) {
     long bytes = sharding.getBytes(key);
-    if (bytes < 64 << 10 || bytes > MOST_BYTES) {
+    if (bytes < 64 << 10 || bytes > MAX_BYTES) {
       throw new TroupeConfigurationException(
           "troupe.sharding." + key + " = " + bytes + ": use a size from 64 KiB to 1 GiB");
     }

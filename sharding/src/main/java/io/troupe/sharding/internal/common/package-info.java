@@ -1,4 +1,4 @@
-/** Settings and dispatchers that all parts of the sharded store share. */
+/** Settings, dispatchers and small functions that the other packages share. */
 @NullMarked
 package io.troupe.sharding.internal.common;
 

@@ -2,8 +2,6 @@ package io.troupe.sharding.internal.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.actors.ReplicatedGroup;
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
@@ -12,21 +10,15 @@ import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
-import io.troupe.sharding.internal.database.ScanActor;
 import io.troupe.sharding.internal.database.ShardDatabase;
 import io.troupe.sharding.internal.machine.LargeItems;
-import io.troupe.sharding.internal.machine.ReplicaLink;
-import io.troupe.sharding.internal.machine.ShardMachine;
+import io.troupe.sharding.internal.maintenance.Maintenance;
 import io.troupe.sharding.internal.placement.Departure;
+import io.troupe.sharding.internal.placement.HealthCheck;
 import io.troupe.sharding.internal.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.placement.PlacementActor;
-import io.troupe.sharding.internal.placement.RefillActor;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.replica.LocalReplica;
 import io.troupe.sharding.internal.ring.LocalNode;
 import io.troupe.sharding.internal.ring.RefillTurn;
@@ -34,19 +26,15 @@ import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.internal.ring.RingFile;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -63,9 +51,6 @@ import scala.concurrent.ExecutionContextExecutor;
  * first plugin or entity type that needs it. Thread-safe.
  */
 public final class StoreNode implements Extension {
-  /** The prefix of the names of shards' groups. */
-  private static final String NAME = "shard-";
-
   private final ActorSystem<?> system;
   private final ReplicaHost replicaHost;
   private final Surroundings surroundings;
@@ -75,6 +60,7 @@ public final class StoreNode implements Extension {
 
   private final Shard.Shared shared;
   private final LargeItems largeItems;
+  private final Maintenance maintenance;
   private final HostedEntities hosted = new HostedEntities();
   private final long host;
   private final AtomicLong lastRequest;
@@ -84,11 +70,8 @@ public final class StoreNode implements Extension {
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
   private final AtomicReference<@Nullable Placement> newest = new AtomicReference<>();
 
-  /** Whether a replica here lacks its state, as last seen. */
-  private volatile boolean isRefilled;
-
-  /** Is there once it is known which node has which shard. */
-  private @Nullable ActorRef<PlacementActor.Event> placement;
+  /** Exists once there is a placement. Used on the thread of the ring's coordinator. */
+  private @Nullable ActorRef<PlacementActor.Event> placementActor;
 
   private StoreNode(ActorSystem<?> system) {
     this.system = system;
@@ -105,14 +88,14 @@ public final class StoreNode implements Extension {
             self.node(),
             host,
             settings,
-            new Semaphore(settings.mostUploadBytes()),
-            new ConcurrencyLimit(StoreSettings.MOST_LARGE_WRITES, executor),
+            new Semaphore(settings.maxUploadBytes()),
+            new ConcurrencyLimit(StoreSettings.MAX_LARGE_WRITES, executor),
             new Activity(),
             replicaHost.compatibility(),
             surroundings::nanoTime,
             replicaHost.scheduler(),
             executor);
-    this.largeItems = new LargeItems(settings.mostUploadBytes());
+    this.largeItems = new LargeItems(settings.maxUploadBytes());
     this.database =
         new ShardDatabase(
             surroundings,
@@ -120,6 +103,7 @@ public final class StoreNode implements Extension {
             settings,
             new RingFile(replicaHost).isReplicated(),
             this::refillTurn);
+    this.maintenance = new Maintenance(shared, database, largeItems, this::placement);
     Adapter.toClassic(system).registerOnTermination(database::close);
     Departure.register(system, replicaHost, this::placement);
     LocalNode.whenFoundersAreKnown(system, self, this::startRing);
@@ -206,52 +190,42 @@ public final class StoreNode implements Extension {
 
   /** Returns what is degraded in a placement, as this node sees it. */
   public Health healthOf(Placement now) {
-    return Health.of(now, replicaHost::isReachable)
-        .with(self.node(), isRefilled || database.isRefilled(), database.problems());
+    return HealthCheck.of(
+        now,
+        replicaHost::isReachable,
+        maintenance.isRefilling() ? List.of(self.node()) : List.of(),
+        database.problems());
   }
 
   private void onPlacement(RingClient ring, Placement now) {
     newest.set(now);
     database.setReplicated(now.isReplicated());
-    if (placement == null) {
-      placement = begin(ring, now);
+    if (placementActor == null) {
+      placementActor = startShards(ring, now);
     } else {
-      placement.tell(new PlacementActor.Changed(now));
+      placementActor.tell(new PlacementActor.Changed(now));
     }
   }
 
-  /** Starts the replicas of this node, and makes a way to all other shards. */
-  private ActorRef<PlacementActor.Event> begin(RingClient ring, Placement first) {
-    List<Shard> all = new ArrayList<>();
-    List<LocalReplica<?, ?, ?>> opened = new ArrayList<>();
-    List<ReplicaLink> links = new ArrayList<>();
-    KeySpace keys = first.table().keys();
-    for (int number = 0; number < keys.shards(); number++) {
-      List<NodeId> nodes = first.nodesOf(number);
-      ReplicaLink link = new ReplicaLink(largeItems);
-      LocalReplica<Command, Query, Reply> replica = open(number, first, link);
-      links.add(link);
-      all.add(new Shard(number, replica.group(), nodes, link, shared));
-      opened.add(replica);
-    }
-    replicas = List.copyOf(opened);
-    Shards known = new Shards(keys, all);
+  private ActorRef<PlacementActor.Event> startShards(RingClient ring, Placement first) {
+    ShardGroups groups = ShardGroups.open(first, replicaHost, database, largeItems, shared);
+    replicas = groups.replicas();
     system.systemActorOf(
-        LeaderSpreadActor.create(self.node(), known.all(), surroundings),
+        LeaderSpreadActor.create(self.node(), groups.shards(), surroundings),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
-    raiseLevel();
-    system.systemActorOf(
-        MaintenanceActor.create(
-            new MaintenanceActor.Setup(shared, all, links, largeItems, this::raiseLevel)),
-        "troupe-maintenance",
-        ShardingDispatcher.SELECTOR);
-    watchDatabase(ring, all);
-    shards.complete(known);
+    maintenance.start(system, ring, groups.shards(), groups.links());
+    shards.complete(new Shards(first.table().keys(), groups.shards()));
     return system.systemActorOf(
         PlacementActor.create(
             new PlacementActor.Setup(
-                self.node(), replicaHost::isReachable, ring, all, replicas, first, this::healthOf)),
+                self.node(),
+                replicaHost::isReachable,
+                ring,
+                groups.shards(),
+                groups.replicas(),
+                first,
+                this::healthOf)),
         "troupe-placement",
         ShardingDispatcher.SELECTOR);
   }
@@ -261,68 +235,7 @@ public final class StoreNode implements Extension {
     return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
   }
 
-  private void watchDatabase(RingClient ring, List<Shard> all) {
-    Consumer<Boolean> onLook =
-        isRefilledNow -> {
-          isRefilled = isRefilledNow;
-          boolean isKnown = placement().orElseThrow().refilled().contains(self.node());
-          if (isRefilledNow != isKnown && shared.compatibility().level() >= 2) {
-            ring.reportRefill(isRefilledNow);
-          }
-        };
-    system.systemActorOf(
-        RefillActor.create(new RefillActor.Setup(database, replicaHost, all, onLook)),
-        "troupe-refill",
-        ShardingDispatcher.IO);
-    if (settings.scanBytesPerSecond() > 0) {
-      system.systemActorOf(
-          ScanActor.create(database, settings), "troupe-scan", ShardingDispatcher.IO);
-    }
-  }
-
-  /**
-   * Only the nodes of the ring group raise the level, and the others follow them. Every node talks
-   * to them, while a guest or a new node may not have met an older guest.
-   */
-  private void raiseLevel() {
-    Placement now = Objects.requireNonNull(newest.get());
-    if (shared.compatibility().level() < Compatibility.NEWEST
-        && now.ringVoters().contains(self.node())) {
-      Set<NodeId> nodes = new HashSet<>(now.nodes());
-      nodes.addAll(now.ringVoters());
-      shared.compatibility().raiseIfUnderstoodBy(nodes);
-    }
-  }
-
-  private LocalReplica<Command, Query, Reply> open(int number, Placement first, ReplicaLink link) {
-    int count = first.table().keys().shards();
-    ReplicatedGroup<Command, Query, Reply> description =
-        ReplicatedGroup.onDisk(
-            NAME + number,
-            () ->
-                database.machine(
-                    number,
-                    (opened, durability) ->
-                        new ShardMachine(
-                            opened,
-                            number,
-                            count,
-                            durability,
-                            settings.mostUnwrittenBytes(count),
-                            link)),
-            new ProtobufCodec<>(Command.parser()),
-            new ProtobufCodec<>(Query.parser()),
-            new ProtobufCodec<>(Reply.parser()));
-    return LocalReplica.open(
-        replicaHost,
-        description,
-        StoreSettings.GROUP_OPTIONS,
-        first.nodesOf(number),
-        /* areFirstMembers= */ !first.moved().contains(number),
-        database.hasState(number));
-  }
-
-  /** Returns what tells whether this node keeps its shards busy. */
+  /** Returns the counter of this node's writes to shards. */
   public Activity activity() {
     return shared.activity();
   }

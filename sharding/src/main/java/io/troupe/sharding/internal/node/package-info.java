@@ -1,4 +1,4 @@
-/** Starts the sharded store in one ActorSystem, and connects its parts. */
+/** Starts the sharded store in one ActorSystem: the database, the ring group and the shards. */
 @NullMarked
 package io.troupe.sharding.internal.node;
 

@@ -12,22 +12,22 @@ import org.slf4j.event.Level;
  */
 final class HealthLog {
   private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
-  private static final int STEADY_LOOKS = 5;
+  private static final int STEADY_CHECKS = 5;
 
   private final NodeId self;
   private List<String> logged = List.of();
   private List<String> seen = List.of();
-  private long looks;
+  private long checks;
 
   HealthLog(NodeId self) {
     this.self = self;
   }
 
-  void look(Health health) {
+  void check(Health health) {
     List<String> problems = health.problems();
-    looks = problems.equals(seen) ? looks + 1 : 1;
+    checks = problems.equals(seen) ? checks + 1 : 1;
     seen = problems;
-    if (looks < STEADY_LOOKS || problems.equals(logged)) {
+    if (checks < STEADY_CHECKS || problems.equals(logged)) {
       return;
     }
     logged = problems;

@@ -3,8 +3,8 @@ package io.troupe.sharding.internal.placement;
 import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.replica.LocalReplica;
-import io.troupe.sharding.internal.ring.Ring;
 import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -99,7 +99,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   }
 
   private Behavior<Event> onTick() {
-    healthLog.look(setup.health().apply(placement));
+    healthLog.check(setup.health().apply(placement));
     placeShards();
     placeRing();
     return this;
@@ -152,7 +152,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
 
   private Behavior<Event> onRingStatus(RingStatus found) {
     List<NodeId> target = placement.ringVoters();
-    if (found.status().isPresent() && Ring.hasMajority(target, setup.isReachable())) {
+    if (found.status().isPresent() && Majority.of(target, setup.isReachable())) {
       setup.ring().replica().moveTo(target, found.status().get());
     }
     return this;

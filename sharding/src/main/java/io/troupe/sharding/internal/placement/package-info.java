@@ -1,4 +1,4 @@
-/** Makes a node hold and lead the shards that the table gives it. */
+/** Makes a node hold and lead the shards that the placement gives it, and says what is missing. */
 @NullMarked
 package io.troupe.sharding.internal.placement;
 

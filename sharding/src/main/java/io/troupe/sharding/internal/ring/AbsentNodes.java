@@ -43,7 +43,7 @@ final class AbsentNodes {
    * is counted, as this node may be the one that is cut off.
    */
   List<RingCommand> tick(RingState state, Leadership leadership) {
-    List<NodeId> members = Ring.nodes(state.getMembersList());
+    List<NodeId> members = RingRecords.nodes(state.getMembersList());
     ticksAway.keySet().retainAll(members);
     List<RingCommand> commands = new ArrayList<>();
     for (NodeId node : members) {
@@ -61,7 +61,7 @@ final class AbsentNodes {
 
   /** If no other node can take the shards now, one may join later. */
   private Optional<RingCommand> replace(RingState state, NodeId node, boolean isFirstAttempt) {
-    if (Ring.canSpareOne(state)) {
+    if (RingRecords.canSpareOne(state)) {
       LOG.warn(
           "Node {} has been away for {}: other nodes take over its shards", node, replaceAfter);
       return Optional.of(RingCommand.newBuilder().setReplace(node.value()).build());

@@ -38,13 +38,13 @@ final class Founder {
     this.system = system;
     this.self = self;
     this.mayFound = settings.mayFound();
-    this.wanted = Ring.founding(settings.members(), settings.keys(), settings.replicas());
+    this.wanted = RingRecords.founding(settings.members(), settings.keys(), settings.replicas());
   }
 
   /** Returns why this node must not found the cluster now, or empty if it may. */
   CompletionStage<Optional<String>> objection() {
     return mayFound
-        ? OtherStores.objection(system, Ring.nodes(wanted))
+        ? OtherStores.objection(system, RingRecords.nodes(wanted))
         : CompletableFuture.completedStage(
             Optional.of(
                 "this node has found no store, and troupe.sharding.may-found is off. Check"
@@ -71,13 +71,13 @@ final class Founder {
   /** Called once, when this node learns how the cluster was founded. */
   void founded(Founding founding) {
     OtherStores.mark(system);
-    Founding here = Ring.lasting(wanted);
-    Founding stored = Ring.lasting(founding);
-    if (Ring.nodes(stored).contains(self) && !stored.equals(here)) {
+    Founding here = RingRecords.lasting(wanted);
+    Founding stored = RingRecords.lasting(founding);
+    if (RingRecords.nodes(stored).contains(self) && !stored.equals(here)) {
       LOG.error(
           "The configuration of this node differs from what the cluster was founded with: {}. The"
               + " cluster keeps its stored settings; correct the configuration",
-          Difference.between(here, stored));
+          FoundingDifference.between(here, stored));
     }
   }
 
@@ -100,10 +100,11 @@ final class Founder {
                         ? proposal.getNode() + " wants the same"
                         : proposal.getNode()
                             + " wants "
-                            + Difference.between(wanted, proposal.getFounding()))
+                            + FoundingDifference.between(wanted, proposal.getFounding()))
             .collect(Collectors.joining("; "));
     return "all founding nodes %s must run at the same time once, with equal settings. %s"
         .formatted(
-            Ring.nodes(wanted), others.isEmpty() ? "No other one has been heard of" : others);
+            RingRecords.nodes(wanted),
+            others.isEmpty() ? "No other one has been heard of" : others);
   }
 }

@@ -4,6 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.protocols.ring.ShardTable;
+import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Keepers;
 import io.troupe.sharding.internal.proto.ring.Move;
@@ -25,11 +26,11 @@ import java.util.stream.IntStream;
  * when all is as it shall be.
  */
 final class Planning {
-  /** So many nodes keep the ring group's state, if there are as many. */
-  private static final int KEEPERS = 5;
+  /** The number of voters of the ring group, if there are that many nodes. */
+  private static final int MAX_VOTERS = 5;
 
-  /** So many keep it otherwise, and where one rack would have most of five. */
-  private static final int FEW_KEEPERS = 3;
+  /** The number otherwise, or if one rack would have a majority of five. */
+  private static final int FEW_VOTERS = 3;
 
   private final RingState state;
   private final Founding founding;
@@ -40,7 +41,7 @@ final class Planning {
     this.isReachable = isReachable;
     this.state = state;
     this.founding = state.getFounding();
-    this.members = state.getMembersList().stream().map(Ring::member).toList();
+    this.members = state.getMembersList().stream().map(RingRecords::member).toList();
   }
 
   /**
@@ -56,52 +57,53 @@ final class Planning {
     if (!state.hasTable()) {
       return Optional.of(planning.firstTable());
     }
-    return planning.keepers().or(() -> planning.moves(movesAtOnce));
+    return planning.voters().or(() -> planning.moves(movesAtOnce));
   }
 
   private ShardPlanner planner() {
-    return new ShardPlanner(Ring.keys(founding), founding.getReplicas());
+    return new ShardPlanner(RingRecords.keys(founding), founding.getReplicas());
   }
 
   private RingCommand firstTable() {
-    List<RingMember> founders = founding.getMembersList().stream().map(Ring::member).toList();
+    List<RingMember> founders =
+        founding.getMembersList().stream().map(RingRecords::member).toList();
     ShardTable first = planner().first(founders).table();
-    return RingCommand.newBuilder().setPublish(Ring.record(first)).build();
+    return RingCommand.newBuilder().setPublish(RingRecords.record(first)).build();
   }
 
-  /** New keepers are nodes that are there, and so are most of all keepers after a change. */
-  private Optional<RingCommand> keepers() {
+  /** New voters must be reachable, and so must a majority of all voters after the change. */
+  private Optional<RingCommand> voters() {
     List<RingMember> candidates =
         members.stream()
-            .filter(member -> isKeeper(member) || isReachable.test(member.node()))
+            .filter(member -> isVoter(member) || isReachable.test(member.node()))
             .toList();
-    if (members.stream().noneMatch(this::isKeeper)) {
+    if (members.stream().noneMatch(this::isVoter)) {
       return Optional.empty(); // nobody could tell the new ones
-    } else if (candidates.size() < Math.min(FEW_KEEPERS, members.size())) {
+    } else if (candidates.size() < Math.min(FEW_VOTERS, members.size())) {
       return Optional.empty();
     }
-    List<RingMember> chosen = choose(FEW_KEEPERS, candidates);
-    List<RingMember> more = choose(KEEPERS, candidates);
-    if (more.size() == KEEPERS && (survivesAnyRack(more) || !survivesAnyRack(chosen))) {
+    List<RingMember> chosen = choose(FEW_VOTERS, candidates);
+    List<RingMember> more = choose(MAX_VOTERS, candidates);
+    if (more.size() == MAX_VOTERS && (survivesAnyRack(more) || !survivesAnyRack(chosen))) {
       chosen = more;
     }
     List<NodeId> next = chosen.stream().map(RingMember::node).sorted().toList();
     List<String> names = next.stream().map(NodeId::value).toList();
-    return names.equals(state.getKeepersList()) || !Ring.hasMajority(next, isReachable)
+    return names.equals(state.getKeepersList()) || !Majority.of(next, isReachable)
         ? Optional.empty()
         : Optional.of(
             RingCommand.newBuilder().setKeepers(Keepers.newBuilder().addAllNodes(names)).build());
   }
 
-  /** Racks take turns. Apart from that, keepers stay, and first those that are there. */
-  private List<RingMember> choose(int most, List<RingMember> candidates) {
+  /** Racks take turns. Apart from that, voters stay, the reachable ones first. */
+  private List<RingMember> choose(int count, List<RingMember> candidates) {
     List<RingMember> chosen = new ArrayList<>();
     Comparator<RingMember> bestFirst =
         Comparator.comparingLong((RingMember member) -> inRackOf(member, chosen))
-            .thenComparing(member -> !isKeeper(member))
+            .thenComparing(member -> !isVoter(member))
             .thenComparing(member -> !isReachable.test(member.node()))
             .thenComparing(RingMember::node);
-    while (chosen.size() < Math.min(most, candidates.size())) {
+    while (chosen.size() < Math.min(count, candidates.size())) {
       chosen.add(
           candidates.stream()
               .filter(member -> !chosen.contains(member))
@@ -111,7 +113,7 @@ final class Planning {
     return chosen;
   }
 
-  private boolean isKeeper(RingMember member) {
+  private boolean isVoter(RingMember member) {
     return state.getKeepersList().contains(member.node().value());
   }
 
@@ -119,20 +121,22 @@ final class Planning {
     return among.stream().filter(other -> other.rack().equals(member.rack())).count();
   }
 
-  private static boolean survivesAnyRack(List<RingMember> keepers) {
-    return keepers.stream().allMatch(keeper -> inRackOf(keeper, keepers) <= keepers.size() / 2);
+  private static boolean survivesAnyRack(List<RingMember> voters) {
+    return voters.stream().allMatch(voter -> inRackOf(voter, voters) <= voters.size() / 2);
   }
 
   /** Shards with a replica on a node that is no member any more go first. */
   private Optional<RingCommand> moves(int movesAtOnce) {
-    List<List<NodeId>> rows = new ArrayList<>(Ring.placement(state, true).table().replicas());
+    List<List<NodeId>> rows =
+        new ArrayList<>(RingRecords.placement(state, true).table().replicas());
     Set<Integer> moving = new HashSet<>();
     for (Move move : state.getMovesList()) {
-      rows.set(move.getShard(), Ring.nodes(move.getRow()));
+      rows.set(move.getShard(), RingRecords.nodes(move.getRow()));
       moving.add(move.getShard());
     }
     Set<NodeId> names = new HashSet<>(members.stream().map(RingMember::node).toList());
-    ShardTable expected = new ShardTable(state.getTable().getEpoch(), Ring.keys(founding), rows);
+    ShardTable expected =
+        new ShardTable(state.getTable().getEpoch(), RingRecords.keys(founding), rows);
     List<List<NodeId>> planned = planner().next(members, expected).table().replicas();
     long room =
         movesAtOnce
@@ -150,7 +154,8 @@ final class Planning {
     for (int shard : changed) {
       boolean needsNoRoom = moving.contains(shard) || isLost(shard, names);
       if (needsNoRoom || room > 0) {
-        next.addMoves(Move.newBuilder().setShard(shard).setRow(Ring.row(planned.get(shard))));
+        next.addMoves(
+            Move.newBuilder().setShard(shard).setRow(RingRecords.row(planned.get(shard))));
         room -= needsNoRoom ? 0 : 1;
       }
     }
@@ -161,16 +166,17 @@ final class Planning {
 
   /** Returns whether a shard cannot get these nodes, because a new one among them is away. */
   private boolean waitsForNode(int shard, List<NodeId> wanted) {
-    List<NodeId> nodes = Ring.nodes(state.getTable().getRows(shard));
+    List<NodeId> nodes = RingRecords.nodes(state.getTable().getRows(shard));
     return !wanted.stream().allMatch(isReachable.or(nodes::contains));
   }
 
   /**
    * Returns whether a shard has no majority without nodes that are away and were given up. It
-   * cannot move before one of them is back or people recover it, and must not hold up the others.
+   * cannot move before one of them is back or the operator recovers it, and must not hold up the
+   * others.
    */
   private boolean isLost(int shard, Set<NodeId> memberNames) {
-    List<NodeId> nodes = Ring.nodes(state.getTable().getRows(shard));
-    return !Ring.hasMajority(nodes, isReachable.or(memberNames::contains));
+    List<NodeId> nodes = RingRecords.nodes(state.getTable().getRows(shard));
+    return !Majority.of(nodes, isReachable.or(memberNames::contains));
   }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Says whether a node whose state is damaged may begin with an empty one. The ring group puts such
- * nodes in order, so that never all nodes of a shard do that at once: not by chance, and not when
- * they all take the same fault for damage.
+ * nodes in order, so that the nodes of a shard never all do that at once, even if they all take the
+ * same fault for damage.
  */
 public enum RefillTurn {
   /** The ring group has not heard of the damage yet. */

@@ -28,7 +28,7 @@ final class ReplicaCountLog {
               + " as they join",
           wanted,
           nodes,
-          Ring.nodes(now.getMembersList()),
+          RingRecords.nodes(now.getMembersList()),
           nodes < 3
               ? "All entities stop when any of these nodes stops"
               : "Shards survive the loss of fewer nodes than you asked for");

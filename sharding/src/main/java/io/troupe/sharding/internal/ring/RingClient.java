@@ -57,13 +57,13 @@ public final class RingClient {
       onState(known);
     }
     List<NodeId> founders =
-        known.hasFounding() ? Ring.nodes(known.getFounding()) : settings.nodes();
+        known.hasFounding() ? RingRecords.nodes(known.getFounding()) : settings.nodes();
     this.replica =
         LocalReplica.open(
             host,
             description(this::onState),
             GroupOptions.DEFAULT,
-            known.hasTable() ? Ring.voters(known) : founders,
+            known.hasTable() ? RingRecords.voters(known) : founders,
             /* areFirstMembers= */ !known.hasTable(),
             /* hasState= */ false);
   }
@@ -81,7 +81,7 @@ public final class RingClient {
     BiConsumer<RingState, Boolean> onState =
         (state, isCurrent) -> {
           file.write(state);
-          onPlacement.accept(Ring.placement(state, isCurrent));
+          onPlacement.accept(RingRecords.placement(state, isCurrent));
         };
     ActorRef<RingCoordinatorActor.Event> actor =
         system.systemActorOf(
@@ -101,7 +101,7 @@ public final class RingClient {
 
   /** Reports that the group of a shard has these members now. Harmless to repeat. */
   public void finished(int shard, List<NodeId> nodes) {
-    Move move = Move.newBuilder().setShard(shard).setRow(Ring.row(nodes)).build();
+    Move move = Move.newBuilder().setShard(shard).setRow(RingRecords.row(nodes)).build();
     coordinator.accept(
         new RingCoordinatorActor.Write(RingCommand.newBuilder().setFinish(move).build()));
   }
@@ -124,7 +124,7 @@ public final class RingClient {
 
   /** Reads the placement, as {@link #readState} does. */
   public CompletionStage<Placement> read() {
-    return readState().thenApply(state -> Ring.placement(state, true));
+    return readState().thenApply(state -> RingRecords.placement(state, true));
   }
 
   /**
@@ -145,7 +145,7 @@ public final class RingClient {
     return replica
         .group()
         .write(command)
-        .thenApply(outcome -> Ring.placement(stateIn(outcome), true));
+        .thenApply(outcome -> RingRecords.placement(stateIn(outcome), true));
   }
 
   /** A read changes nothing, whatever its outcome. */

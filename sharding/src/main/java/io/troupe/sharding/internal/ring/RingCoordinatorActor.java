@@ -85,7 +85,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     this.setup = setup;
     this.timers = timers;
     this.founder = new Founder(context.getSystem(), self, settings);
-    this.membership = new OwnMembership(Ring.record(settings.self(self)), setup.self().role());
+    this.membership =
+        new OwnMembership(RingRecords.record(settings.self(self)), setup.self().role());
     this.absentNodes =
         new AbsentNodes(self, settings.replaceAfter(), INTERVAL, setup.host()::isReachable);
     timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);

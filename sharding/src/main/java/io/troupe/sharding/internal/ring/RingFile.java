@@ -26,7 +26,7 @@ public final class RingFile {
   /** Returns whether, according to this file, every shard has replicas on several nodes. */
   public boolean isReplicated() {
     RingState known = read();
-    return known.hasTable() && Ring.placement(known, false).isReplicated();
+    return known.hasTable() && RingRecords.placement(known, false).isReplicated();
   }
 
   RingState read() {

@@ -137,7 +137,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
   /** A member stays one if its shards would have fewer replicas without it. */
   private RingState.Builder without(String node) {
     RingState.Builder next = state.toBuilder();
-    if (Ring.canSpareOne(state)) {
+    if (RingRecords.canSpareOne(state)) {
       List<Member> others =
           state.getMembersList().stream().filter(each -> !each.getNode().equals(node)).toList();
       next.clearMembers().addAllMembers(others);

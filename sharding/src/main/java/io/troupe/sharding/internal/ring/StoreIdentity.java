@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.ring;
 
+import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Instant;
 import org.slf4j.Logger;
@@ -30,13 +31,13 @@ final class StoreIdentity {
    */
   boolean mustStop(RingState own, RingState other, boolean isConfirmed) {
     boolean stops =
-        !isConfirmed && Ring.hasMajority(Ring.voters(own), Ring.voters(other)::contains);
+        !isConfirmed && Majority.of(RingRecords.voters(own), RingRecords.voters(other)::contains);
     if (stops || !hasLogged) {
       LOG.error(
           "The troupe.data-dir of this node belongs to a store that was founded at {}, but {}"
               + " answer for one that was founded at {}. {}",
           Instant.ofEpochMilli(own.getFoundedMillis()),
-          Ring.voters(other),
+          RingRecords.voters(other),
           Instant.ofEpochMilli(other.getFoundedMillis()),
           stops
               ? "This node stops: give it its own directory, or an empty one"

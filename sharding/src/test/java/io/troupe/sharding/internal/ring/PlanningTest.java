@@ -8,6 +8,7 @@ import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.protocols.ring.ShardTable;
+import io.troupe.sharding.internal.placement.HealthCheck;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Proposal;
@@ -63,7 +64,7 @@ class PlanningTest {
   }
 
   private void found(List<RingMember> founders) {
-    Founding founding = Ring.founding(founders, KeySpace.of(SHARDS), 3);
+    Founding founding = RingRecords.founding(founders, KeySpace.of(SHARDS), 3);
     for (RingMember founder : founders) {
       String name = founder.node().value();
       write(
@@ -74,7 +75,7 @@ class PlanningTest {
   }
 
   private void join(String name) {
-    write(RingCommand.newBuilder().setJoin(Ring.record(members(name).get(0))));
+    write(RingCommand.newBuilder().setJoin(RingRecords.record(members(name).get(0))));
   }
 
   private void drain(String name) {
@@ -97,7 +98,9 @@ class PlanningTest {
   }
 
   private long replicasLeft(int shard) {
-    return Ring.placement(state(), true).nodesOf(shard).stream().filter(this::isReachable).count();
+    return RingRecords.placement(state(), true).nodesOf(shard).stream()
+        .filter(this::isReachable)
+        .count();
   }
 
   /** Returns the moves of the shards that have a majority, and whose new nodes are there. */
@@ -109,13 +112,13 @@ class PlanningTest {
   }
 
   private Set<NodeId> coming(Move move) {
-    Set<NodeId> coming = new HashSet<>(Ring.nodes(move.getRow()));
-    coming.removeAll(Ring.placement(state(), true).nodesOf(move.getShard()));
+    Set<NodeId> coming = new HashSet<>(RingRecords.nodes(move.getRow()));
+    coming.removeAll(RingRecords.placement(state(), true).nodesOf(move.getShard()));
     return coming;
   }
 
   private int heldBy(String node) {
-    return Ring.placement(state(), true).heldBy(new NodeId(node));
+    return RingRecords.placement(state(), true).heldBy(new NodeId(node));
   }
 
   private void lose(String node) {
@@ -138,7 +141,7 @@ class PlanningTest {
   }
 
   private Set<String> holders() {
-    return Ring.placement(state(), true).table().replicas().stream()
+    return RingRecords.placement(state(), true).table().replicas().stream()
         .flatMap(List::stream)
         .map(NodeId::value)
         .collect(Collectors.toSet());
@@ -147,7 +150,7 @@ class PlanningTest {
   @Test
   void a_node_that_comes_costs_no_more_copies_than_it_must() {
     found("a", "b", "c");
-    ShardTable before = Ring.placement(state(), true).table();
+    ShardTable before = RingRecords.placement(state(), true).table();
     int least =
         new ShardPlanner(before.keys(), 3)
             .next(members("a", "b", "c", "d"), before).moves().stream().mapToInt(move -> 1).sum();
@@ -218,7 +221,8 @@ class PlanningTest {
                 write(
                     RingCommand.newBuilder()
                         .setJoin(
-                            Ring.record(new RingMember(new NodeId(node), 1, new Rack(rack))))));
+                            RingRecords.record(
+                                new RingMember(new NodeId(node), 1, new Rack(rack))))));
 
     assertThat(health().problems())
         .singleElement()
@@ -227,7 +231,8 @@ class PlanningTest {
   }
 
   private Health health() {
-    return Health.of(Ring.placement(state(), true), this::isReachable);
+    return HealthCheck.of(
+        RingRecords.placement(state(), true), this::isReachable, List.of(), List.of());
   }
 
   @Test
@@ -400,7 +405,7 @@ class PlanningTest {
       RingState end = cluster.state();
       Set<String> members =
           end.getMembersList().stream().map(it -> it.getNode()).collect(Collectors.toSet());
-      Placement placement = Ring.placement(end, true);
+      Placement placement = RingRecords.placement(end, true);
       assertThat(IntStream.range(0, SHARDS).mapToObj(placement::nodesOf))
           .as("seed " + seed)
           .allMatch(row -> row.size() == Math.min(3, members.size()))

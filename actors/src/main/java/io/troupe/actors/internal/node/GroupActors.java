@@ -31,19 +31,19 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Scheduler;
 
 /**
- * Makes a node's part in a group: a replica, or an actor that calls the replicas of other nodes.
+ * Creates the actor of a group on this node: a replica, or one that calls other nodes' replicas.
  * All replicas of the node share the memory for their logs, its budgets, and one queue of
  * deadlines.
  */
-final class GroupParts {
+final class GroupActors {
   /** The directory in the data directory that has one for each replica. */
   static final String SNAPSHOTS = "snapshots";
 
-  /** The logs of all replicas take at most this part of the heap. */
+  /** The logs of all replicas take at most the heap divided by this. */
   private static final int SHARE_OF_LOGS = 16;
 
-  /** The actor that the supervisor starts for a group, and starts again after a failure. */
-  interface Part {
+  /** Creates the actor that the supervisor starts for a group, and starts again after a failure. */
+  interface Factory {
     Behavior<ReplicaCommand> behavior(
         LeadershipUsers users,
         ActorRef<GatewayCommand> gateway,
@@ -53,7 +53,7 @@ final class GroupParts {
   private final Surroundings surroundings;
   private final NodeResources resources;
 
-  GroupParts(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
+  GroupActors(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     long logMemory = Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS;
@@ -67,7 +67,7 @@ final class GroupParts {
             new ElectionStagger(surroundings.nanoTime()));
   }
 
-  Part replica(
+  Factory replica(
       RunningNode node,
       ReplicatedGroup<?, ?, ?> group,
       Members configured,
@@ -85,7 +85,7 @@ final class GroupParts {
                 new ReplicaActor.Neighbors(users, gateway, supervisor)));
   }
 
-  Part caller(
+  Factory caller(
       RunningNode node,
       ReplicatedGroup<?, ?, ?> group,
       List<NodeId> members,

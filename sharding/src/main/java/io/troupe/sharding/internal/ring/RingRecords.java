@@ -15,13 +15,12 @@ import io.troupe.sharding.internal.proto.ring.Table;
 import io.troupe.sharding.ring.Placement;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Between the records of the ring group and what tables are planned from. */
-public final class Ring {
-  private Ring() {}
+/** Converts between the ring group's protobuf records and the values that the planner uses. */
+public final class RingRecords {
+  private RingRecords() {}
 
   /** Returns what a node with these settings proposes to found. */
   static Founding founding(List<RingMember> members, KeySpace keys, int replicas) {
@@ -84,11 +83,6 @@ public final class Ring {
     return state.getMembersCount() > state.getFounding().getReplicas();
   }
 
-  /** Returns whether more than half of the nodes are there. */
-  public static boolean hasMajority(List<NodeId> nodes, Predicate<NodeId> isThere) {
-    return nodes.stream().filter(isThere).count() > nodes.size() / 2;
-  }
-
   static KeySpace keys(Founding founding) {
     return new KeySpace(TokenHash.valueOf(founding.getHash()), founding.getShards());
   }
@@ -99,7 +93,7 @@ public final class Ring {
         table(state.getFounding(), state.getTable()),
         state.getMovesList().stream()
             .collect(Collectors.toMap(Move::getShard, move -> nodes(move.getRow()))),
-        state.getMembersList().stream().map(Ring::member).toList(),
+        state.getMembersList().stream().map(RingRecords::member).toList(),
         voters(state),
         state.getDrainedList().stream().map(NodeId::new).toList(),
         IntStream.range(0, state.getTable().getRowsCount())
@@ -120,6 +114,8 @@ public final class Ring {
   /** Returns a table as nodes use it. */
   static ShardTable table(Founding founding, Table table) {
     return new ShardTable(
-        table.getEpoch(), keys(founding), table.getRowsList().stream().map(Ring::nodes).toList());
+        table.getEpoch(),
+        keys(founding),
+        table.getRowsList().stream().map(RingRecords::nodes).toList());
   }
 }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Says how two foundings differ, by the keys of the configuration. */
-final class Difference {
-  private Difference() {}
+final class FoundingDifference {
+  private FoundingDifference() {}
 
   /**
    * @param here what this node's configuration says

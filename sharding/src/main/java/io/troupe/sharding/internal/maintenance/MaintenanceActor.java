@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.node;
+package io.troupe.sharding.internal.maintenance;
 
 import io.troupe.actors.Outcome;
 import io.troupe.protocols.NodeId;
@@ -48,7 +48,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private record Written(int shard, long reportedIndex) implements Event {}
 
   /**
-   * The parts that this actor works with.
+   * The dependencies of this actor.
    *
    * @param links by shard
    * @param raiseLevel raises the level of compatibility if that is possible

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.placement;
+package io.troupe.sharding.internal.maintenance;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.client.Shard;
@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
  * They get it by themselves; this actor says how far they are, and has the damaged copies deleted
  * at the end. Blocks on files.
  */
-public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
+final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(RefillActor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The messages to this actor. */
   sealed interface Event {}
 
-  private record Look() implements Event {}
+  private record Tick() implements Event {}
 
   /** So many replicas on an opening lack their state. */
   private record Counted(Opening opening, long lacking, int all) implements Event {}
@@ -39,12 +39,12 @@ public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   private record NotCounted() implements Event {}
 
   /**
-   * The parts that this actor works with.
+   * The dependencies of this actor.
    *
-   * @param onLook told each second whether this node is being filled, once that is known
+   * @param onRefill told each second whether this node is being filled, once that is known
    */
-  public record Setup(
-      ShardDatabase database, ReplicaHost host, List<Shard> shards, Consumer<Boolean> onLook) {}
+  record Setup(
+      ShardDatabase database, ReplicaHost host, List<Shard> shards, Consumer<Boolean> onRefill) {}
 
   private final Setup setup;
 
@@ -59,12 +59,12 @@ public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
     this.setup = setup;
   }
 
-  public static Behavior<Event> create(Setup setup) {
+  static Behavior<Event> create(Setup setup) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  timers.startTimerWithFixedDelay(new Look(), INTERVAL);
+                  timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
                   return new RefillActor(context, setup);
                 }));
   }
@@ -72,17 +72,17 @@ public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   @Override
   public Receive<Event> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Look.class, look -> onLook())
+        .onMessage(Tick.class, tick -> onTick())
         .onMessage(Counted.class, this::onCounted)
         .onMessage(NotCounted.class, none -> onNotCounted())
         .build();
   }
 
-  private Behavior<Event> onLook() {
+  private Behavior<Event> onTick() {
     setup.database().endIfItsTurn();
     boolean isRefilled = lacking > 0 || setup.database().isRefilled();
     if (isRefilled || whole != null) {
-      setup.onLook().accept(isRefilled);
+      setup.onRefill().accept(isRefilled);
     }
     setup
         .database()
@@ -125,7 +125,9 @@ public final class RefillActor extends AbstractBehavior<RefillActor.Event> {
     if (counted.lacking() != lacking) {
       lacking = counted.lacking();
       LOG.info(
-          "{} of the {} shards on this node are filled", counted.all() - lacking, counted.all());
+          "{} of the {} shards on this node have their state again",
+          counted.all() - lacking,
+          counted.all());
     }
     if (lacking == 0) {
       try {

@@ -1,0 +1,15 @@
+package io.troupe.sharding.internal.common;
+
+import io.troupe.protocols.NodeId;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The majority of the nodes of a group. */
+public final class Majority {
+  private Majority() {}
+
+  /** Returns whether more than half of the nodes pass the test. */
+  public static boolean of(List<NodeId> nodes, Predicate<NodeId> test) {
+    return nodes.stream().filter(test).count() > nodes.size() / 2;
+  }
+}

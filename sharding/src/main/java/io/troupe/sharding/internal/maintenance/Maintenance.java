@@ -1,0 +1,92 @@
+package io.troupe.sharding.internal.maintenance;
+
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.database.ScanActor;
+import io.troupe.sharding.internal.database.ShardDatabase;
+import io.troupe.sharding.internal.machine.LargeItems;
+import io.troupe.sharding.internal.machine.ReplicaLink;
+import io.troupe.sharding.internal.ring.RingClient;
+import io.troupe.sharding.ring.Placement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Starts the actors of this package, and connects them with the ring group. Thread-safe. */
+public final class Maintenance {
+  private final Shard.Shared shared;
+  private final ShardDatabase database;
+  private final LargeItems largeItems;
+  private final Supplier<Optional<Placement>> placement;
+
+  /** Whether a replica here lacked its state at the last check. */
+  private volatile boolean lacksState;
+
+  /**
+   * @param placement the newest that this node knows; not empty after {@link #start}
+   */
+  public Maintenance(
+      Shard.Shared shared,
+      ShardDatabase database,
+      LargeItems largeItems,
+      Supplier<Optional<Placement>> placement) {
+    this.shared = shared;
+    this.database = database;
+    this.largeItems = largeItems;
+    this.placement = placement;
+  }
+
+  /** Call it once. The lists are by shard. */
+  public void start(
+      ActorSystem<?> system, RingClient ring, List<Shard> shards, List<ReplicaLink> links) {
+    raiseLevel();
+    system.systemActorOf(
+        MaintenanceActor.create(
+            new MaintenanceActor.Setup(shared, shards, links, largeItems, this::raiseLevel)),
+        "troupe-maintenance",
+        ShardingDispatcher.SELECTOR);
+    system.systemActorOf(
+        RefillActor.create(
+            new RefillActor.Setup(
+                database, ReplicaHost.get(system), shards, now -> onRefill(ring, now))),
+        "troupe-refill",
+        ShardingDispatcher.IO);
+    if (shared.settings().scanBytesPerSecond() > 0) {
+      system.systemActorOf(
+          ScanActor.create(database, shared.settings()), "troupe-scan", ShardingDispatcher.IO);
+    }
+  }
+
+  /** Returns whether this node's state was damaged, and is not complete again yet. */
+  public boolean isRefilling() {
+    return lacksState || database.isRefilled();
+  }
+
+  private void onRefill(RingClient ring, boolean isRefilling) {
+    lacksState = isRefilling;
+    boolean isReported = placement.get().orElseThrow().refilled().contains(shared.self());
+    if (isRefilling != isReported && shared.compatibility().level() >= 2) {
+      ring.reportRefill(isRefilling);
+    }
+  }
+
+  /**
+   * Only the nodes of the ring group raise the level, and the others follow them. Every node talks
+   * to them, while a guest or a new node may not have met an older guest.
+   */
+  private void raiseLevel() {
+    Placement now = placement.get().orElseThrow();
+    if (shared.compatibility().level() < Compatibility.NEWEST
+        && now.ringVoters().contains(shared.self())) {
+      Set<NodeId> nodes = new HashSet<>(now.nodes());
+      nodes.addAll(now.ringVoters());
+      shared.compatibility().raiseIfUnderstoodBy(nodes);
+    }
+  }
+}

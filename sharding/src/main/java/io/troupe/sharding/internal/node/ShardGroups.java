@@ -1,0 +1,77 @@
+package io.troupe.sharding.internal.node;
+
+import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.ProtobufCodec;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.database.ShardDatabase;
+import io.troupe.sharding.internal.machine.LargeItems;
+import io.troupe.sharding.internal.machine.ReplicaLink;
+import io.troupe.sharding.internal.machine.ShardMachine;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.replica.LocalReplica;
+import io.troupe.sharding.ring.Placement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The groups of all shards on this node, with or without a replica. Each list is by shard.
+ *
+ * @param links between each replica's state machine and the rest of the node
+ */
+record ShardGroups(
+    List<Shard> shards, List<LocalReplica<?, ?, ?>> replicas, List<ReplicaLink> links) {
+  /** The prefix of the names of shards' groups. */
+  private static final String NAME = "shard-";
+
+  /** Starts this node's replicas, and calls the other shards. */
+  static ShardGroups open(
+      Placement first,
+      ReplicaHost host,
+      ShardDatabase database,
+      LargeItems largeItems,
+      Shard.Shared shared) {
+    List<Shard> shards = new ArrayList<>();
+    List<LocalReplica<?, ?, ?>> replicas = new ArrayList<>();
+    List<ReplicaLink> links = new ArrayList<>();
+    int count = first.table().keys().shards();
+    for (int number = 0; number < count; number++) {
+      ReplicaLink link = new ReplicaLink(largeItems);
+      LocalReplica<Command, Query, Reply> replica =
+          LocalReplica.open(
+              host,
+              describe(number, count, database, link, shared.settings()),
+              StoreSettings.GROUP_OPTIONS,
+              first.nodesOf(number),
+              /* areFirstMembers= */ !first.moved().contains(number),
+              database.hasState(number));
+      shards.add(new Shard(number, replica.group(), first.nodesOf(number), link, shared));
+      replicas.add(replica);
+      links.add(link);
+    }
+    return new ShardGroups(List.copyOf(shards), List.copyOf(replicas), List.copyOf(links));
+  }
+
+  private static ReplicatedGroup<Command, Query, Reply> describe(
+      int number, int count, ShardDatabase database, ReplicaLink link, StoreSettings settings) {
+    return ReplicatedGroup.onDisk(
+        NAME + number,
+        () ->
+            database.machine(
+                number,
+                (opened, durability) ->
+                    new ShardMachine(
+                        opened,
+                        number,
+                        count,
+                        durability,
+                        settings.maxUnwrittenBytes(count),
+                        link)),
+        new ProtobufCodec<>(Command.parser()),
+        new ProtobufCodec<>(Query.parser()),
+        new ProtobufCodec<>(Reply.parser()));
+  }
+}
