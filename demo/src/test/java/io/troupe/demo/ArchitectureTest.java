@@ -96,6 +96,11 @@ class ArchitectureTest {
     compare(arrows(pictures.get(1)), used("io.troupe.actors.internal."));
   }
 
+  @Test
+  void the_picture_of_sharding_is_that_of_the_imports() {
+    compare(arrows(pictures.get(2)), used("io.troupe.sharding.internal."));
+  }
+
   /** What is used is drawn as an arrow, or as a way of several; and what is drawn is used. */
   private static void compare(Map<String, Set<String>> drawn, Map<String, Set<String>> used) {
     used.forEach((from, to) -> assertThat(reached(drawn, from)).as(from).containsAll(to));

@@ -38,13 +38,13 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
   /** Of the failures after which an actor starts again, one in so long is logged as an error. */
   private static final long QUIET_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** One of the actors. Its methods are called by the keeper and return at once. */
+  /** One of the actors. Its methods are called by the supervisor and return at once. */
   public interface Child {
     /** Returns what the actor is in its group, synod or registers, as {@code replica}. */
     String name();
 
-    /** Starts the actor as a child of the keeper, under {@code actorName}. */
-    ActorRef<?> start(ActorContext<?> keeper, String actorName);
+    /** Starts the actor as a child of the supervisor, under {@code actorName}. */
+    ActorRef<?> start(ActorContext<?> supervisor, String actorName);
 
     /** The actor has stopped, and may start again. */
     void stopped();

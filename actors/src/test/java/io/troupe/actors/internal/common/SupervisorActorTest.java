@@ -17,13 +17,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One keeper has all groups of a node. What happens to one of them leaves the others alone. */
+/** One supervisor has all groups of a node. What happens to one of them leaves the others alone. */
 class SupervisorActorTest {
   private static final Duration PATIENCE = ofSeconds(30);
 
   private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
   private final TestProbe<String> events = kit.createTestProbe(String.class);
-  private final ActorRef<SupervisorCommand> keeper =
+  private final ActorRef<SupervisorCommand> supervisor =
       kit.spawn(SupervisorActor.create(new NodeId("a"), () -> 0));
 
   /** A part whose actor fails when it is told to; for good if it is told {@code true}. */
@@ -33,7 +33,7 @@ class SupervisorActorTest {
 
     private Failing(String id) {
       this.id = id;
-      keeper.tell(new SupervisorCommand.Start("group " + id, List.of(this)));
+      supervisor.tell(new SupervisorCommand.Start("group " + id, List.of(this)));
     }
 
     @Override
@@ -48,7 +48,7 @@ class SupervisorActorTest {
               Behaviors.receive(
                   (context, isFinal) -> {
                     Exception cause = new IllegalStateException("told to");
-                    keeper.tell(
+                    supervisor.tell(
                         new SupervisorCommand.Failed(context.getSelf(), "no", cause, isFinal));
                     return Behaviors.stopped();
                   }),
@@ -79,11 +79,13 @@ class SupervisorActorTest {
 
   private CompletableFuture<Done> end(String id) {
     CompletableFuture<Done> done = new CompletableFuture<>();
-    keeper.tell(new SupervisorCommand.End("group " + id, done));
+    supervisor.tell(new SupervisorCommand.End("group " + id, done));
     return done;
   }
 
-  /** Lets all pauses go by that the keeper has begun, and has it start one more part after that. */
+  /**
+   * Lets all pauses go by that the supervisor has begun, and has it start one more part after that.
+   */
   private void passPauses() {
     assertThat(end("none")).succeedsWithin(PATIENCE);
     ManualTime.get(kit.system()).timePasses(ofSeconds(10));
@@ -134,7 +136,7 @@ class SupervisorActorTest {
   @Test
   void after_a_stop_from_outside_nothing_starts() {
     new Failing("x");
-    keeper.tell(new SupervisorCommand.Stop("another node has this id"));
+    supervisor.tell(new SupervisorCommand.Stop("another node has this id"));
     expect("x started", "x failed", "x stopped");
 
     passPauses();

@@ -15,6 +15,8 @@ public final class HealthCheck {
   private HealthCheck() {}
 
   /**
+   * Returns the health of the shards that are placed like this.
+   *
    * @param refilling this node, if it is being refilled: the ring group may not know that yet
    * @param problemsHere what is wrong with the state on this node's disk
    */
