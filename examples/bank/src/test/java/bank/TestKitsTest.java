@@ -67,27 +67,44 @@ class TestKitsTest {
   }
 
   @Test
-  void a_node_that_joins_itself_runs_accounts_with_manual_time_and_serialization_checks() {
+  void an_account_passes_the_serialization_checks() {
     kit =
         ActorTestKit.create(
             ConfigFactory.parseString(
-                    "pekko.actor { serialize-messages = on, serialize-creators = on }")
+                    """
+                    pekko.actor.provider = local
+                    pekko.actor { serialize-messages = on, serialize-creators = on }
+                    """)
+                .withFallback(ConfigFactory.load()));
+
+    assertEquals(100, deposit(100));
+  }
+
+  @Test
+  void a_node_that_joins_itself_runs_accounts_with_manual_time() {
+    kit =
+        ActorTestKit.create(
+            ConfigFactory.parseString("pekko.actor.serialize-messages = on")
                 .withFallback(ManualTime.config())
                 .withFallback(ONE_NODE));
     Cluster cluster = Cluster.get(kit.system());
     cluster.manager().tell(Join.create(cluster.selfMember().address()));
-    ClusterSharding sharding = ReplicatedSharding.get(kit.system());
-    sharding.init(Entity.of(BankAccount.TYPE, BankAccount::create));
-    TestProbe<StatusReply<Long>> probe = kit.createTestProbe();
 
-    sharding.entityRefFor(BankAccount.TYPE, "anna").tell(new BankAccount.Change(100, probe.ref()));
-
-    assertEquals(100, probe.receiveMessage(TIMEOUT).getValue());
+    assertEquals(100, deposit(100));
 
     // Pekko Cluster does not end unless time passes.
     kit.system().terminate();
     while (!kit.system().getWhenTerminated().toCompletableFuture().isDone()) {
       ManualTime.get(kit.system()).timePasses(Duration.ofSeconds(2));
     }
+  }
+
+  private long deposit(long cents) {
+    ClusterSharding sharding = ReplicatedSharding.get(kit.system());
+    sharding.init(Entity.of(BankAccount.TYPE, BankAccount::create));
+    TestProbe<StatusReply<Long>> probe = kit.createTestProbe();
+    EntityRef<BankAccount.Command> anna = sharding.entityRefFor(BankAccount.TYPE, "anna");
+    anna.tell(new BankAccount.Change(cents, probe.ref()));
+    return probe.receiveMessage(TIMEOUT).getValue();
   }
 }
