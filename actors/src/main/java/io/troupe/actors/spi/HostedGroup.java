@@ -36,7 +36,8 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
 
   /**
    * Asks this node's replica, if it leads, to hand over to {@code target}. Nothing changes unless
-   * that node answers and has the whole log, so call it repeatedly.
+   * that node answers and has the whole log, so call it repeatedly. An offer to this node itself
+   * has it stand at once if the group is new, and changes nothing otherwise.
    */
   @Override
   void offerLeadership(NodeId target);

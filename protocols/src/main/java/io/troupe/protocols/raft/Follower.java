@@ -103,6 +103,11 @@ final class Follower implements RaftRole {
     return context.commitIndex() < leaderCommit;
   }
 
+  /** Ends the election timeout early. */
+  void standAt(long nowNanos) {
+    electionDeadlineNanos = Math.min(electionDeadlineNanos, nowNanos);
+  }
+
   boolean isResting() {
     return isResting;
   }

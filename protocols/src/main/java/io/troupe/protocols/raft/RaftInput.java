@@ -44,6 +44,9 @@ public sealed interface RaftInput {
 
     default void onGoOnAlone(GoOnAlone input) {}
 
+    /** Ignores the input unless overridden. */
+    default void onLeadFirst(LeadFirst input) {}
+
     default void onPeerReachable(PeerReachable input) {}
 
     void onPeerUnreachable(PeerUnreachable input);
@@ -182,6 +185,17 @@ public sealed interface RaftInput {
     @Override
     public void accept(Handler handler) {
       handler.onSnapshotUnavailable(this);
+    }
+  }
+
+  /**
+   * This replica should be the first leader. If it knows no term yet, it stands without waiting for
+   * an election timeout; otherwise nothing changes.
+   */
+  record LeadFirst() implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onLeadFirst(this);
     }
   }
 

@@ -419,6 +419,13 @@ public final class RaftReplica {
     }
 
     @Override
+    public void onLeadFirst(RaftInput.LeadFirst input) {
+      if (role instanceof Follower follower && context.term() == 0) {
+        follower.standAt(nowNanos);
+      }
+    }
+
+    @Override
     public void onChangeMembers(RaftInput.ChangeMembers input) {
       if (role instanceof Leader leader) {
         leader.changeMembers(input, nowNanos);

@@ -44,6 +44,25 @@ class PreVoteRulesTest {
   }
 
   @Test
+  void the_first_leader_of_a_new_group_asks_for_pre_votes_at_once() {
+    ReplicaFixture follower = ReplicaFixture.follower();
+
+    follower.on(new RaftInput.LeadFirst());
+
+    assertThat(follower.tickAfterMs(0))
+        .contains(send(B, new RequestPreVote(0, LogPosition.ORIGIN)));
+  }
+
+  @Test
+  void a_replica_that_knows_a_term_waits_for_its_timeout_even_if_it_should_lead_first() {
+    ReplicaFixture follower = ReplicaFixture.follower(new TermStarted(1));
+
+    follower.on(new RaftInput.LeadFirst());
+
+    assertThat(follower.tickAfterMs(0)).noneMatch(Output.Send.class::isInstance);
+  }
+
+  @Test
   void a_pre_vote_changes_nothing_at_the_voter() {
     ReplicaFixture follower = ReplicaFixture.follower(log(1, 1));
 

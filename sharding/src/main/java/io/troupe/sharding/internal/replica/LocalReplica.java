@@ -88,6 +88,9 @@ public final class LocalReplica<C, Q, R> {
         areFirstMembers
             ? host.start(description, options, members)
             : host.join(description, options, members);
+    if (areFirstMembers && members.get(0).equals(self)) {
+      started.offerLeadership(self); // saves a new group one election timeout
+    }
     return new LocalReplica<>(host, self, options, started, new Running());
   }
 

@@ -66,6 +66,10 @@ public final class RingClient {
             known.hasTable() ? RingRecords.voters(known) : founders,
             /* areFirstMembers= */ !known.hasTable(),
             /* hasState= */ false);
+    if (!known.hasFounding()) {
+      // The others may be waiting for this node.
+      replica.group().offerLeadership(self.node());
+    }
   }
 
   private void onState(RingState state) {

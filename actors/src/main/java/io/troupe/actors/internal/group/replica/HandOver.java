@@ -75,9 +75,14 @@ final class HandOver {
     begin(asked.target(), false);
   }
 
-  /** Hands over if {@code target} could lead at once, and no user refuses. */
+  /**
+   * Hands over if {@code target} could lead at once, and no user refuses. An offer to this node
+   * itself counts only in a new group.
+   */
   void offer(NodeId target) {
-    if (raft.couldHandOver(target, context.now())) {
+    if (target.equals(context.self())) {
+      step.accept(new RaftInput.LeadFirst());
+    } else if (raft.couldHandOver(target, context.now())) {
       begin(Optional.of(target), true);
     }
   }
