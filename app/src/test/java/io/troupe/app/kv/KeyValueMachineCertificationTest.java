@@ -11,6 +11,7 @@ import io.troupe.protocols.Bytes;
 import io.troupe.testkit.certifier.Certificate;
 import io.troupe.testkit.certifier.StateMachineCertifier;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store keeps what a replicated group relies on. */
@@ -25,14 +26,21 @@ class KeyValueMachineCertificationTest {
    */
   @Test
   void it_is_certified_and_behaves_as_ever() {
-    Certificate certificate =
-        StateMachineCertifier.of(GROUP)
-            .commands(KeyValueMachineCertificationTest::command)
-            .queries(KeyValueMachineCertificationTest::query)
-            .logs(10)
-            .certify();
+    assertThat(certify(2).fingerprint()).isEqualTo("954295985d921a64");
+  }
 
-    assertThat(certificate.fingerprint()).isEqualTo("7b59a51ff56a58a7");
+  @Test
+  @Tag("soak")
+  void it_behaves_as_ever_in_more_logs() {
+    assertThat(certify(10).fingerprint()).isEqualTo("7b59a51ff56a58a7");
+  }
+
+  private static Certificate certify(int logs) {
+    return StateMachineCertifier.of(GROUP)
+        .commands(KeyValueMachineCertificationTest::command)
+        .queries(KeyValueMachineCertificationTest::query)
+        .logs(logs)
+        .certify();
   }
 
   private static KvCommand command(RandomGenerator random) {

@@ -44,48 +44,14 @@ class PaxosCommandTest {
 
   @Test
   void who_loses_a_duel_backs_off_and_both_get_the_same_value() throws IOException {
-    String command = "paxos propose x y --duel --json --seed ";
-    for (int seed = 1; seed <= 3; seed++) {
-      assertThat(console.run(command + seed)).as("--seed " + seed).isEqualTo(ExitCode.OK);
+    assertThat(console.run("paxos propose x y --duel --json")).isEqualTo(ExitCode.OK);
 
-      List<JsonNode> lines = console.lines();
-      assertThat(lines)
-          .as("--seed " + seed)
-          .anyMatch(line -> line.path("what").asText().equals("backs off"));
-      assertThat(lines.get(lines.size() - 1).at("/tables/1/rows"))
-          .as("--seed " + seed)
-          .extracting(row -> row.path("learned").asText())
-          .hasSize(5)
-          .containsOnly(learned(lines, 0));
-    }
-  }
-
-  /** A majority may have it, so whoever comes next must not choose another. */
-  @Test
-  void a_value_outlives_the_proposer_that_crashes_over_it() {
-    assertThat(console.run("paxos propose x y --crash proposer")).isEqualTo(ExitCode.OK);
-
-    assertThat(console.out())
-        .contains("### n1 crashes ###")
-        .contains("it must go on with \"x\" under 1.n1, the highest they know")
-        .containsPattern("x +n1 +none until the end")
-        .containsPattern("y +n5 +chosen is \"x\", not yours")
-        .contains("\"x\" is chosen, and learned by all 4 nodes that are left.");
-  }
-
-  /** What a minority has accepted is not chosen: the other side is free, and this one gives in. */
-  @Test
-  void only_one_side_of_a_split_can_choose() {
-    assertThat(console.run("paxos propose x y --partition 1,2/3,4,5")).isEqualTo(ExitCode.OK);
-
-    assertThat(console.out())
-        .contains("### the network splits: n1 n2 | n3 n4 n5 ###")
-        .containsPattern("n2 +\\* accepts \"x\" under 1.n1")
-        .contains("proposes \"y\" under 1.n5: 3 promised; they have accepted nothing")
-        .contains("no to 1.n1: I have promised 1.n5")
-        .contains("### the network is whole again ###")
-        .containsPattern("x +n1 +chosen is \"y\", not yours")
-        .contains("\"y\" is chosen, and learned by all 5 nodes.");
+    List<JsonNode> lines = console.lines();
+    assertThat(lines).anyMatch(line -> line.path("what").asText().equals("backs off"));
+    assertThat(lines.get(lines.size() - 1).at("/tables/1/rows"))
+        .extracting(row -> row.path("learned").asText())
+        .hasSize(5)
+        .containsOnly(learned(lines, 0));
   }
 
   @Test

@@ -60,14 +60,29 @@ class RealNodesTest {
   }
 
   /**
-   * The leader cannot be heard, the next stands still, the next is killed, then all are. Two of
-   * them come back, which must be enough. One test, as starts of JVMs are nearly all that it costs.
+   * The leader cannot be heard, the next is paused, and the next is killed. One test, as starts of
+   * JVMs are nearly all that it costs.
    */
   @Test
   @Timeout(240)
   void whatever_becomes_of_leaders_writes_and_transfers_go_on_and_none_is_lost()
       throws IOException {
-    check(this::breakLeaders, "troupe.sharding.shards = 5", QUICK_RECONNECTION);
+    checkLeaders(false);
+  }
+
+  /** Then the other two are killed. Two of the three come back, which must be enough. */
+  @Test
+  @Tag("soak")
+  @Timeout(240)
+  void nothing_is_lost_either_if_all_nodes_are_killed_afterwards() throws IOException {
+    checkLeaders(true);
+  }
+
+  private void checkLeaders(boolean killsAll) throws IOException {
+    check(
+        (cluster, network, clients) -> breakLeaders(cluster, network, clients, killsAll),
+        "troupe.sharding.shards = 5",
+        QUICK_RECONNECTION);
   }
 
   /** Snapshots are so small that they are taken, sent and interrupted all the time. */
@@ -113,7 +128,8 @@ class RealNodesTest {
     }
   }
 
-  private void breakLeaders(LocalCluster cluster, ProxiedNetwork network, Clients clients) {
+  private void breakLeaders(
+      LocalCluster cluster, ProxiedNetwork network, Clients clients, boolean killsAll) {
     Accounts accounts = new Accounts(cluster, ACCOUNTS);
     accounts.names().forEach(accounts::open);
     tally.event("all accounts are open");
@@ -124,17 +140,20 @@ class RealNodesTest {
         tally.awaitWrites(WRITES);
         killed = breakOneLeaderAfterTheOther(new StoreReplicas(cluster), network);
         customers.awaitAcknowledged(CUSTOMERS);
-        cluster.alive().forEach(node -> node.jvm().kill());
-        tally.event("all nodes are killed");
+        if (killsAll) {
+          cluster.alive().forEach(node -> node.jvm().kill());
+          tally.event("all nodes are killed");
+        }
       }
-      killed.jvm().start();
-      cluster.nodes().stream()
-          .filter(node -> !node.equals(killed))
-          .findFirst()
-          .ifPresent(node -> node.jvm().start());
+      if (killsAll) {
+        killed.jvm().start();
+        cluster.nodes().stream()
+            .filter(node -> !node.equals(killed))
+            .findFirst()
+            .ifPresent(node -> node.jvm().start());
+      }
       Audit.Verdict audit = new Audit(cluster, accounts).run(customers.finish());
-      tally.event("two nodes are back, and the accounts audited");
-
+      tally.event("the accounts are audited on two nodes");
       assertThat(audit.acknowledged()).isGreaterThan(CUSTOMERS);
       assertThat(audit.wrong()).as("transfers lost or made twice").isEmpty();
       assertThat(audit.sum()).isEqualTo(accounts.total());

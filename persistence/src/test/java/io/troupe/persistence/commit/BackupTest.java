@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -86,9 +87,21 @@ class BackupTest {
   @ValueSource(booleans = {true, false})
   void a_backup_during_heavy_writes_holds_all_that_was_acknowledged_before(boolean useNative)
       throws Exception {
+    backUpDuring(800, useNative);
+  }
+
+  @Tag("soak")
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void backups_during_many_compactions_hold_all_that_was_acknowledged_before(boolean useNative)
+      throws Exception {
+    backUpDuring(3_000, useNative);
+  }
+
+  private void backUpDuring(int writes, boolean useNative) throws Exception {
     ExecutorService writing = Executors.newSingleThreadExecutor();
     try {
-      Future<?> written = writing.submit(workload(useNative, 3_000));
+      Future<?> written = writing.submit(workload(useNative, writes));
       int backups = 0;
       while (!written.isDone() || backups == 0) {
         if (Files.exists(directory.resolve("journal/store"))) {

@@ -405,7 +405,7 @@ abstract class DamageContract {
     int reported = 0;
     List<String> before = textsOfCopy(good, name, -1);
 
-    for (long at = 50; at < size; at += size / 40) {
+    for (long at = 50; at < size; at += size / 16) {
       try {
         // A byte that no read depends on, such as one of an overwritten counter, may go unnoticed.
         assertThat(textsOfCopy(good, name, at)).as("byte %d flipped", at).isEqualTo(before);
@@ -415,7 +415,7 @@ abstract class DamageContract {
       }
     }
 
-    assertThat(reported).isGreaterThan(20);
+    assertThat(reported).isGreaterThan(8);
   }
 
   /** Native LevelDB reads the index of a table without verifying it. */

@@ -129,7 +129,7 @@ class DamageSamplingTest {
   @ParameterizedTest(name = "native engine: {0}")
   @ValueSource(booleans = {true, false})
   void damage_of_any_file_loses_nothing_in_silence(boolean useNative) throws Exception {
-    Map<String, Integer> reported = sample(useNative, 30);
+    Map<String, Integer> reported = sample(useNative, 20);
 
     assertThat(reported).as("seed %d", SEED).isNotEmpty();
   }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -41,6 +42,9 @@ class DiskFaultTest {
   private final ActorSystem serializers = ActorSystem.create("serializers", ConfigFactory.load());
   private final Random random = new Random(SEED);
   private int runs;
+
+  /** The number of random places at which a fault is tried. */
+  private int rounds = 2;
 
   @AfterEach
   void stop() {
@@ -100,7 +104,7 @@ class DiskFaultTest {
   @Test
   void r14_a_sync_of_the_log_that_fails_once_is_final_and_nothing_acknowledged_is_lost()
       throws Exception {
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < rounds; i++) {
       int failing = 1 + random.nextInt(12);
       AtomicInteger syncs = new AtomicInteger();
       AtomicBoolean written = new AtomicBoolean(); // or else it is the end of a log, synced before
@@ -225,7 +229,7 @@ class DiskFaultTest {
 
   @Test
   void a_log_on_a_full_disk_fails_the_writes_and_nothing_acknowledged_is_lost() throws Exception {
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < rounds; i++) {
       int room = 1 + random.nextInt(40);
       AtomicInteger writes = new AtomicInteger();
       Outcome outcome =
@@ -254,7 +258,7 @@ class DiskFaultTest {
    */
   @Test
   void a_write_of_which_the_system_takes_a_part_is_not_acknowledged() throws Exception {
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < rounds; i++) {
       int failing = 1 + random.nextInt(40);
       AtomicInteger writes = new AtomicInteger();
       Outcome outcome =
@@ -278,6 +282,15 @@ class DiskFaultTest {
       assertThat(messages(outcome.thrown().get())).as(as).containsAnyOf("is the disk full?", FULL);
       assertKept(outcome, as);
     }
+  }
+
+  @Test
+  @Tag("soak")
+  void faults_of_the_log_at_many_places_lose_nothing_that_was_acknowledged() throws Exception {
+    rounds = 20;
+    r14_a_sync_of_the_log_that_fails_once_is_final_and_nothing_acknowledged_is_lost();
+    a_log_on_a_full_disk_fails_the_writes_and_nothing_acknowledged_is_lost();
+    a_write_of_which_the_system_takes_a_part_is_not_acknowledged();
   }
 
   @Test

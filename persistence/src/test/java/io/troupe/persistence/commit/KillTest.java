@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KillTest {
   private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
-  private static final int MAX_ACKNOWLEDGED = 2_000;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -29,7 +28,7 @@ class KillTest {
 
   @Test
   void every_acknowledged_event_is_there_in_order_after_kill_9() throws Exception {
-    kill(3);
+    kill(2, 400);
   }
 
   @Tag("soak")
@@ -38,7 +37,7 @@ class KillTest {
     int kills = Integer.getInteger("troupe.kills", 200);
     long started = System.nanoTime();
 
-    kill(kills);
+    kill(kills, 2_000);
 
     System.out.printf("%d kills in %d s, seed %d%n", kills, seconds(started), SEED);
     ledgers.forEach(
@@ -50,13 +49,13 @@ class KillTest {
     return (System.nanoTime() - sinceNanos) / 1_000_000_000;
   }
 
-  private void kill(int times) throws Exception {
+  private void kill(int times, int maxWrites) throws Exception {
     List<String> engines = List.of(KilledWriter.NATIVE, KilledWriter.JAVA);
     for (int kill = 1; kill <= times; kill++) {
       if (random.nextInt(4) == 0) {
         KilledWriter.killSoon(random, directory, engines, this::note);
       } else {
-        int writes = 1 + random.nextInt(MAX_ACKNOWLEDGED);
+        int writes = 1 + random.nextInt(maxWrites);
         KilledWriter.killAfter(writes, directory, engines, this::note);
       }
       for (String engine : engines) {

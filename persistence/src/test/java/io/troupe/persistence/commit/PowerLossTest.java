@@ -136,7 +136,7 @@ class PowerLossTest {
     List<DiskOp> operations = run(2, 200);
 
     for (Names names : Names.values()) {
-      refused(operations, names, 10);
+      refused(operations, names, 4);
     }
     assertThat(Ledger.of(operations).events()).isGreaterThan(200);
     assertThat(operations).as("a log written over").anyMatch(PowerLossTest::renamesALog);

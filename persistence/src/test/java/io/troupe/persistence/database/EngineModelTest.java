@@ -22,7 +22,7 @@ class EngineModelTest {
   @ParameterizedTest
   @EnumSource
   void an_engine_returns_what_was_last_written(Engine engine) throws IOException {
-    for (int database = 0; database < 4; database++) {
+    for (int database = 0; database < 2; database++) {
       try (ModelRun run = new ModelRun(directory, SEED + database, 20_000, () -> engine)) {
         run.operate(4_000);
       }

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,9 +74,18 @@ class StateDatabaseTest {
   }
 
   /** Who waits for it may refuse all changes until then. */
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_small_change_becomes_durable_without_another(boolean useNative) throws IOException {
+  @Test
+  void a_small_change_becomes_durable_without_another() throws IOException {
+    awaitSmallChange(true);
+  }
+
+  @Test
+  @Tag("soak")
+  void a_small_change_becomes_durable_with_the_java_engine_too() throws IOException {
+    awaitSmallChange(false);
+  }
+
+  private void awaitSmallChange(boolean useNative) throws IOException {
     try (StateDatabase database = open(useNative)) {
       writeUpTo(database, 1, 1);
       long mark = database.mark();

@@ -1,5 +1,8 @@
 package io.troupe.persistence.leveldb;
 
+import org.junit.jupiter.api.Tag;
+
+@Tag("soak")
 class JavaEngineQueryTest extends QueriesBeyondContract {
   @Override
   boolean useNative() {

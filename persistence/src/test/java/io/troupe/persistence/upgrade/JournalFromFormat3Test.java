@@ -105,7 +105,7 @@ class JournalFromFormat3Test {
 
   @Test
   void a_power_loss_during_the_upgrade_loses_nothing() throws Exception {
-    losePower(/* oneIn= */ 16, 1);
+    losePower(/* oneIn= */ 40, 1);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -29,30 +30,58 @@ import org.junit.jupiter.api.Test;
  */
 class ActorSimulationTest {
   private static final String GIVEN = System.getProperty("simulation.scenario", "");
-  private static final int SEEDS = 100;
+  private static final int MIN_SEEDS = 10;
+  private static final int MAX_SEEDS = 200;
 
-  /** Only one seed in about seventy has an old copy of a disk noticed; these have two. */
-  private static final int FIRST_SEED = 101;
+  private static final List<Sometimes> EXPECTED =
+      List.of(
+          Sometimes.LEADER_ELECTED,
+          Sometimes.PROPOSAL_ACKNOWLEDGED,
+          Sometimes.PROPOSAL_REFUSED,
+          Sometimes.PROPOSAL_OUTCOME_UNKNOWN,
+          Sometimes.READ_SERVED,
+          Sometimes.READ_REFUSED,
+          Sometimes.MEMBERS_COMMITTED,
+          Sometimes.WIPED_NODE_REPLACED,
+          Sometimes.CRASHED,
+          Sometimes.PARTITIONED,
+          Sometimes.MESSAGE_LOST);
 
+  /** Runs seeds until all that is expected has happened. */
   @Test
   void real_actors_keep_their_promises_under_faults() {
-    Coverage coverage = run(FIRST_SEED, SEEDS);
+    Coverage coverage = run(1, MIN_SEEDS);
 
     assumeTrue(GIVEN.isEmpty(), "not everything happens in one scenario");
-    assertThat(coverage.missing())
-        .doesNotContain(
-            Sometimes.LEADER_ELECTED,
-            Sometimes.PROPOSAL_ACKNOWLEDGED,
-            Sometimes.PROPOSAL_REFUSED,
-            Sometimes.PROPOSAL_OUTCOME_UNKNOWN,
-            Sometimes.READ_SERVED,
-            Sometimes.READ_REFUSED,
-            Sometimes.MEMBERS_COMMITTED,
-            Sometimes.WIPED_NODE_REPLACED,
-            Sometimes.OLD_COPY_NOTICED,
-            Sometimes.CRASHED,
-            Sometimes.PARTITIONED,
-            Sometimes.MESSAGE_LOST);
+    for (int seed = MIN_SEEDS + 1;
+        seed <= MAX_SEEDS && !Collections.disjoint(coverage.missing(), EXPECTED);
+        seed++) {
+      coverage.add(run(seed, 1));
+    }
+    assertThat(coverage.missing()).doesNotContainAnyElementsOf(EXPECTED);
+  }
+
+  /** Only one drawn scenario in about seventy has this. Of two nodes, one is a follower. */
+  @Test
+  void an_old_copy_of_a_disk_is_noticed() {
+    FaultPlan calm = FaultPlan.calm();
+    List<FaultPlan.Timed> copies =
+        List.of(
+            new FaultPlan.Timed(nanos(2), new DiskFault.OldCopy(0, nanos(1), nanos(1))),
+            new FaultPlan.Timed(nanos(7), new DiskFault.OldCopy(1, nanos(1), nanos(1))));
+
+    SimulationResult result =
+        ActorSimulation.run(
+            new ActorScenario(
+                Recipe.of(1),
+                3,
+                false,
+                nanos(11),
+                Duration.ofMillis(50).toNanos(),
+                ConfigFactory.empty(),
+                new FaultPlan(calm.network(), calm.schedule(), calm.disk(), copies)));
+
+    assertThat(result.coverage().of(Sometimes.OLD_COPY_NOTICED)).isPositive();
   }
 
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
@@ -115,7 +144,7 @@ class ActorSimulationTest {
                         nanos(second), new NetworkFault.ResetConnections(nanos(1) / 100)))
             .toList();
     FaultPlan calm = FaultPlan.calm();
-    for (int seed = 1; seed <= 5; seed++) {
+    for (int seed = 1; seed <= 2; seed++) {
       SimulationResult result =
           ActorSimulation.run(
               new ActorScenario(

@@ -12,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,23 +23,32 @@ import org.junit.jupiter.api.Test;
  */
 class EntitySimulationTest {
   private static final String GIVEN = System.getProperty("simulation.scenario", "");
-  private static final int SEEDS = 20;
+  private static final int MIN_SEEDS = 4;
+  private static final int MAX_SEEDS = 20;
   private static final int ENOUGH_FOR_RARE_EVENTS = 500;
 
+  private static final List<Sometimes> EXPECTED =
+      List.of(
+          Sometimes.LEADER_ELECTED,
+          Sometimes.PROPOSAL_ACKNOWLEDGED,
+          Sometimes.READ_SERVED,
+          Sometimes.MEMBERS_COMMITTED,
+          Sometimes.CRASHED,
+          Sometimes.PARTITIONED,
+          Sometimes.MESSAGE_LOST);
+
+  /** Runs seeds until all that is expected has happened. */
   @Test
   void entities_keep_their_promises_under_faults() {
-    Coverage coverage = run(1, SEEDS);
+    Coverage coverage = run(1, MIN_SEEDS);
 
     assumeTrue(GIVEN.isEmpty(), "not everything happens in one scenario");
-    assertThat(coverage.missing())
-        .doesNotContain(
-            Sometimes.LEADER_ELECTED,
-            Sometimes.PROPOSAL_ACKNOWLEDGED,
-            Sometimes.READ_SERVED,
-            Sometimes.MEMBERS_COMMITTED,
-            Sometimes.CRASHED,
-            Sometimes.PARTITIONED,
-            Sometimes.MESSAGE_LOST);
+    for (int seed = MIN_SEEDS + 1;
+        seed <= MAX_SEEDS && !Collections.disjoint(coverage.missing(), EXPECTED);
+        seed++) {
+      coverage.add(run(seed, 1));
+    }
+    assertThat(coverage.missing()).doesNotContainAnyElementsOf(EXPECTED);
   }
 
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */

@@ -38,35 +38,40 @@ class WakingTest {
   private final StringBuilder trace = new StringBuilder();
 
   /** The leader of each group, as n2 last heard of one. */
-  private final NodeId[] leaders = new NodeId[GROUPS];
+  private NodeId[] leaders = {};
 
   private final class World extends ActorWorld<List<Group<String, String, String>>> {
     private final Consumer<World> test;
 
     private World(Consumer<World> test) {
+      this(GROUPS, Optional.empty(), test);
+    }
+
+    private World(int count, Optional<Appendable> sink, Consumer<World> test) {
       super(
           new Setup(
               "WakingTest",
               Recipe.of(1),
-              GROUPS + " groups",
+              count + " groups",
               3,
               new GroupId("g0"),
               Duration.ofSeconds(14).toNanos(),
               FaultPlan.calm(),
               ConfigFactory.parseString(
-                      IntStream.range(0, GROUPS)
+                      IntStream.range(0, count)
                           .mapToObj(
                               i -> "g" + i + " {voters = [n1, n2, n3], preferred-leader = n1}")
                           .collect(Collectors.joining("\n")))
                   .atPath("troupe.groups")),
-          Optional.of(trace));
+          sink);
+      leaders = new NodeId[count];
       this.test = test;
     }
 
     @Override
     List<Group<String, String, String>> start(NodeId node, ActorSystem<?> system) {
       List<Group<String, String, String>> groups = new ArrayList<>();
-      for (int i = 0; i < GROUPS; i++) {
+      for (int i = 0; i < leaders.length; i++) {
         int number = i;
         groups.add(
             Troupe.get(system)
@@ -119,6 +124,8 @@ class WakingTest {
   @Test
   void no_group_says_anything_at_rest_nor_when_a_follower_dies() {
     new World(
+            20,
+            Optional.of(trace),
             world -> {
               world.pass(Duration.ofSeconds(30));
               assertThat(trace).isEmpty();

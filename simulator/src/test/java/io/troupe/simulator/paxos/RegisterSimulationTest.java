@@ -5,14 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Registers under seeds: see {@link Runs} for the system properties. */
 class RegisterSimulationTest {
   @Test
   void every_register_is_linearizable_under_every_seed() throws IOException {
+    check(15);
+  }
+
+  @Test
+  @Tag("soak")
+  void every_register_is_linearizable_under_many_seeds() throws IOException {
+    check(1_000);
+  }
+
+  private static void check(long seeds) throws IOException {
     Runs.check(
-        80,
+        seeds,
         (recipe, trace) -> RegisterSimulation.run(recipe, RegisterSubject.REAL, trace),
         List.of(
             "Committed",

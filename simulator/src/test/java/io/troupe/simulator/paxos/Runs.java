@@ -14,13 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
- * Many runs, and what they did in all. {@code -Dtroupe.paxos.seeds=N} runs the first N; {@code
- * -Dtroupe.scenario=X} runs only X, as it is; {@code -Dtroupe.trace=FILE} writes its trace.
+ * Many runs, and what they did in all. {@code -Dtroupe.paxos.seeds=N} runs at least the first N;
+ * {@code -Dtroupe.scenario=X} runs only X, as it is; {@code -Dtroupe.trace=FILE} writes its trace.
  */
 final class Runs {
+  private static final long MAX_SEEDS = 200;
+
   /** What must go wrong sometimes, or the suite is vacuous (L4). */
   private static final List<Sometimes> EXPECTED =
       List.of(
@@ -53,8 +54,11 @@ final class Runs {
     return Recipe.of(seed, PaxosScenario.HORIZON_MILLIS);
   }
 
-  /** Runs what the system properties say, without them so many seeds. */
-  static void check(long defaultSeeds, Run run, List<String> expected) throws IOException {
+  /**
+   * Runs what the system properties say, without them at least so many seeds, and further ones
+   * until all that is expected has happened.
+   */
+  static void check(long minSeeds, Run run, List<String> expected) throws IOException {
     Optional<String> one = Optional.ofNullable(System.getProperty("troupe.scenario"));
     Runs all = new Runs();
     if (one.isPresent()) {
@@ -62,11 +66,18 @@ final class Runs {
       System.out.println(all);
       return;
     }
-    LongStream.rangeClosed(1, Long.getLong("troupe.paxos.seeds", defaultSeeds))
-        .forEach(seed -> all.add(shrunk(recipe(seed), run)));
+    long seeds = Long.getLong("troupe.paxos.seeds", minSeeds);
+    for (long seed = 1; seed <= seeds || (seed <= MAX_SEEDS && !all.hasSeen(expected)); seed++) {
+      all.add(shrunk(recipe(seed), run));
+    }
     System.out.println(all);
     assertThat(EXPECTED).as("L4").allMatch(what -> all.coverage.of(what) > 0);
     assertThat(all.coverage.others().keySet()).as("L4").containsAll(expected);
+  }
+
+  private boolean hasSeen(List<String> expected) {
+    return EXPECTED.stream().allMatch(what -> coverage.of(what) > 0)
+        && coverage.others().keySet().containsAll(expected);
   }
 
   private static SimulationResult alone(Recipe recipe, Run run) throws IOException {

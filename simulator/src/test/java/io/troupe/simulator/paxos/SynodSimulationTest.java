@@ -5,14 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole synods under seeds: see {@link Runs} for the system properties. */
 class SynodSimulationTest {
   @Test
   void every_decision_has_one_value_under_every_seed() throws IOException {
+    check(15);
+  }
+
+  @Test
+  @Tag("soak")
+  void every_decision_has_one_value_under_many_seeds() throws IOException {
+    check(1_000);
+  }
+
+  private static void check(long seeds) throws IOException {
     Runs.check(
-        100,
+        seeds,
         (recipe, trace) -> SynodSimulation.run(recipe, SynodSubject.REAL, trace),
         List.of("CHOSEN", "CHOSEN_AGAIN", "BACKING_OFF", "DECIDED"));
   }

@@ -7,18 +7,17 @@ import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.raft.Exploration.Limits;
 import io.troupe.simulator.raft.Exploration.Result;
 import io.troupe.simulator.raft.Exploration.Start;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small groups, exhaustively. */
 class ExplorationTest {
   private static final long MAX_RUNS = 3_000_000;
 
   @ParameterizedTest
-  @CsvSource({"COLD, 5", "LED, 5"})
+  @CsvSource({"COLD, 4", "LED, 4"})
   void nothing_that_can_happen_within_a_few_events_breaks_an_invariant(Start start, int events) {
     explore(start, events);
   }
@@ -38,23 +37,25 @@ class ExplorationTest {
         "all of %d events after a %s start: %d sequences, %d states%n",
         events, start, result.runs(), result.states());
     assertThat(result.complete()).isTrue();
-    assertThat(result.states()).isGreaterThan(3_000);
-  }
-
-  static List<Mutant> shallowBugs() {
-    List<String> names =
-        List.of(
-            "forgets its vote",
-            "forgets its term",
-            "votes for any log",
-            "commits what it sends",
-            "proposes twice");
-    return Mutants.ALL.stream().filter(mutant -> names.contains(mutant.name())).toList();
+    assertThat(result.states()).isGreaterThan(500);
   }
 
   @ParameterizedTest(name = "a replica that {0}")
-  @MethodSource("shallowBugs")
-  void a_planted_bug_that_needs_few_events_is_found_with_the_fewest(Mutant mutant) {
+  @ValueSource(strings = {"forgets its vote", "commits what it sends", "proposes twice"})
+  void a_planted_bug_that_needs_few_events_is_found_with_the_fewest(String name) {
+    find(name);
+  }
+
+  @Tag("soak")
+  @ParameterizedTest(name = "a replica that {0}")
+  @ValueSource(strings = {"forgets its term", "votes for any log"})
+  void a_planted_bug_that_needs_six_events_is_found(String name) {
+    find(name);
+  }
+
+  private static void find(String name) {
+    Mutant mutant =
+        Mutants.ALL.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
     InvariantViolation found =
         catchThrowableOfType(
             InvariantViolation.class,

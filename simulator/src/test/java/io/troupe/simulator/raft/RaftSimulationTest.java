@@ -11,16 +11,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whole groups under seeds. {@code -Dtroupe.seeds=N} runs the first N; {@code -Dtroupe.scenario=X}
- * runs only X, a seed or what the report of a failure names, as it is; {@code -Dtroupe.trace=FILE}
- * writes its trace.
+ * Whole groups under seeds. {@code -Dtroupe.seeds=N} runs at least the first N; {@code
+ * -Dtroupe.scenario=X} runs only X, a seed or what the report of a failure names, as it is; {@code
+ * -Dtroupe.trace=FILE} writes its trace.
  */
 class RaftSimulationTest {
-  private static final long SEEDS = Long.getLong("troupe.seeds", 400);
+  private static final long MIN_SEEDS = Long.getLong("troupe.seeds", 60);
+  private static final long MAX_SEEDS = Math.max(MIN_SEEDS, 400);
+
+  /** These happen only in the simulations with real actors. */
+  private static final Set<Sometimes> NOT_EXPECTED =
+      Set.of(Sometimes.OLD_COPY_NOTICED, Sometimes.ABSENT_NODE_REPLACED);
+
   private static final Optional<Recipe> ONE =
       Optional.ofNullable(System.getProperty("troupe.scenario")).map(Recipe::parse);
   private static final Optional<Path> TRACE =
@@ -30,15 +37,19 @@ class RaftSimulationTest {
   void every_invariant_holds_under_every_seed_and_all_that_should_happen_sometimes_does()
       throws IOException {
     Tally tally = new Tally();
+    long runs = 0;
     for (Recipe recipe : recipes()) {
       tally.add(run(recipe));
+      if (++runs >= MIN_SEEDS && NOT_EXPECTED.containsAll(tally.coverage().missing())) {
+        break;
+      }
     }
 
     System.out.println(tally.report());
     if (ONE.isEmpty()) {
       assertThat(tally.coverage().missing())
-          .as("what never happened (L4), but for what only the simulation with real actors does")
-          .isSubsetOf(Sometimes.OLD_COPY_NOTICED, Sometimes.ABSENT_NODE_REPLACED);
+          .as("what never happened (L4)")
+          .isSubsetOf(NOT_EXPECTED);
     }
   }
 
@@ -70,6 +81,6 @@ class RaftSimulationTest {
 
   private static List<Recipe> recipes() {
     return ONE.map(List::of)
-        .orElseGet(() -> LongStream.rangeClosed(1, SEEDS).mapToObj(Recipe::of).toList());
+        .orElseGet(() -> LongStream.rangeClosed(1, MAX_SEEDS).mapToObj(Recipe::of).toList());
   }
 }

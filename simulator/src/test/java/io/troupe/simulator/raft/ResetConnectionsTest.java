@@ -8,15 +8,24 @@ import io.troupe.simulator.Sometimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections are reset when a process dies, and when something between the nodes wants it. */
 class ResetConnectionsTest {
-  private static final int SEEDS = 100;
-
   @Test
   void a_reset_of_all_connections_deposes_no_leader_that_lives() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    check(10);
+  }
+
+  @Test
+  @Tag("soak")
+  void no_reset_deposes_a_leader_that_lives_under_many_seeds() {
+    check(500);
+  }
+
+  private static void check(int seeds) {
+    for (long seed = 1; seed <= seeds; seed++) {
       List<FaultPlan.Timed> resets = new ArrayList<>();
       for (int i = 0; i < 10; i++) {
         long at = Duration.ofMillis(1_000 + 400 * i).toNanos() + seed * 1_000_003 % 50_000_000;

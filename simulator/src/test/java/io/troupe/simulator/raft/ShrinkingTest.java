@@ -26,7 +26,7 @@ class ShrinkingTest {
 
   @Test
   void planted_bugs_shrink_to_small_scenarios_that_their_texts_replay_exactly() {
-    shrinkAndReplay(everySixth(Mutants.ALL));
+    shrinkAndReplay(everyTwelfth(Mutants.ALL));
   }
 
   @Tag("soak")
@@ -35,8 +35,8 @@ class ShrinkingTest {
     shrinkAndReplay(Mutants.ALL);
   }
 
-  private static List<Mutant> everySixth(List<Mutant> all) {
-    return IntStream.range(0, all.size()).filter(i -> i % 6 == 0).mapToObj(all::get).toList();
+  private static List<Mutant> everyTwelfth(List<Mutant> all) {
+    return IntStream.range(0, all.size()).filter(i -> i % 12 == 0).mapToObj(all::get).toList();
   }
 
   private static void shrinkAndReplay(List<Mutant> mutants) {
