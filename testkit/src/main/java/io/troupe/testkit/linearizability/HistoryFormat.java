@@ -126,7 +126,7 @@ public final class HistoryFormat<I, O> {
         throw new IllegalArgumentException(
             "process "
                 + process
-                + " has two operations at once: "
+                + "has two operations at once: "
                 + Vocabulary.show(before.input())
                 + " and "
                 + Vocabulary.show(operation.input()));
