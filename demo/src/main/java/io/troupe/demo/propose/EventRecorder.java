@@ -75,7 +75,8 @@ abstract class EventRecorder implements Audience {
   }
 
   @Override
-  public final void sent(long message, NodeId from, NodeId to, Item item) {
+  public final void sent(long message, NodeId from, NodeId to, io.troupe.actors.wire.Item sent) {
+    Item item = (Item) sent;
     numbers.put(message, ++lastMessage);
     MessageText text = text(from, to, item);
     events.add(

@@ -4,11 +4,13 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Sends an actor the messages of one replay, for as long as the incarnation that has asked waits
  * for them. See {@link Recovery}. Thread-safe.
  */
+@InternalApi
 public final class GuardedReplay {
   private final Recoveries recoveries;
   private final RecoveryMessages.Replay request;

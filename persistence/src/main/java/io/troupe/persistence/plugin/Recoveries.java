@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The recoveries that are under way in one journal and its snapshot store, at most one for each
  * actor. An actor that asks again has given the earlier one up: it has timed out or failed, and was
  * restarted. Thread-safe.
  */
+@InternalApi
 public final class Recoveries {
   /** Actors that stop after their snapshot is loaded leave an entry, so the oldest are dropped. */
   private static final int MAX_ENTRIES = 100_000;

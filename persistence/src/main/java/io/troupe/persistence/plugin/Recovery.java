@@ -3,6 +3,7 @@ package io.troupe.persistence.plugin;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * keeps its {@code ActorRef} when it restarts, and Pekko cannot tell for which incarnation a
  * replayed event is meant. So once this is abandoned, it sends the actor nothing. Thread-safe.
  */
+@InternalApi
 public final class Recovery {
   /**
    * A snapshot that was sent to the actor.

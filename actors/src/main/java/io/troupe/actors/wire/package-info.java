@@ -1,0 +1,7 @@
+/** The one name of the wire format that a released signature mentions. */
+@InternalApi
+@NullMarked
+package io.troupe.actors.wire;
+
+import org.apache.pekko.annotation.InternalApi;
+import org.jspecify.annotations.NullMarked;
