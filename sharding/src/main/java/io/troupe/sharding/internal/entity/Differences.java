@@ -58,7 +58,9 @@ public final class Differences {
 
   /** Reports the keys that the configuration, or the settings of a type, set without effect. */
   void checkSettings(ClusterShardingSettings settings) {
-    Config defaults = ConfigFactory.defaultReference(system.dynamicAccess().classLoader());
+    // A class loader may hide the reference files of Pekko; then no key counts as set.
+    Config defaults =
+        ConfigFactory.defaultReference(system.dynamicAccess().classLoader()).withFallback(config);
     ClusterShardingSettings configured = ClusterShardingSettings.create(system.classicSystem());
     for (ShardingKeys.Ignored key : ShardingKeys.IGNORED) {
       if (isSet(key.name(), defaults)
