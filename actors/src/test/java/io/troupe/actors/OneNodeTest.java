@@ -30,9 +30,9 @@ class OneNodeTest {
       TestProbe<String> actor = node.kit.createTestProbe();
 
       node.group.write("+a", actor.ref(), outcome -> "written " + reply(outcome));
-      actor.expectMessage("written 1");
+      actor.expectMessage(TestCluster.PATIENCE, "written 1");
       node.group.read("all", actor.ref(), outcome -> "read " + reply(outcome));
-      actor.expectMessage("read +a");
+      actor.expectMessage(TestCluster.PATIENCE, "read +a");
     }
   }
 

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,51 @@ class SlowMachineTest {
     }
   }
 
+  /** Shards are such machines, and share these threads with the application's. */
+  @Test
+  void machines_on_disk_that_block_in_any_call_hold_up_only_themselves()
+      throws InterruptedException {
+    String oneThreadEach =
+        """
+        troupe.disk-machine-dispatcher.thread-pool-executor.fixed-pool-size = 1
+        troupe.io-dispatcher.thread-pool-executor.fixed-pool-size = 1
+        troupe.raft { snapshot-after-bytes = 1, retained-bytes = 0 }
+        troupe.client.request-timeout = 60s
+        """;
+    try (TestNode node = new TestNode(directory, oneThreadEach)) {
+      try {
+        for (String call : List.of("open", "apply", "durableIndex")) {
+          startOnDisk(node, call).write("a");
+          assertThat(blocked.tryAcquire(20, TimeUnit.SECONDS)).as(call).isTrue();
+        }
+        start(node, "slow-snapshot").write("quick");
+        assertThat(blocked.tryAcquire(20, TimeUnit.SECONDS)).as("snapshot").isTrue();
+
+        assertThat(TestCluster.get(startOnDisk(node, "none").write("a")))
+            .isInstanceOf(Outcome.Committed.class);
+      } finally {
+        released.release(Short.MAX_VALUE);
+      }
+    }
+  }
+
+  private Group<String, String, String> startOnDisk(TestNode node, String slowCall) {
+    return Troupe.get(node.kit.system())
+        .start(
+            ReplicatedGroup.onDisk(
+                "slow-" + slowCall.toLowerCase(Locale.ROOT),
+                () -> new SlowOnDisk(slowCall),
+                Codec.utf8(),
+                Codec.utf8(),
+                Codec.utf8()),
+            ConfigFactory.parseString("voters = [node-1]"));
+  }
+
+  private void block() {
+    blocked.release();
+    released.acquireUninterruptibly();
+  }
+
   private Group<String, String, String> start(TestNode node, String name) {
     return Troupe.get(node.kit.system())
         .start(
@@ -56,12 +102,13 @@ class SlowMachineTest {
             ConfigFactory.parseString("voters = [node-1]"));
   }
 
-  /** Each command lasts until the test ends it. */
+  /** The command "block", and writing a snapshot, last until the test ends them. */
   private final class Slow implements StateMachine<String, String, String> {
     @Override
     public String apply(String command, long index) {
-      blocked.release();
-      released.acquireUninterruptibly();
+      if (command.equals("block")) {
+        block();
+      }
       return "";
     }
 
@@ -72,10 +119,65 @@ class SlowMachineTest {
 
     @Override
     public SnapshotWriter snapshot() {
-      return out -> {};
+      return out -> block();
     }
 
     @Override
     public void restore(InputStream snapshot) {}
+  }
+
+  /** Has no state. One kind of call lasts until the test ends it. */
+  private final class SlowOnDisk implements DiskStateMachine<String, String, String> {
+    private final String slowCall;
+    private long applied;
+
+    private SlowOnDisk(String slowCall) {
+      this.slowCall = slowCall;
+      called("open");
+    }
+
+    private void called(String call) {
+      if (call.equals(slowCall)) {
+        block();
+      }
+    }
+
+    @Override
+    public String apply(String command, long index) {
+      called("apply");
+      return "";
+    }
+
+    @Override
+    public String query(String query) {
+      return "";
+    }
+
+    @Override
+    public long appliedIndex() {
+      return applied;
+    }
+
+    @Override
+    public void commit(long index) {
+      applied = index;
+    }
+
+    @Override
+    public long durableIndex() {
+      called("durableIndex");
+      return applied;
+    }
+
+    @Override
+    public FrozenState freeze() {
+      return InputStream::nullInputStream;
+    }
+
+    @Override
+    public void restore(InputStream snapshot) {}
+
+    @Override
+    public void destroy() {}
   }
 }

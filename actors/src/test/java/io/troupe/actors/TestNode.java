@@ -43,6 +43,9 @@ final class TestNode implements AutoCloseable {
                   data-dir = "%s"
                   groups.ledger.voters = [node-1]
                   raft { heartbeat-interval = 10ms, election-timeout = 50ms }
+                  # A cold JVM on a busy machine takes seconds for the first write.
+                  client.request-timeout = 60s
+                  raft.disk-stall-timeout = 60s
                 }
                 """
                     .formatted(directory)))

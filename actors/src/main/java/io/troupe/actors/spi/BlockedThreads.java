@@ -1,12 +1,15 @@
 package io.troupe.actors.spi;
 
+import com.typesafe.config.Config;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -17,15 +20,18 @@ import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 
 /**
- * Keeps a fork-join dispatcher going while state machines or serializers block its threads. If a
- * thread is found in the same call twice in a row, and tasks are waiting, an extra thread runs
- * these tasks until the call has returned. A quick call only counts itself, whereas {@link
- * ForkJoinPool#managedBlock} would wake a thread for each one. Applications do not need this class.
- * Thread-safe.
+ * Keeps a dispatcher going while state machines or serializers block its threads. If a thread is
+ * found in the same call twice in a row, and tasks are waiting, an extra thread runs these tasks
+ * until the call has returned. A quick call only counts itself, whereas {@link
+ * ForkJoinPool#managedBlock} would wake a thread for each one. The dispatcher's executor must be a
+ * fork-join pool or a {@link GrowingThreadPool}. Applications do not need this class. Thread-safe.
  */
 public final class BlockedThreads implements Extension {
   /** The time between two looks at the threads. Others wait twice as long at most. */
   private static final Duration INTERVAL = Duration.ofMillis(20);
+
+  /** A call of {@link #runLong} counts as blocked after so many looks: a second. */
+  private static final int LONG_LOOKS = 50;
 
   /** An idle extra thread checks so often whether it is still needed. */
   private static final long IDLE_MILLIS = 100;
@@ -45,7 +51,7 @@ public final class BlockedThreads implements Extension {
 
   private final boolean isWatching;
   private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
-  private final Map<ForkJoinPool, Semaphore> extraThreads = new ConcurrentHashMap<>();
+  private final Map<Executor, Semaphore> extraThreads = new ConcurrentHashMap<>();
 
   @SuppressWarnings("ThreadLocalUsage") // one for each ActorSystem, which owns the threads
   private final ThreadLocal<Watched> current = ThreadLocal.withInitial(this::watchThisThread);
@@ -60,8 +66,13 @@ public final class BlockedThreads implements Extension {
   }
 
   private static BlockedThreads start(ActorSystem<?> system) {
-    String executor = system.settings().config().getString("troupe.dispatcher.executor");
-    BlockedThreads threads = new BlockedThreads(executor.equals("fork-join-executor"));
+    Config config = system.settings().config();
+    BlockedThreads threads =
+        new BlockedThreads(
+            config.getString("troupe.dispatcher.executor").equals("fork-join-executor")
+                || config
+                    .getString("troupe.disk-machine-dispatcher.executor")
+                    .equals(GrowingThreadPool.class.getName()));
     if (threads.isWatching) {
       // On the scheduler's own thread: no dispatcher is certain to have a free one.
       system
@@ -74,6 +85,18 @@ public final class BlockedThreads implements Extension {
 
   /** Returns what {@code code} returns, which may block. */
   public <T> T run(Supplier<T> code) {
+    return run(code, 1);
+  }
+
+  /**
+   * Does the same for work that often takes a while, and of which the dispatcher should run only a
+   * few at once. Others wait for it for a second.
+   */
+  public <T> T runLong(Supplier<T> code) {
+    return run(code, LONG_LOOKS);
+  }
+
+  private <T> T run(Supplier<T> code, int looksUntilBlocked) {
     if (!isWatching) {
       return code.get();
     }
@@ -81,6 +104,7 @@ public final class BlockedThreads implements Extension {
     if (thread.isInCall()) {
       return code.get();
     }
+    thread.looksUntilBlocked = looksUntilBlocked;
     thread.step();
     try {
       return code.get();
@@ -91,46 +115,64 @@ public final class BlockedThreads implements Extension {
 
   private Watched watchThisThread() {
     Thread thread = Thread.currentThread();
-    Watched made =
-        new Watched(thread, thread instanceof Extra extra ? extra.pool : ForkJoinTask.getPool());
+    Executor pool =
+        thread instanceof Extra extra
+            ? extra.pool
+            : GrowingThreadPool.current().map(Executor.class::cast).orElse(ForkJoinTask.getPool());
+    Watched made = new Watched(thread, pool);
     watched.add(made);
     return made;
   }
 
-  private void look() {
-    watched.removeIf(each -> !each.thread.isAlive());
+  private synchronized void look() {
+    watched.removeIf(each -> !each.thread.isAlive() && !each.hasExtra);
     for (Watched each : watched) {
       long steps = each.steps.get();
-      boolean isBlocked = steps % 2 == 1 && steps == each.stepsAtLastLook;
+      boolean isSameCall = steps % 2 == 1 && steps == each.stepsAtLastLook;
       each.stepsAtLastLook = steps;
-      ForkJoinPool pool = each.pool;
-      if (isBlocked
-          && !each.hasExtra
-          && pool != null
-          && (pool.hasQueuedSubmissions() || pool.getQueuedTaskCount() > 0)
-          && extraThreadsOf(pool).tryAcquire()) {
-        each.hasExtra = true;
-        new Extra(each, pool, steps).start();
+      each.looksInCall = isSameCall ? each.looksInCall + 1 : 0;
+      boolean needsExtra =
+          isSameCall && each.looksInCall >= each.looksUntilBlocked && !each.hasExtra;
+      if (each.pool instanceof ForkJoinPool pool) {
+        if (needsExtra
+            && (pool.hasQueuedSubmissions() || pool.getQueuedTaskCount() > 0)
+            && extraThreadsOf(pool).tryAcquire()) {
+          each.hasExtra = true;
+          new Extra(each, pool, steps).start();
+        }
+      } else if (each.pool instanceof ThreadPoolExecutor pool) {
+        if (needsExtra && !pool.getQueue().isEmpty() && extraThreadsOf(pool).tryAcquire()) {
+          each.hasExtra = true;
+          GrowingThreadPool.grow(pool);
+        } else if (each.hasExtra && !isSameCall) {
+          each.hasExtra = false;
+          GrowingThreadPool.shrink(pool);
+          extraThreadsOf(pool).release();
+        }
       }
     }
   }
 
-  private Semaphore extraThreadsOf(ForkJoinPool pool) {
+  private Semaphore extraThreadsOf(Executor pool) {
     return extraThreads.computeIfAbsent(pool, any -> new Semaphore(MAX_EXTRA_THREADS));
   }
 
   /** A thread that has run code that may block. */
   private static final class Watched {
     private final Thread thread;
-    private final @Nullable ForkJoinPool pool;
+    private final @Nullable Executor pool;
 
     /** Counts the beginnings and ends of calls, so it is odd during one. */
     private final AtomicLong steps = new AtomicLong();
 
-    private volatile long stepsAtLastLook;
+    /** Of the present call; {@link #step} publishes it. */
+    private int looksUntilBlocked;
+
+    private long stepsAtLastLook;
+    private long looksInCall;
     private volatile boolean hasExtra;
 
-    private Watched(Thread thread, @Nullable ForkJoinPool pool) {
+    private Watched(Thread thread, @Nullable Executor pool) {
       this.thread = thread;
       this.pool = pool;
     }

@@ -8,7 +8,9 @@ import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.LogPosition;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -26,7 +28,8 @@ final class MachineActor {
 
   private final MachineRunner<?, ?, ?> runner;
   private final MachineSnapshots snapshots;
-  private final UserCode userCode;
+  private final BlockedThreads threads;
+  private final SlowMachineWarning slowness;
   private final ActorRef<ReplicaCommand> replica;
   private final ActorRef<SnapshotCommand> files;
   private final Runnable done;
@@ -43,7 +46,8 @@ final class MachineActor {
     StateMachine<C, Q, R> machine = group.machine().get();
     this.runner = new MachineRunner<>(group.id(), machine, group.commands(), skippedIndexes);
     this.snapshots = new MachineSnapshots(machine, actor, replica, files);
-    this.userCode = new UserCode(group.id(), BlockedThreads.get(actor.getSystem()));
+    this.threads = BlockedThreads.get(actor.getSystem());
+    this.slowness = new SlowMachineWarning(group.id());
     this.replica = replica;
     this.files = files;
     this.done = done;
@@ -68,10 +72,12 @@ final class MachineActor {
             Behaviors.withStash(
                 MAX_STASHED,
                 stash -> {
+                  Supplier<MachineActor> open =
+                      () ->
+                          new MachineActor(
+                              group, skippedIndexes, replica, files, done, actor, stash);
                   try {
-                    return new MachineActor(
-                            group, skippedIndexes, replica, files, done, actor, stash)
-                        .running();
+                    return BlockedThreads.get(actor.getSystem()).run(open).running();
                   } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
                     return fail(replica, MachineFailure.ofDisk("opening its state", thrown));
                   }
@@ -81,11 +87,12 @@ final class MachineActor {
   private Behavior<MachineCommand> running() {
     return Behaviors.receiveMessage(
         command -> {
-          if (!isBatch(command)) {
-            return handle(command);
+          long startedNanos = System.nanoTime();
+          Behavior<MachineCommand> next = threads.run(() -> handle(command));
+          if (isBatch(command)) {
+            slowness.batchTook(Duration.ofNanos(System.nanoTime() - startedNanos));
+            done.run();
           }
-          Behavior<MachineCommand> next = userCode.run(() -> handle(command));
-          done.run();
           return next;
         });
   }

@@ -5,6 +5,7 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaStorage;
+import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.actors.spi.IndependentPersistentActor;
 import io.troupe.persistence.DurableFile;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
@@ -115,15 +117,20 @@ public final class ReplicaEraser {
         for (Path snapshot : snapshots()) {
           DurableFile.delete(snapshot);
         }
-        if (setup.group().machine().get() instanceof DiskStateMachine<?, ?, ?> disk) {
-          disk.destroy();
-        }
+        BlockedThreads.get(Adapter.toTyped(getContext().getSystem())).runLong(this::destroyState);
         DurableFile.delete(setup.storage().snapshotDirectory());
         setup.done().complete(Done.getInstance());
         getContext().stop(getSelf());
       } catch (IOException | RuntimeException failed) {
         fail(failed);
       }
+    }
+
+    private Done destroyState() {
+      if (setup.group().machine().get() instanceof DiskStateMachine<?, ?, ?> disk) {
+        disk.destroy();
+      }
+      return Done.getInstance();
     }
 
     private List<Path> snapshots() throws IOException {
