@@ -203,9 +203,14 @@ public abstract class SimulatedNode<L extends Life<M>, E, M>
         living -> {
           trace("write failed", why);
           world.coverage().count(Sometimes.WRITE_FAILED);
-          stopLife();
-          keeper.startLater(() -> journal.whenSettled(this::startLife));
+          stopForAPause();
         });
+  }
+
+  /** Stops the replica while its process goes on, and starts it again later. */
+  protected final void stopForAPause() {
+    stopLife();
+    keeper.startLater(() -> journal.whenSettled(this::startLife));
   }
 
   /** The replica stops, and does not start again in this process. */

@@ -28,7 +28,8 @@ final class CommitCheck implements Check {
       throw new InvariantViolation("I7", node + " takes its commit index back to " + commit);
     }
     if (commit > node.commit) {
-      if (role == LEADER) {
+      // A replica that asks for a state names an index that was committed before.
+      if (role == LEADER && !node.isAskedForState) {
         commitByLeader(node, term, commit);
       } else {
         commitByFollower(node, commit);

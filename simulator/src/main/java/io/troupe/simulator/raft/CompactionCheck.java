@@ -24,7 +24,7 @@ final class CompactionCheck implements Check {
   @Override
   public void started(ObservedNode node, PersistentState state) {
     LogPosition snapshot = state.log().snapshot();
-    if (snapshot.index() > 0 && !node.durableSnapshots.contains(snapshot)) {
+    if (snapshot.index() > node.stateLostAt && !node.durableSnapshots.contains(snapshot)) {
       throw new InvariantViolation(
           "I15", node + " restarted without the snapshot that its log begins with");
     }

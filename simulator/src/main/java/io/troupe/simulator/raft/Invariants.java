@@ -51,6 +51,11 @@ final class Invariants {
     group.replace(id);
   }
 
+  /** The node's snapshots were taken away, also the one at {@code index} that its log needs. */
+  void stateLost(NodeId id, long index) {
+    group.node(id).stateLostAt = index;
+  }
+
   void decided(NodeId id, RaftInput cause, List<LogEvent> events) {
     ObservedNode node = group.node(id);
     for (LogEvent event : events) {
@@ -107,8 +112,12 @@ final class Invariants {
     group.node(id).durableSnapshots.removeIf(position -> position.index() < index);
   }
 
-  void stepped(NodeId id, SimulatedReplica replica) {
+  /**
+   * @param isAskedForState whether the step's input was a request of a replica without a state
+   */
+  void stepped(NodeId id, SimulatedReplica replica, boolean isAskedForState) {
     ObservedNode node = group.node(id);
+    node.isAskedForState = isAskedForState;
     RoleKind role = replica.role();
     long term = replica.term();
     long commit = replica.commitIndex();

@@ -53,6 +53,12 @@ final class ObservedNode {
   /** True if the step under way removed entries. */
   boolean truncating;
 
+  /** True if the step under way answers a replica that has lost its state. */
+  boolean isAskedForState;
+
+  /** The index of the last snapshot that a fault took away from under its log; 0 if none. */
+  long stateLostAt;
+
   ObservedNode(NodeId id) {
     this.id = id;
   }

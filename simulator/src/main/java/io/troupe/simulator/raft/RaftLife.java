@@ -4,6 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;
+import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.Life;
 import java.util.List;
 
@@ -16,9 +17,16 @@ final class RaftLife implements Life<Post> {
   private final ListMachine machine = new ListMachine();
   private final ClientLedger ledger;
   private final RaftShell shell;
+  private final boolean hasState;
   private boolean alive = true;
 
-  RaftLife(RaftSetup setup, RaftNode node, SimulatedReplica replica, SnapshotStore snapshots) {
+  RaftLife(
+      RaftSetup setup,
+      RaftNode node,
+      SimulatedReplica replica,
+      SnapshotStore snapshots,
+      boolean hasState) {
+    this.hasState = hasState;
     this.invariants = setup.invariants();
     this.node = node;
     this.replica = replica;
@@ -46,7 +54,22 @@ final class RaftLife implements Life<Post> {
 
   @Override
   public void begin() {
-    carryOut(new RaftInput.Tick(), replica.start(node.incarnation(), node.nowNanos()));
+    if (hasState) {
+      carryOut(new RaftInput.Tick(), replica.start(node.incarnation(), node.nowNanos()));
+    } else {
+      node.world().coverage().count(Sometimes.STARTED_WITHOUT_STATE);
+      carryOut(
+          new RaftInput.Tick(), replica.startWithoutState(node.incarnation(), node.nowNanos()));
+    }
+  }
+
+  /** Has the replica send its last messages. */
+  void stop() {
+    node.trace("stop", "");
+    if (leads()) {
+      node.world().coverage().count(Sometimes.LEADER_STOPPED);
+    }
+    carryOut(new RaftInput.Tick(), replica.stop(node.nowNanos()));
   }
 
   @Override
@@ -88,7 +111,14 @@ final class RaftLife implements Life<Post> {
 
   void step(RaftInput input) {
     node.trace("input", input);
-    carryOut(input, replica.on(input, node.nowNanos()));
+    long wakeAtNanos = replica.wakeAtNanos();
+    List<Output> outputs = replica.on(input, node.nowNanos());
+    boolean isReport =
+        input instanceof RaftInput.RequestUnanswered || input instanceof RaftInput.RequestRefused;
+    if (isReport && replica.wakeAtNanos() < wakeAtNanos) {
+      node.world().coverage().count(Sometimes.LEADER_SUSPECTED);
+    }
+    carryOut(input, outputs);
   }
 
   private void carryOut(RaftInput cause, List<Output> outputs) {
@@ -100,6 +130,6 @@ final class RaftLife implements Life<Post> {
         return; // The node died of this output.
       }
     }
-    invariants.stepped(node.id(), replica);
+    invariants.stepped(node.id(), replica, shell.isAskedForState());
   }
 }

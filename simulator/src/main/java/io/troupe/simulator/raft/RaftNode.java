@@ -1,5 +1,6 @@
 package io.troupe.simulator.raft;
 
+import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.Members;
@@ -18,6 +19,11 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
   private final SnapshotStore snapshots;
   private boolean compacted;
   private @Nullable NodeSupport support;
+  private boolean mayCatchUp = true;
+  private boolean losesState;
+
+  /** The snapshots up to this index were deleted although the log referred to one of them. */
+  private long lostUpTo;
 
   RaftNode(RaftSetup setup, NodeId id, Sender<Post> sender) {
     super(setup.world(), id, sender);
@@ -71,10 +77,51 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
     enqueue(life -> life.step(input));
   }
 
+  /** Stops the replica in good order, and starts it again after a pause. */
+  void stopReplica() {
+    enqueue(
+        life -> {
+          life.stop();
+          stopForAPause();
+        });
+  }
+
+  void allowCatchUp(boolean isAllowed) {
+    mayCatchUp = isAllowed;
+  }
+
+  /** Has all snapshots deleted before the next start. The journal stays. */
+  void loseStateAtNextStart() {
+    losesState = true;
+  }
+
+  /** Returns whether the replica would have no state if it started now. */
+  boolean isWithoutState() {
+    return losesState || isLost(setup.invariants().durableLog(id()).snapshot());
+  }
+
+  private boolean isLost(LogPosition snapshot) {
+    return snapshot.index() > 0 && snapshot.index() <= lostUpTo && !snapshots.exists(snapshot);
+  }
+
+  private boolean tryToCatchUp(long nowNanos) {
+    if (!mayCatchUp) {
+      world().coverage().count(Sometimes.CATCH_UP_DELAYED);
+    }
+    return mayCatchUp;
+  }
+
   @Override
   protected RaftLife start(List<LogEvent> events) {
     PersistentState state = new PersistentState();
     events.forEach(state::apply);
+    if (losesState) {
+      losesState = false;
+      lostUpTo = state.log().snapshot().index();
+      trace("state lost", lostUpTo);
+      snapshots.wipe();
+      setup.invariants().stateLost(id(), lostUpTo);
+    }
     setup.invariants().started(id(), state);
     snapshots.deleteBefore(state.log().snapshot().index());
     if (state.log().snapshot().index() > 0) {
@@ -90,7 +137,8 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
             .subject()
             .factory()
             .create(setup.settings(), id(), setup.configured(), state, random("replica"), promises);
-    return new RaftLife(setup, this, replica, snapshots);
+    replica.limitCatchUp(this::tryToCatchUp);
+    return new RaftLife(setup, this, replica, snapshots, !isLost(state.log().snapshot()));
   }
 
   @Override

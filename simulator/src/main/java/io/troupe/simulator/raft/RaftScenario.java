@@ -20,6 +20,7 @@ import java.util.random.RandomGenerator;
  * @param operationIntervalNanos mean time between two operations of clients
  * @param load what the clients do
  * @param leases whether leaders may be certain of being the only one
+ * @param hasLocalFaults whether there are {@link LocalFaults} beside those of the plan
  */
 public record RaftScenario(
     Recipe recipe,
@@ -30,8 +31,33 @@ public record RaftScenario(
     Load load,
     boolean leases,
     RaftSettings settings,
-    FaultPlan plan)
+    FaultPlan plan,
+    boolean hasLocalFaults)
     implements Scenario {
+  /** Creates a scenario whose only faults are those of its plan. */
+  public RaftScenario(
+      Recipe recipe,
+      int replicas,
+      boolean moves,
+      long horizonNanos,
+      long operationIntervalNanos,
+      Load load,
+      boolean leases,
+      RaftSettings settings,
+      FaultPlan plan) {
+    this(
+        recipe,
+        replicas,
+        moves,
+        horizonNanos,
+        operationIntervalNanos,
+        load,
+        leases,
+        settings,
+        plan,
+        false);
+  }
+
   /** The ways in which clients use a group. */
   public enum Load {
     /** They write and read all the time. */
@@ -86,7 +112,8 @@ public record RaftScenario(
         load(root.stream("quiet times"), isAgainstLeases),
         isAgainstLeases || (plan.keepsClocks() && root.stream("leases").nextBoolean()),
         settings(root.stream("settings")),
-        recipe.reduce(plan));
+        recipe.reduce(plan),
+        root.stream("has local faults").nextInt(4) == 0);
   }
 
   private static Load load(RandomGenerator random, boolean isAgainstLeases) {
@@ -162,6 +189,7 @@ public record RaftScenario(
         + ", load "
         + load
         + (leases ? ", leases" : "")
+        + (hasLocalFaults ? ", local faults" : "")
         + "\n"
         + settings
         + "\n"

@@ -7,7 +7,6 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RoleKind;
-import io.troupe.protocols.raft.SnapshotFile;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.ShellBug;
 import io.troupe.simulator.Sometimes;
@@ -58,6 +57,13 @@ final class RaftShell implements Output.Handler {
     }
   }
 
+  /** Returns whether the present input is a request of a replica that has lost its state. */
+  boolean isAskedForState() {
+    return cause instanceof RaftInput.Received received
+        && received.message() instanceof RaftMessage.AppendRejected rejection
+        && rejection.asksForSnapshot();
+  }
+
   /** Returns until when others rely on this replica to be the only leader. */
   long claimedUntilNanos() {
     return claimedUntilNanos;
@@ -90,13 +96,20 @@ final class RaftShell implements Output.Handler {
     if (message instanceof RaftMessage.AppendEntries append && append.rest()) {
       world.coverage().count(Sometimes.GROUP_AT_REST);
     }
+    if (message instanceof RaftMessage.AppendEntries && node.running().lacksState()) {
+      world.coverage().count(Sometimes.LED_WITHOUT_STATE);
+    }
     invariants.sending(node.id(), to, message);
     node.send(to, new Addressed(node.running().header(), message));
   }
 
   @Override
   public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
-    Optional<Bytes> snapshot = snapshots.read(output.position());
+    if (isAskedForState() && machine.index() == output.position().index()) {
+      world.coverage().count(Sometimes.STATE_SENT_ON_REQUEST);
+      snapshots.freeze(output.position(), machine);
+    }
+    Optional<Bytes> snapshot = snapshots.readToSend(output.position());
     if (snapshot.isEmpty()) {
       world.coverage().count(Sometimes.SNAPSHOT_UNAVAILABLE);
       node.inThisLife(
@@ -106,15 +119,8 @@ final class RaftShell implements Output.Handler {
     byte[] all = snapshot.get().sharedArray();
     int from = output.offset() <= all.length ? (int) output.offset() : 0;
     int to = Math.min(all.length, from + CHUNK_BYTES);
-    send(
-        output.to(),
-        new RaftMessage.InstallSnapshot(
-            output.term(),
-            new SnapshotFile(
-                output.position(), output.members(), all.length, snapshot.get().hashCode()),
-            from,
-            Bytes.wrap(Arrays.copyOfRange(all, from, to)),
-            output.round()));
+    Bytes chunk = Bytes.wrap(Arrays.copyOfRange(all, from, to));
+    send(output.to(), output.message(all.length, snapshot.get().hashCode(), from, chunk));
   }
 
   @Override

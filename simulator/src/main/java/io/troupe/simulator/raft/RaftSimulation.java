@@ -27,6 +27,7 @@ public final class RaftSimulation {
   private final RaftGroup group;
   private final RaftClients clients;
   private final Operator operator;
+  private final LocalFaults localFaults;
 
   private RaftSimulation(
       RaftScenario scenario, RaftSubject subject, Optional<Appendable> traceSink) {
@@ -54,6 +55,7 @@ public final class RaftSimulation {
         new RaftGroup(
             run.world(), scenario.plan(), ids, (id, sender) -> new RaftNode(setup, id, sender));
     nodes.addAll(group.members());
+    this.localFaults = new LocalFaults(scenario, nodes);
   }
 
   /**
@@ -95,6 +97,9 @@ public final class RaftSimulation {
   }
 
   private void operate() {
+    if (scenario.hasLocalFaults()) {
+      localFaults.strike();
+    }
     boolean isQuiet = run.world().time().nowNanos() / QUIET_NANOS % 2 == 1;
     if (isQuiet && scenario.load() == RaftScenario.Load.QUIET_TIMES) {
       return;
@@ -108,6 +113,7 @@ public final class RaftSimulation {
 
   /** L2: without faults, a leader soon, all requests answered, all replicas equal. */
   private void comeToRest() {
+    localFaults.end();
     boolean hasBegun =
         group.in().stream()
             .flatMap(node -> node.replica().stream())

@@ -2,6 +2,7 @@ package io.troupe.simulator.raft;
 
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.CatchUpPermit;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.PersistentState;
@@ -20,6 +21,24 @@ import java.util.random.RandomGenerator;
  */
 public interface SimulatedReplica {
   List<Output> start(long incarnation, long nowNanos);
+
+  /** See {@link RaftReplica#startWithoutState}. */
+  default List<Output> startWithoutState(long incarnation, long nowNanos) {
+    throw new UnsupportedOperationException("this replica cannot start without its state");
+  }
+
+  /** See {@link RaftReplica#lacksState}. */
+  default boolean lacksState() {
+    return false;
+  }
+
+  /** See {@link RaftReplica#stop}. */
+  default List<Output> stop(long nowNanos) {
+    return List.of();
+  }
+
+  /** Has the replica ask {@code permit} from now on before it fetches a whole state. */
+  default void limitCatchUp(CatchUpPermit permit) {}
 
   List<Output> on(RaftInput input, long nowNanos);
 
@@ -60,9 +79,39 @@ public interface SimulatedReplica {
       PersistentState state,
       RandomGenerator random,
       Promises promises) {
-    RaftReplica replica =
-        new RaftReplica(settings, self, configured, true, state, random, promises);
     return new SimulatedReplica() {
+      private CatchUpPermit permit = CatchUpPermit.ALWAYS;
+      private final RaftReplica replica =
+          new RaftReplica(
+              settings,
+              self,
+              configured,
+              true,
+              state,
+              random,
+              promises,
+              now -> permit.tryAcquire(now));
+
+      @Override
+      public List<Output> startWithoutState(long incarnation, long nowNanos) {
+        return replica.startWithoutState(incarnation, nowNanos);
+      }
+
+      @Override
+      public boolean lacksState() {
+        return replica.lacksState();
+      }
+
+      @Override
+      public List<Output> stop(long nowNanos) {
+        return replica.stop(nowNanos);
+      }
+
+      @Override
+      public void limitCatchUp(CatchUpPermit newPermit) {
+        permit = newPermit;
+      }
+
       @Override
       public List<Output> start(long incarnation, long nowNanos) {
         return replica.start(incarnation, nowNanos);

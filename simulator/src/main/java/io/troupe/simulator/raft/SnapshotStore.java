@@ -6,6 +6,8 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.SnapshotFile;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.World;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -20,6 +22,10 @@ final class SnapshotStore {
   private final BooleanSupplier diskFull;
   private final SavedSnapshots saved;
   private final RandomGenerator random;
+
+  /** States that are sent without being saved, as a state on disk is. */
+  private final Map<LogPosition, Bytes> frozen = new HashMap<>();
+
   private int saving;
 
   SnapshotStore(RaftSetup setup, RaftNode node, BooleanSupplier diskFull) {
@@ -34,6 +40,20 @@ final class SnapshotStore {
   /** Returns the bytes of the snapshot, if it exists and can be read. */
   Optional<Bytes> read(LogPosition position) {
     return saved.read(position);
+  }
+
+  /** Does the same, and also finds a state that was frozen to be sent. */
+  Optional<Bytes> readToSend(LogPosition position) {
+    return Optional.ofNullable(frozen.get(position)).or(() -> read(position));
+  }
+
+  /** Keeps the machine's present state until the replica stops. */
+  void freeze(LogPosition position, ListMachine machine) {
+    frozen.computeIfAbsent(position, any -> machine.snapshot(random));
+  }
+
+  boolean exists(LogPosition position) {
+    return saved.exists(position);
   }
 
   void spoil() {
@@ -93,6 +113,7 @@ final class SnapshotStore {
       world.coverage().count(Sometimes.SNAPSHOT_LOST_IN_CRASH);
     }
     saving = 0;
+    frozen.clear();
   }
 
   private void answer(SavedSnapshots.Progress progress, boolean complete) {

@@ -1,6 +1,7 @@
 package io.troupe.simulator.raft;
 
 import io.troupe.protocols.LogPosition;
+import io.troupe.protocols.raft.CatchUpPermit;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
@@ -60,6 +61,26 @@ abstract class Sabotaged implements SimulatedReplica {
   @Override
   public List<Output> start(long incarnation, long nowNanos) {
     return out(new RaftInput.Tick(), real.start(incarnation, nowNanos), nowNanos);
+  }
+
+  @Override
+  public List<Output> startWithoutState(long incarnation, long nowNanos) {
+    return out(new RaftInput.Tick(), real.startWithoutState(incarnation, nowNanos), nowNanos);
+  }
+
+  @Override
+  public boolean lacksState() {
+    return real.lacksState();
+  }
+
+  @Override
+  public List<Output> stop(long nowNanos) {
+    return real.stop(nowNanos);
+  }
+
+  @Override
+  public void limitCatchUp(CatchUpPermit permit) {
+    real.limitCatchUp(permit);
   }
 
   @Override
