@@ -50,7 +50,7 @@ class LostDataTest {
       cluster.stop("node-3");
       delete(cluster.directory("node-3"));
       LoggingTestKit.error("group ledger: this node has lost the log that it had")
-          .withMessageContains("./troupe group replace ledger --node node-3")
+          .withMessageContains("make node node-3 a new member")
           .expect(
               cluster.system("node-1"),
               () -> {

@@ -96,7 +96,7 @@ class StateMachineFailureTest {
           .contains("write 1000000 was confirmed", mark.toString(), "docs/operations.md");
     }
     try (TestNode node = new TestNode(directory, "")) {
-      assertThat(TestNode.failure(node.group)).contains("broke in an earlier life");
+      assertThat(TestNode.failure(node.group)).contains("failed in an earlier run");
     }
 
     Files.delete(mark);

@@ -97,8 +97,13 @@ class ArchitectureTest {
   }
 
   @Test
+  void the_picture_of_a_group_is_that_of_the_imports() {
+    compare(arrows(pictures.get(2)), used("io.troupe.actors.internal.group."));
+  }
+
+  @Test
   void the_picture_of_sharding_is_that_of_the_imports() {
-    compare(arrows(pictures.get(2)), used("io.troupe.sharding.internal."));
+    compare(arrows(pictures.get(3)), used("io.troupe.sharding.internal."));
   }
 
   /** What is used is drawn as an arrow, or as a way of several; and what is drawn is used. */

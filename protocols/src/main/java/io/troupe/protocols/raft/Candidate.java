@@ -230,7 +230,7 @@ final class Candidate implements RaftRole {
       return stage == Stage.PRE_VOTE ? stand(nowNanos) : lead(nowNanos);
     }
     if (context.membership.quorums().isPhase1Lost(refused)) {
-      context.because("a quorum refused its vote");
+      context.because("a quorum refused to vote for it");
       return Follower.withoutLeader(context, nowNanos);
     }
     return this;
@@ -297,7 +297,7 @@ final class Candidate implements RaftRole {
     public RaftRole onRequestPreVote(RequestPreVote request) {
       boolean granted = ballots.answer(from, request, false);
       if (granted && lost != null && context.turn(from, lost) < context.turn(context.self, lost)) {
-        context.because(from + " stands as well, and goes first");
+        context.because(from + " is a candidate too, and goes first");
         return Follower.withoutLeader(context, nowNanos);
       }
       return Candidate.this;

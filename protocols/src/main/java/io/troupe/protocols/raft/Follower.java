@@ -121,10 +121,10 @@ final class Follower implements RaftRole {
       // A leader at rest would not notice this replica, which asks for no votes.
       RaftMessage here = AppendRejected.ofAll(context.term(), 0);
       context.membership.peers().forEach(peer -> context.outbox.sendInParallel(peer, here));
-      context.because("no leader heard, and it has no state to lead with");
+      context.because("no leader heard, and it cannot lead because its state is lost");
       return withoutLeader(context, nowNanos);
     } else if (!context.membership.mayStand(context.commitIndex(), holdsMore)) {
-      context.because("no leader heard, and it is no member that may lead");
+      context.because("no leader heard, and it cannot lead because it is not a voter");
       return withoutLeader(context, nowNanos);
     }
     return leaderLost && leader != null

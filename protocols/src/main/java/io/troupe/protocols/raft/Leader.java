@@ -133,7 +133,7 @@ final class Leader implements RaftRole {
     }
     long pendingSince = context.durableLog.oldestPendingNanos();
     if (pendingSince <= nowNanos - settings.diskStallTimeoutNanos()) {
-      return stepDown("the own disk stalls", nowNanos);
+      return stepDown("its disk does not complete writes", nowNanos);
     }
     boolean hasWaited = transfer.giveUp(nowNanos);
     if (nowNanos >= leaveNanos && transfer.target().isEmpty() && !hasWaited) {
@@ -143,7 +143,7 @@ final class Leader implements RaftRole {
         && transfer.target().isEmpty()
         && (hasWaited || nowNanos >= leaveNanos)) {
       return stepDown(
-          context.lacksState ? "it has no state" : "it does not count any more", nowNanos);
+          context.lacksState ? "its state is lost" : "it is not a voter any more", nowNanos);
     } else if (hasWaited && transfer.hasAsked() && context.hasLeases()) {
       return Candidate.onTransfer(
           context, context.self, nowNanos); // no lease is possible in this term
@@ -503,7 +503,7 @@ final class Leader implements RaftRole {
 
     private RaftRole fromOtherLeader(long term) {
       if (term == context.term()) {
-        throw new IllegalStateException("I1: " + from + " leads term " + term + " as well");
+        throw new IllegalStateException("I1: " + from + " and this node both lead term " + term);
       }
       context.answerOlderTerm(from);
       return Leader.this;

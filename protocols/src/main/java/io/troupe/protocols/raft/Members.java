@@ -51,7 +51,7 @@ public record Members(
     boolean isChanging = stage == Stage.LEARNING || stage == Stage.JOINT;
     if (!isChanging && !voters.equals(next)) {
       throw new IllegalArgumentException(
-          voters + " are " + stage + ", and so cannot become " + next);
+          "the voters " + voters + " cannot change to " + next + " in the stage " + stage);
     }
   }
 
@@ -165,7 +165,7 @@ public record Members(
     String text = StandardCharsets.US_ASCII.decode(encoded.asReadOnlyBuffer()).toString();
     String[] words = text.split(" ", -1);
     if (words.length != 5) {
-      throw new IllegalArgumentException("these are no members: " + text);
+      throw new IllegalArgumentException("the members cannot be decoded from: " + text);
     }
     return new Members(
         Long.parseLong(words[0]),

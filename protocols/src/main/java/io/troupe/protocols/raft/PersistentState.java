@@ -62,10 +62,11 @@ public final class PersistentState {
 
   private void enter(long newTerm, Vote newVote, LogEvent event) {
     if (newTerm < term) {
-      throw new IllegalStateException(event + " after term " + term);
+      throw new IllegalStateException("the log goes back from term " + term + " with " + event);
     }
     if (newTerm == term && !vote.equals(newVote) && !vote.equals(Vote.NOT_VOTED)) {
-      throw new IllegalStateException(event + " after " + vote + " in the same term");
+      throw new IllegalStateException(
+          "the log has a second vote in one term: " + event + " after " + vote);
     }
     term = newTerm;
     vote = newVote;
@@ -76,7 +77,7 @@ public final class PersistentState {
     if (newTerm < term || newIncarnation < incarnation || forgetsVote) {
       throw new IllegalStateException(
           String.format(
-              "term %s, %s, incarnation %s restated after %s",
+              "a compaction of the log has term %s, %s and incarnation %s, which contradicts %s",
               newTerm, newVote, newIncarnation, this));
     }
     term = newTerm;
@@ -94,7 +95,8 @@ public final class PersistentState {
     @Override
     public void onStarted(Started event) {
       if (event.incarnation() <= incarnation) {
-        throw new IllegalStateException(event + " after incarnation " + incarnation);
+        throw new IllegalStateException(
+            "the log has " + event + " after incarnation " + incarnation);
       }
       incarnation = event.incarnation();
       logName = logName == 0 ? incarnation : logName;

@@ -17,7 +17,12 @@ public record RaftHeader(long group, long log, long incarnation) {
   public RaftHeader {
     if (group < 0 || log < 0 || incarnation < 0) {
       throw new IllegalArgumentException(
-          "no such header: group " + group + ", log " + log + ", incarnation " + incarnation);
+          "invalid header of a Raft message: group "
+              + group
+              + ", log "
+              + log
+              + ", incarnation "
+              + incarnation);
     }
   }
 }

@@ -219,7 +219,11 @@ public final class RaftLog {
       // LogCompacted event that says so comes later in the journal.
       if (!frames.isEmpty() || last.index() != 0) {
         throw new IllegalStateException(
-            "frame " + frame + " does not follow " + last + ": what was between is missing");
+            "frame "
+                + frame
+                + " does not follow "
+                + last
+                + ": the entries between them are missing");
       }
       start = new LogPosition(frame.term(), frame.firstIndex() - 1);
     }
@@ -233,10 +237,14 @@ public final class RaftLog {
   void truncateFrom(long fromIndex) {
     require(
         fromIndex > snapshot.index(),
-        "I13: truncating from " + fromIndex + ", but all up to " + snapshot + " is committed");
+        "I13: the log cannot be truncated from "
+            + fromIndex
+            + ": all up to "
+            + snapshot
+            + " is committed");
     require(
         fromIndex > start.index() && fromIndex <= last().index(),
-        "truncating from "
+        "the log cannot be truncated from "
             + fromIndex
             + ", which is not among the entries after "
             + start
@@ -245,7 +253,7 @@ public final class RaftLog {
     int from = find(fromIndex);
     require(
         frames.get(from).firstIndex() == fromIndex,
-        "truncating from " + fromIndex + ", within frame " + frames.get(from));
+        "the log cannot be truncated from " + fromIndex + ", within frame " + frames.get(from));
     drop(from, frames.size());
     members.tailMap(fromIndex).clear();
   }
@@ -258,7 +266,7 @@ public final class RaftLog {
   void compact(LogPosition newSnapshot, LogPosition newStart, Members atStart) {
     require(
         newStart.index() <= newSnapshot.index() && newSnapshot.index() >= snapshot.index(),
-        "compacting to "
+        "the log cannot be compacted to "
             + newStart
             + " for snapshot "
             + newSnapshot
@@ -310,7 +318,7 @@ public final class RaftLog {
     boolean fits = keep == 0 ? edge.index() == newStart.index() : edge.equals(newStart);
     require(
         fits || beginsHere,
-        "compacting to "
+        "the log cannot be compacted to "
             + newStart
             + ", where no frame of the log after "
             + start

@@ -112,7 +112,8 @@ final class Replication {
   }
 
   private Peer peer(NodeId id) {
-    return find(id).orElseThrow(() -> new IllegalStateException(id + " is not a peer"));
+    return find(id)
+        .orElseThrow(() -> new IllegalStateException(id + " is not a follower of this leader"));
   }
 
   /** Returns the index that is durable on a quorum, this replica's own disk included (I11). */
@@ -306,7 +307,11 @@ final class Replication {
   void onAccepted(Peer peer, AppendAccepted reply, long nowNanos) {
     if (reply.match() > context.log().last().index()) {
       throw new IllegalStateException(
-          "I12: " + peer.id + " accepted up to " + reply.match() + ", not sent in this term");
+          "I12: "
+              + peer.id
+              + " accepted up to "
+              + reply.match()
+              + ", which is beyond the end of the leader's log");
     }
     peer.matched(reply.match());
     peer.supports(reply.support());

@@ -166,7 +166,8 @@ class LeaderRulesTest {
     List<Output> outputs = leader.tick();
 
     assertThat(before).isEqualTo(RoleKind.LEADER);
-    assertThat(outputs).contains(leaderless(RoleKind.FOLLOWER, 1, "the own disk stalls"));
+    assertThat(outputs)
+        .contains(leaderless(RoleKind.FOLLOWER, 1, "its disk does not complete writes"));
     assertThat(leader.only(Output.Send.class, outputs))
         .as("what tells the followers, and waits for no disk")
         .hasSize(2)

@@ -261,7 +261,7 @@ class PreVoteRulesTest {
     assertThat(first.role()).isEqualTo(RoleKind.CANDIDATE);
     assertThat(yielded)
         .containsExactly(
-            leaderless(RoleKind.FOLLOWER, 1, "b stands as well, and goes first"),
+            leaderless(RoleKind.FOLLOWER, 1, "b is a candidate too, and goes first"),
             send(B, new PreVoteReply(1, 2, true)));
   }
 

@@ -49,20 +49,20 @@ class RecoveryTest {
   @Test
   @Tag("I9")
   void two_votes_in_one_term_are_damage() {
-    refused("in the same term", new VoteCast(1, B), new VoteCast(1, C));
+    refused("second vote in one term", new VoteCast(1, B), new VoteCast(1, C));
   }
 
   @Test
   @Tag("I6")
   void a_term_that_falls_is_damage() {
-    refused("TermStarted[term=1] after term 2", started(2), started(1));
-    refused("restated after", started(2), compacted(at(1, 1), at(1, 1), 1, Vote.NOT_VOTED));
+    refused("goes back from term 2 with TermStarted[term=1]", started(2), started(1));
+    refused("which contradicts", started(2), compacted(at(1, 1), at(1, 1), 1, Vote.NOT_VOTED));
   }
 
   @Test
   void a_compaction_that_restates_another_vote_is_damage() {
     refused(
-        "restated after",
+        "which contradicts",
         new VoteCast(1, B),
         entry(1, 1),
         compacted(at(1, 1), at(1, 1), 1, Vote.NOT_VOTED));
@@ -82,16 +82,16 @@ class RecoveryTest {
   void a_truncation_outside_the_log_or_within_a_frame_is_damage() {
     LogEvent wide = new FrameAppended(Frame.commands(1, 1, 3, Bytes.EMPTY));
 
-    refused("truncating from 2, which is not among", entry(1, 1), new SuffixTruncated(2));
-    refused("truncating from 5, which is not among", new SuffixTruncated(5));
-    refused("truncating from 2, within frame 1..3@1", wide, new SuffixTruncated(2));
+    refused("truncated from 2, which is not among", entry(1, 1), new SuffixTruncated(2));
+    refused("truncated from 5, which is not among", new SuffixTruncated(5));
+    refused("truncated from 2, within frame 1..3@1", wide, new SuffixTruncated(2));
   }
 
   @Test
   @Tag("I13")
   void a_truncation_of_what_a_snapshot_covers_is_damage() {
     refused(
-        "I13: truncating from 2, but all up to 2@1 is committed",
+        "I13: the log cannot be truncated from 2: all up to 2@1 is committed",
         started(1),
         entry(1, 1),
         entry(2, 1),
@@ -107,7 +107,7 @@ class RecoveryTest {
     refused("where no frame", started(1), wide, compacted(at(4, 1), at(4, 1)));
     refused("frames between are missing", started(1), wide, compacted(at(4, 1), at(3, 1)));
     refused("frames between are missing", compacted(at(9, 1), at(7, 1)));
-    refused("compacting to 3@1 for snapshot 2@1", started(1), wide, compacted(at(2, 1), at(3, 1)));
+    refused("compacted to 3@1 for snapshot 2@1", started(1), wide, compacted(at(2, 1), at(3, 1)));
     refused("where no frame", log(1, 1, 2, 2), compacted(at(3, 2), at(3, 1), 2, Vote.NOT_VOTED));
   }
 

@@ -37,6 +37,12 @@ public final class MutantRun {
     return scenario.leases() ? violationOf(() -> RaftSimulation.run(scenario)) : "";
   }
 
+  /** Returns what a run with lost states finds, of the protocol alone; or an empty string. */
+  public static String violationOfLocalFaults(long seed) {
+    RaftScenario scenario = RaftScenario.draw(seed);
+    return scenario.hasLocalFaults() ? violationOf(() -> RaftSimulation.run(scenario)) : "";
+  }
+
   private static String violationOf(Runnable run) {
     try {
       run.run();

@@ -152,6 +152,19 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfMembers", firstSeed, 3_000);
   }
 
+  static Stream<Arguments> inReplicasWithoutAState() {
+    return Stream.of(
+        arguments(new OmittedCall("Follower", "askForSnapshot", "tryAcquire"), 1),
+        arguments(new OmittedCall("Replication", "onRejectedAll", "startSnapshot"), 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inReplicasWithoutAState")
+  void a_lost_state_that_does_not_come_back_is_found(OmittedCall bug, int firstSeed)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfLocalFaults", firstSeed, 400);
+  }
+
   @Test
   void a_deposed_leader_that_forgets_its_own_lease_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Leader", "resign", "promiseToOwnLease");

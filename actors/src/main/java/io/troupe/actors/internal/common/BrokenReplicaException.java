@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica met what the protocol excludes. It must not go on, and not start again by itself, in
+ * A replica failed a safety check of Raft. It must not go on, and not start again by itself, in
  * this process or the next: it would have forgotten what it knew to be committed, and might replace
  * it. So a file says that it is broken, until somebody deletes that.
  */
@@ -19,8 +19,8 @@ public final class BrokenReplicaException extends IllegalStateException {
   private BrokenReplicaException(Path mark, String what, @Nullable Throwable cause) {
     super(
         what
-            + ". Acknowledged writes may be missing, here or on another node. It stays stopped,"
-            + " also after a restart, until "
+            + ". Acknowledged writes may be missing, here or on another node. The replica stays"
+            + " stopped, also after a restart, until "
             + mark
             + " is deleted. Before that, compare what the nodes hold, and save their data"
             + " directories; see \"A broken replica\" in docs/operations.md",
@@ -29,7 +29,7 @@ public final class BrokenReplicaException extends IllegalStateException {
 
   /** Marks the replica whose file is {@code mark} as broken, and returns what to report. */
   public static BrokenReplicaException mark(Path mark, RuntimeException cause) {
-    String what = "the replica met what the protocol excludes: " + cause;
+    String what = "a Raft safety check failed: " + cause;
     BrokenReplicaException broken = new BrokenReplicaException(mark, what, cause);
     try {
       Directories.create(mark.resolveSibling(""));
@@ -47,7 +47,8 @@ public final class BrokenReplicaException extends IllegalStateException {
    */
   public static void requireNone(Path mark) {
     if (Files.exists(mark)) {
-      throw new BrokenReplicaException(mark, "the replica broke in an earlier life", null);
+      throw new BrokenReplicaException(
+          mark, "a Raft safety check failed in an earlier run of this replica", null);
     }
   }
 }

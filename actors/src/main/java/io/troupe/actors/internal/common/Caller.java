@@ -77,7 +77,7 @@ public final class Caller<O> {
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (RuntimeException | Error thrown) {
-      LOG.error("{}: a caller could not take {}", id, answer, thrown);
+      LOG.error("{}: the callback of a request threw on {}", id, answer, thrown);
     }
   }
 

@@ -70,7 +70,7 @@ public final class Callers<T extends Awaited, O> {
   private volatile boolean isStopped;
 
   /**
-   * @param id for people, as {@code group accounts}
+   * @param id for messages, as {@code group accounts}
    * @param budget of the whole node
    * @param nanoTime a monotonic clock
    */
@@ -91,7 +91,7 @@ public final class Callers<T extends Awaited, O> {
     if (encoded.size() <= bounds.maxRequestBytes()) {
       return admit(encoded.size(), done);
     }
-    String what = "it takes %d bytes; %s is %d";
+    String what = "the request takes %d bytes; %s is %d";
     return refused(
         done,
         Reason.TOO_LARGE,
@@ -214,7 +214,10 @@ public final class Callers<T extends Awaited, O> {
     long deadline = nanoTime.getAsLong() - bounds.timeoutNanos() - GRACE_NANOS;
     for (Caller<O> caller : waiting) {
       if (caller.askedNanos() - deadline < 0) {
-        caller.tell(() -> outcomes.unknown("there was no outcome in time; it may still be done"));
+        caller.tell(
+            () ->
+                outcomes.unknown(
+                    "there was no outcome in time; the request may still be carried out"));
       }
     }
   }

@@ -48,10 +48,10 @@ public final class DeadLetterActor {
     if (letter instanceof UnhandledMessage) {
       if (message.getClass().getName().startsWith("io.troupe.")) {
         LOG.error("{} does not handle {}: this is a defect", letter.recipient().path(), message);
-        giveUp(message, "the actor that it was for does not handle it");
+        giveUp(message, "the actor that got the request does not handle it");
       }
     } else if (letter.recipient().path().toStringWithoutAddress().startsWith(path)) {
-      giveUp(message, "the actor that should have handled it has stopped");
+      giveUp(message, "the actor that should have handled the request has stopped");
     }
   }
 

@@ -24,12 +24,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Keeps the actors running that do a node's part in all its groups, synods and registers. One that
- * the journal failed starts anew after a {@link RestartPause}, and reads its journal back. One
- * whose failure would repeat itself stays stopped, which is logged once. The others go on: they
- * share no memory.
+ * Supervises the actors of all groups, synods and registers of a node. One whose journal failed
+ * starts again after a {@link RestartPause}, and reads its journal back. One whose failure would
+ * repeat itself stays stopped, which is logged once. The others go on: they share no memory.
  *
- * <p>Who waits for messages that were in the mailbox of an actor when it stopped is answered by the
+ * <p>Callers whose messages were in the mailbox of an actor when it stopped are answered by the
  * {@link DeadLetterActor}.
  */
 public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
@@ -53,12 +52,12 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
     void failed(String what, Throwable cause);
   }
 
-  /** The parts that were started under one id. */
+  /** The children that were started under one id. */
   private static final class Started {
     private final String id;
-    private final List<Kept> parts = new ArrayList<>(1);
+    private final List<Supervised> children = new ArrayList<>(1);
 
-    /** Those who have asked to end the parts, and wait until all have stopped. */
+    /** Those who have asked to end the children, and wait until all have stopped. */
     private final List<CompletableFuture<Done>> ends = new ArrayList<>(0);
 
     private Started(String id) {
@@ -70,20 +69,20 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
     }
   }
 
-  /** A part and how it fares. */
-  private static final class Kept {
+  /** A child and its state. */
+  private static final class Supervised {
     private final Started owner;
-    private final Child part;
+    private final Child child;
     private final String name;
     private final RestartPause pause = new RestartPause();
     private @Nullable ActorRef<?> actor;
     private long startedNanos;
     private boolean hasFailed;
 
-    private Kept(Started owner, Child part) {
+    private Supervised(Started owner, Child child) {
       this.owner = owner;
-      this.part = part;
-      this.name = owner.id.replace(' ', '-') + ":" + part.name();
+      this.child = child;
+      this.name = owner.id.replace(' ', '-') + ":" + child.name();
     }
   }
 
@@ -96,7 +95,7 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
   private final LongSupplier nanoTime;
   private final TimerScheduler<SupervisorCommand> timers;
   private final Map<String, Started> byId = new LinkedHashMap<>();
-  private final Map<String, Kept> byName = new LinkedHashMap<>();
+  private final Map<String, Supervised> byName = new LinkedHashMap<>();
   private @Nullable String whyStopped;
   private boolean hasLogged;
   private long loggedNanos;
@@ -136,28 +135,28 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
       LOG.error("{} is started twice on node {}; the second start is ignored", start.id(), self);
       return this;
     }
-    start.parts().forEach(part -> started.parts.add(new Kept(started, part)));
-    for (Kept kept : started.parts) {
-      byName.put(kept.name, kept);
+    start.children().forEach(child -> started.children.add(new Supervised(started, child)));
+    for (Supervised supervised : started.children) {
+      byName.put(supervised.name, supervised);
       if (whyStopped == null) {
-        start(kept);
+        start(supervised);
       } else {
-        giveUp(kept, whyStopped, new StoppedFromOutside());
+        giveUp(supervised, whyStopped, new StoppedFromOutside());
       }
     }
     return this;
   }
 
-  private void start(Kept kept) {
-    kept.actor = kept.part.start(getContext(), kept.name);
-    kept.startedNanos = nanoTime.getAsLong();
-    getContext().watch(kept.actor);
+  private void start(Supervised supervised) {
+    supervised.actor = supervised.child.start(getContext(), supervised.name);
+    supervised.startedNanos = nanoTime.getAsLong();
+    getContext().watch(supervised.actor);
   }
 
-  private void stop(Kept kept) {
-    timers.cancel(kept.name);
-    if (kept.actor != null) {
-      getContext().stop(kept.actor);
+  private void stop(Supervised supervised) {
+    timers.cancel(supervised.name);
+    if (supervised.actor != null) {
+      getContext().stop(supervised.actor);
     }
   }
 
@@ -167,16 +166,16 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
       end.done().complete(Done.getInstance());
     } else {
       started.ends.add(end.done());
-      started.parts.forEach(this::stop);
+      started.children.forEach(this::stop);
       forgetIfEnded(started);
     }
     return this;
   }
 
   private void forgetIfEnded(Started started) {
-    if (started.parts.stream().allMatch(kept -> kept.actor == null)) {
+    if (started.children.stream().allMatch(supervised -> supervised.actor == null)) {
       byId.remove(started.id);
-      started.parts.forEach(kept -> byName.remove(kept.name));
+      started.children.forEach(supervised -> byName.remove(supervised.name));
       started.ends.forEach(end -> end.complete(Done.getInstance()));
     }
   }
@@ -187,13 +186,13 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
   }
 
   private Behavior<SupervisorCommand> onFailed(SupervisorCommand.Failed failure) {
-    Kept kept = byName.get(failure.actor().path().name());
-    if (kept == null || kept.owner.isEnding()) {
+    Supervised supervised = byName.get(failure.actor().path().name());
+    if (supervised == null || supervised.owner.isEnding()) {
       return this;
     }
     if (failure.isFinal()) {
-      timers.cancel(kept.name);
-      giveUp(kept, failure.what(), failure.cause());
+      timers.cancel(supervised.name);
+      giveUp(supervised, failure.what(), failure.cause());
     } else {
       // A disk that fails stops all actors of the node, again and again.
       long now = nanoTime.getAsLong();
@@ -204,58 +203,66 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
           .setCause(failure.cause())
           .log(
               "{}: {}; the {} starts again from its journal after a pause",
-              kept.owner.id,
+              supervised.owner.id,
               failure.what(),
-              kept.part.name());
+              supervised.child.name());
     }
     return this;
   }
 
   private Behavior<SupervisorCommand> onStop(SupervisorCommand.Stop stop) {
     whyStopped = stop.why();
-    for (Kept kept : byName.values()) {
-      giveUp(kept, stop.why(), new StoppedFromOutside());
-      stop(kept);
+    for (Supervised supervised : byName.values()) {
+      giveUp(supervised, stop.why(), new StoppedFromOutside());
+      stop(supervised);
     }
     return this;
   }
 
-  private void giveUp(Kept kept, String why, Throwable cause) {
-    if (!kept.hasFailed) {
-      kept.hasFailed = true;
-      String id = kept.owner.id;
-      String who = kept.owner.parts.size() == 1 ? id : "the " + kept.part.name() + " of " + id;
+  private void giveUp(Supervised supervised, String why, Throwable cause) {
+    if (!supervised.hasFailed) {
+      supervised.hasFailed = true;
+      String id = supervised.owner.id;
+      String who =
+          supervised.owner.children.size() == 1
+              ? id
+              : "the " + supervised.child.name() + " of " + id;
       String what = who + " stops on node " + self + ": " + why;
       if (cause instanceof StoppedFromOutside) {
         LOG.error(what);
       } else {
         what += " (" + cause + ")";
         boolean isBroken = cause instanceof BrokenReplicaException;
-        String advice = isBroken ? "" : ". Nothing is lost; mend the cause and restart the node.";
+        String advice = isBroken ? "" : ". Nothing is lost; fix the cause and restart the node.";
         LOG.error("{}{}", what, advice, cause);
       }
-      kept.part.failed(what, cause);
+      supervised.child.failed(what, cause);
     }
   }
 
   private Behavior<SupervisorCommand> onTerminated(Terminated terminated) {
-    Kept kept = named(terminated.getRef().path().name());
-    kept.actor = null;
-    if (kept.owner.isEnding()) {
-      forgetIfEnded(kept.owner);
+    Supervised supervised = named(terminated.getRef().path().name());
+    supervised.actor = null;
+    if (supervised.owner.isEnding()) {
+      forgetIfEnded(supervised.owner);
       return this;
     }
-    kept.part.stopped();
-    if (!kept.hasFailed) {
-      Duration pause = kept.pause.after(Duration.ofNanos(nanoTime.getAsLong() - kept.startedNanos));
+    supervised.child.stopped();
+    if (!supervised.hasFailed) {
+      Duration pause =
+          supervised.pause.after(Duration.ofNanos(nanoTime.getAsLong() - supervised.startedNanos));
       LOG.debug(
-          "{}: the {} starts again in {} s", kept.owner.id, kept.part.name(), pause.toSeconds());
-      timers.startSingleTimer(kept.name, new SupervisorCommand.Restart(kept.name), pause);
+          "{}: the {} starts again in {} s",
+          supervised.owner.id,
+          supervised.child.name(),
+          pause.toSeconds());
+      timers.startSingleTimer(
+          supervised.name, new SupervisorCommand.Restart(supervised.name), pause);
     }
     return this;
   }
 
-  private Kept named(String name) {
-    return Objects.requireNonNull(byName.get(name), () -> "no actor is kept as " + name);
+  private Supervised named(String name) {
+    return Objects.requireNonNull(byName.get(name), () -> "no actor is supervised as " + name);
   }
 }

@@ -12,7 +12,7 @@ public sealed interface SupervisorCommand {
    *
    * @param id for the log, as {@code group accounts}; unique on the node
    */
-  record Start(String id, List<SupervisorActor.Child> parts) implements SupervisorCommand {}
+  record Start(String id, List<SupervisorActor.Child> children) implements SupervisorCommand {}
 
   /**
    * Stop the actors that were started under this id. The id can be started again afterwards.

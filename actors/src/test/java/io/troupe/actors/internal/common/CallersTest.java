@@ -115,7 +115,7 @@ class CallersTest {
     assertThat(admit(50)).isPresent();
     assertThat(answers)
         .containsExactly(
-            "TOO_LARGE: it takes 61 bytes; max-bytes is 60",
+            "TOO_LARGE: the request takes 61 bytes; max-bytes is 60",
             "OVERLOADED: the limit of this node is 2 requests or 100 bytes at once",
             "OVERLOADED: the limit of this node is 2 requests or 100 bytes at once",
             "done");
@@ -155,7 +155,8 @@ class CallersTest {
     callers.answerLate();
 
     assertThat(answers)
-        .containsExactly("unknown: there was no outcome in time; it may still be done");
+        .containsExactly(
+            "unknown: there was no outcome in time; the request may still be carried out");
     assertThat(admit(0)).isEmpty();
     first.answer(() -> "late");
     second.answer(() -> "done");

@@ -86,7 +86,11 @@ public final class Forwarding {
       return;
     }
     if (encoded.size() > maxBytes) {
-      String message = "the query takes " + encoded.size() + " bytes; the limit is " + maxBytes;
+      String message =
+          "the query takes "
+              + encoded.size()
+              + " bytes; troupe.client.max-command-bytes is "
+              + maxBytes;
       request.replyTo().rejected(Reason.TOO_LARGE, message, none());
       return;
     }

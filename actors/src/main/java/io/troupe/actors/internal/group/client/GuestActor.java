@@ -26,6 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the place of the replica on a node that only calls the group, and forwards each request to
@@ -53,7 +54,7 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   private final Set<NodeId> unreachable = new HashSet<>();
   private final Set<NodeId> reachable = new LinkedHashSet<>();
   private final LeaderSearch search = new LeaderSearch(this::candidates, unreachable::contains);
-  private Optional<NodeId> announced = Optional.empty();
+  private @Nullable NodeId announced;
   private boolean isAlarmSet;
 
   private GuestActor(ActorContext<ReplicaCommand> actor, Setup setup) {
@@ -167,9 +168,10 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   }
 
   private void announceLeader() {
-    if (!search.confirmed().equals(announced)) {
-      announced = search.confirmed();
-      setup.onLeadership().accept(new Leadership(0, announced));
+    Optional<NodeId> leader = search.confirmed();
+    if (!leader.equals(Optional.ofNullable(announced))) {
+      announced = leader.orElse(null);
+      setup.onLeadership().accept(new Leadership(0, leader));
     }
   }
 

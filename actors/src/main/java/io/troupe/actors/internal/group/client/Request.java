@@ -55,7 +55,7 @@ public sealed interface Request extends ClientCommand {
     static Change decode(Bytes change, ReplyTo replyTo, long askedNanos) {
       String[] words = US_ASCII.decode(change.asReadOnlyBuffer()).toString().split(" ", -1);
       if (words.length != 2) {
-        throw new IllegalArgumentException(words.length + " words instead of 2");
+        throw new IllegalArgumentException("it has " + words.length + " fields instead of 2");
       }
       List<NodeId> voters = nodes(words[0]);
       return new Change(voters, nodes(words[1]).stream().findFirst(), replyTo, askedNanos);

@@ -68,7 +68,7 @@ final class MembersChange {
     } else if (reason instanceof Refusal.TransferInProgress transfer) {
       refuse("node " + transfer.target() + " is about to lead; try again");
     } else if (reason instanceof Refusal.Overloaded overloaded) {
-      refuse("the group is overloaded (" + overloaded.limit() + "); try again");
+      refuse("the leader has reached its limit of " + overloaded.limit() + "; try again");
     } else {
       refuse("the leader is changing; try again");
     }
@@ -94,7 +94,7 @@ final class MembersChange {
   /** Stops waiting. The outcome is unknown, unless the change was not begun yet. */
   void giveUp(String why) {
     if (isEarly) {
-      refuse("the leader was new and found no quorum; nothing is changed");
+      refuse("the new leader did not reach a quorum; the members are not changed");
     } else if (asked != null) {
       asked.replyTo().unknown(why);
       asked = null;

@@ -69,25 +69,25 @@ final class OperatorLog {
   void lacksState() {
     LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
         .log(
-            "node {} group {}: the state on disk is lost; the leader is asked for its own",
+            "node {} group {}: the state on disk is lost; the leader is asked for a copy",
             self,
             group);
   }
 
   void lostLog() {
     LOG.error(
-        "group {}: this node has lost the log that it had, and with it what it promised, so it"
-            + " does not count. Bring back its old data directory. If that is lost, make this a"
-            + " new member: ./troupe group replace {} --node {}",
-        group,
+        "group {}: this node has lost the log that it had, with its votes and the entries that it"
+            + " acknowledged, so it counts in no majority. Bring back its old data directory. If"
+            + " that is lost, make node {} a new member: with ShardingAdmin.replace for a node that"
+            + " holds shards, with Group.renewMember for a group of your own",
         group,
         self);
   }
 
   void otherGroup(NodeId node) {
     LOG.error(
-        "group {}: node {} has another group of this name, which was begun on its own, with other"
-            + " voters in the configuration. The two do not hear each other. Decide which one is"
+        "group {}: node {} has another group of this name, which was begun separately, with other"
+            + " voters in the configuration. The two ignore each other. Decide which one is"
             + " right, and give the other nodes new data directories",
         group,
         node);
