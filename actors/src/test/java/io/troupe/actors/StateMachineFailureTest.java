@@ -88,8 +88,7 @@ class StateMachineFailureTest {
     try (TestNode node = new TestNode(directory, "")) {
       node.write("+a");
       ActorRefResolver.get(node.kit.system())
-          .<ReplicaCommand>resolveActorRef(
-              "pekko://test/system/troupe/supervisor/group-ledger:replica")
+          .<ReplicaCommand>resolveActorRef("pekko://test/system/troupe/keeper/group-ledger:replica")
           .tell(new LogReply.Persisted(1_000_000)); // a write that was never issued
 
       assertThat(TestNode.failure(node.group))

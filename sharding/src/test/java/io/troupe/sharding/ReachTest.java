@@ -118,7 +118,7 @@ class ReachTest {
               .orElseThrow();
 
       Adapter.toClassic(leader)
-          .actorSelection("/system/troupe/supervisor/group-" + group.id() + ":replica")
+          .actorSelection("/system/troupe/keeper/group-" + group.id() + ":replica")
           .tell(new ReplicaCommand.Failed("a test", new IOException("broken"), true), null);
 
       long balance =

@@ -64,7 +64,6 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
 
   ActorRef<ReplicaCommand> replicaAt(int node) {
     return ActorRefResolver.get(Objects.requireNonNull(all().get(node).life()).system())
-        .resolveActorRef(
-            "pekko://%s/system/troupe/supervisor/group-%s:replica".formatted(NAME, NAME));
+        .resolveActorRef("pekko://%s/system/troupe/keeper/group-%s:replica".formatted(NAME, NAME));
   }
 }

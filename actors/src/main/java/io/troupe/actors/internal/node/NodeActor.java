@@ -48,7 +48,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     this.supervisor =
         context.spawn(
             SupervisorActor.create(setup.self(), setup.surroundings()::nanoTime),
-            "supervisor",
+            "keeper", // the path that releases have
             TroupeDispatcher.SELECTOR);
     String path = self.path().toStringWithoutAddress() + "/";
     context.spawn(DeadLetterActor.create(path), "dead-letters", TroupeDispatcher.SELECTOR);
