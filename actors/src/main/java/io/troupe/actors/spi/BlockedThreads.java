@@ -120,7 +120,9 @@ public final class BlockedThreads implements Extension {
             ? extra.pool
             : GrowingThreadPool.current().map(Executor.class::cast).orElse(ForkJoinTask.getPool());
     Watched made = new Watched(thread, pool);
-    watched.add(made);
+    if (pool != null) {
+      watched.add(made);
+    }
     return made;
   }
 

@@ -20,6 +20,7 @@ import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQu
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
+import org.apache.pekko.persistence.query.typed.javadsl.DurableStateStoreBySliceQuery;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
@@ -100,6 +101,12 @@ final class Notebooks {
     assertThat(kept.value()).contains("second");
     assertThat(kept.revision()).isEqualTo(2);
     assertThat(get(states.getObject("State|deleted")).value()).isEmpty();
+    if (states instanceof DurableStateStoreBySliceQuery<?> changes) {
+      assertThat(all(changes.currentChangesBySlices("State", 0, 1023, Offset.noOffset())))
+          .map(change -> change.persistenceId() + " " + change.getClass().getSimpleName())
+          .containsExactlyInAnyOrder(
+              "State|kept UpdatedDurableState", "State|deleted DeletedDurableState");
+    }
     checkOffsets(Files.readAllLines(offsets));
   }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.plugin.GuardedReplay;
+import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.persistence.plugin.Settings;
@@ -20,10 +21,8 @@ import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
-import scala.PartialFunction;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 
 /**
  * The plugin {@code troupe.persistence.leveldb.journal}, which Pekko creates. An acknowledged event
@@ -60,6 +59,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     this.reads = context().system().dispatchers().lookup(config.getString("replay-dispatcher"));
     this.eventTimeout = config.getDuration("recovery-event-timeout");
     this.lease = OPEN.acquirePatiently(settings.directory(), settings, EventStore::open);
+    Interception.install(this, this::onMessage);
   }
 
   /** Returns whether Pekko reads {@code key}, which has no dots, in the section of any journal. */
@@ -98,18 +98,16 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   /** Keeps a replay that an actor has given up from reaching the actor's next incarnation. */
-  @Override
-  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+  private void onMessage(Object message, Consumer<Object> pekko) {
     Optional<RecoveryMessages.Replay> request = RecoveryMessages.asReplay(message);
     if (request.isEmpty()) {
-      super.aroundReceive(receive, message);
+      pekko.accept(message);
       return;
     }
     GuardedReplay replay =
         new GuardedReplay(recoveries, request.get(), eventTimeout, System::nanoTime);
     if (!replay.isAbandoned()) {
-      super.aroundReceive(
-          receive, RecoveryMessages.redirected(request.get(), context().system(), replay::send));
+      pekko.accept(RecoveryMessages.redirected(request.get(), context().system(), replay::send));
     }
   }
 

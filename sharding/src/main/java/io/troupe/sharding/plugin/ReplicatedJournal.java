@@ -2,6 +2,7 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.journal.EventStorage;
 import io.troupe.sharding.internal.journal.Results;
@@ -14,9 +15,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
-import scala.PartialFunction;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 
 /**
  * The plugin {@code troupe.sharding.journal}; Pekko creates it. An acknowledged event is on the
@@ -47,10 +46,10 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
                 "circuit-breaker.call-timeout",
                 "write-response-global-order")
             .anyMatch(key -> Settings.isChanged(config, key, PATH));
+    Interception.install(this, this::onMessage);
   }
 
-  @Override
-  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+  private void onMessage(Object message, Consumer<Object> pekko) {
     Optional<WriteRequest> write = WriteRequest.of(message, self());
     if (write.isPresent() && !leavesWritesToPekko) {
       write(write.get());
@@ -58,7 +57,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
       RecoveryMessages.asReplay(message)
           .ifPresentOrElse(
               request -> events.recover(request, adapters, eventTimeout),
-              () -> super.aroundReceive(receive, message));
+              () -> pekko.accept(message));
     }
   }
 

@@ -2,17 +2,17 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.journal.Results;
 import io.troupe.sharding.internal.journal.SnapshotStorage;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
-import scala.PartialFunction;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 
 /**
  * The plugin {@code troupe.sharding.snapshot-store}; Pekko creates it. A confirmed snapshot is on
@@ -26,13 +26,12 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   public ReplicatedSnapshotStore(Config config, String path) {
     Settings.rejectUnknownKeys(config, path, PATH);
     this.snapshots = new SnapshotStorage(context().system(), config, path);
+    Interception.install(this, this::onMessage);
   }
 
-  @Override
-  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+  private void onMessage(Object message, Consumer<Object> pekko) {
     RecoveryMessages.asLoad(message)
-        .ifPresentOrElse(
-            load -> snapshots.recover(load, sender()), () -> super.aroundReceive(receive, message));
+        .ifPresentOrElse(load -> snapshots.recover(load, sender()), () -> pekko.accept(message));
   }
 
   @Override

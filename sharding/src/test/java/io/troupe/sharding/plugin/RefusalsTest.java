@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
@@ -34,8 +35,8 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Test;
+import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
 
 /** The plugins refuse at once what they cannot keep, and the reason reaches the caller as it is. */
 class RefusalsTest extends OnJournal {
@@ -106,8 +107,10 @@ class RefusalsTest extends OnJournal {
   }
 
   private static Throwable failureOf(Future<?> future) {
-    get(FutureConverters.asJava(future).handle((value, failure) -> true));
-    return future.value().get().failed().get();
+    CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    future.onComplete(
+        result -> failure.complete(result.failed().get()), ExecutionContext.parasitic$.MODULE$);
+    return get(failure);
   }
 
   @Test

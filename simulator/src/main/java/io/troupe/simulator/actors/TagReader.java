@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.simulator.actors.EventHistory.Event;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -11,10 +12,13 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A projection: reads the events of a tag from its last offset on, each time at any node. It must
- * get the events of each persistence id once and in order (I34).
+ * A projection: reads the events of a tag from its last offset on, each time at any node, and by a
+ * live and a current query in turns. It must get the events of each persistence id once and in
+ * order (I34).
  */
 final class TagReader implements StoreClient {
+  private static final Duration LIVE_TIME = Duration.ofSeconds(5);
+
   private final StoreSimulation world;
   private final RandomGenerator random;
   private final Map<String, EventHistory> histories;
@@ -22,6 +26,7 @@ final class TagReader implements StoreClient {
   private Offset offset = Offset.noOffset();
   private @Nullable NodeProcess busyAt;
   private long successes;
+  private boolean isLive;
 
   /**
    * @param histories of those who write tagged events, by persistence id
@@ -58,15 +63,19 @@ final class TagReader implements StoreClient {
     }
     NodeProcess process = world.anyProcess(random);
     busyAt = process;
-    PersistenceQuery.get(process.system())
-        .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
-        .currentEventsByTag(TypedWriter.TAG, offset)
+    ReplicatedReadJournal queries =
+        PersistenceQuery.get(process.system())
+            .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
+    isLive = !isLive;
+    (isLive
+            ? queries.eventsByTag(TypedWriter.TAG, offset).takeWithin(LIVE_TIME)
+            : queries.currentEventsByTag(TypedWriter.TAG, offset))
         .runForeach(event -> onEvent(process, event), process.system())
         .whenComplete(
             (done, failure) -> {
               if (!process.isOver()) {
                 busyAt = null;
-                successes += failure == null ? 1 : 0;
+                successes += failure == null && !isLive ? 1 : 0;
               }
             });
   }

@@ -233,7 +233,8 @@ public final class Shard {
         query,
         next ->
             isAbandoned.getAsBoolean()
-                ? CompletableFuture.failedFuture(new CancellationException("nobody waits for it"))
+                ? CompletableFuture.failedFuture(
+                    new CancellationException("the actor has given up this recovery"))
                 : group.read(next));
   }
 

@@ -18,13 +18,13 @@ import org.apache.pekko.Done;
  * what others still send for the same id changes nothing that the new actor may have read. The
  * claims of one id are made in order, so the last actor to ask has the id. Thread-safe.
  */
-public final class Claims {
+final class Claims {
   /**
    * A claim that the shard has taken.
    *
    * @param newest the sequence number of the newest event
    */
-  public record Taken(long claim, long newest) {}
+  record Taken(long claim, long newest) {}
 
   private final Plugins plugins;
   private final Pending pending;
@@ -37,7 +37,7 @@ public final class Claims {
   }
 
   /** Takes note of a deletion of events or snapshots that was just asked for, and returns it. */
-  public CompletionStage<Done> noteDeletion(String persistenceId, CompletionStage<Done> deletion) {
+  CompletionStage<Done> noteDeletion(String persistenceId, CompletionStage<Done> deletion) {
     return deletions.beside(persistenceId, deletion);
   }
 
@@ -47,7 +47,7 @@ public final class Claims {
    * would delete what that one has written. Call this when the actor asks, not later, or the claim
    * may wait for a deletion that waits for the claim.
    */
-  public CompletionStage<Done> afterDeletions(String persistenceId) {
+  CompletionStage<Done> afterDeletions(String persistenceId) {
     return deletions.nowOrAfter(
         persistenceId, () -> CompletableFuture.completedStage(Done.getInstance()));
   }
@@ -59,13 +59,14 @@ public final class Claims {
    * @param entity the actor's leadership, if it is an entity
    * @param isAbandoned says whether nobody waits any more; then no claim is made
    */
-  public CompletionStage<Taken> take(
+  CompletionStage<Taken> take(
       String persistenceId, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
     return pending.nowOrAfter(
         persistenceId,
         () ->
             isAbandoned.getAsBoolean()
-                ? CompletableFuture.failedFuture(new CancellationException("nobody waits for it"))
+                ? CompletableFuture.failedFuture(
+                    new CancellationException("the actor has given up this recovery"))
                 : plugins
                     .shardOf(persistenceId)
                     .thenCompose(shard -> take(shard, persistenceId, Fence.of(entity, shard))));
@@ -89,7 +90,7 @@ public final class Claims {
    * Returns the sequence number of the newest event. Fails with {@link
    * JournalException.NotContiguous} if another actor has taken the id over after this claim.
    */
-  public CompletionStage<Long> confirm(String persistenceId, long claim) {
+  CompletionStage<Long> confirm(String persistenceId, long claim) {
     return plugins
         .shardOf(persistenceId)
         .thenCompose(shard -> shard.newest(persistenceId, claim))

@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param term 0 for an actor that is no entity
  * @param termShard see {@code Claim.term_shard}
  */
-public record Fence(long term, int termShard) {
+record Fence(long term, int termShard) {
   private static final Fence NONE = new Fence(0, 0);
 
   /** At level 1 a shard would compare the terms of other shards with its own. */
-  public static Fence of(Optional<HostTerm> entity, Shard ofPersistenceId) {
+  static Fence of(Optional<HostTerm> entity, Shard ofPersistenceId) {
     if (entity.isEmpty()) {
       return NONE;
     }

@@ -83,7 +83,8 @@ final class ShardReader {
       case NEWEST -> newest(query.getNewest());
       case STATE_IDS -> reply(stateIds(query.getStateIds(), page));
       case FREE_SPACE, CHANGES, BODY_NOT_SET ->
-          throw new IllegalArgumentException("a query of a later release");
+          throw new IllegalArgumentException(
+              "a query of a later release of Troupe: upgrade this node");
     };
   }
 

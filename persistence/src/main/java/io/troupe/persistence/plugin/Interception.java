@@ -1,0 +1,39 @@
+package io.troupe.persistence.plugin;
+
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Actor;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.japi.pf.ReceiveBuilder;
+import scala.PartialFunction;
+import scala.runtime.BoxedUnit;
+
+/** Lets a plugin see its messages before Pekko's class for journals or snapshot stores does. */
+@InternalApi
+public final class Interception {
+  private Interception() {}
+
+  /**
+   * Call this at the end of the plugin's constructor.
+   *
+   * @param handler gets each message, and Pekko's handler, to which it may pass a message
+   */
+  public static void install(Actor plugin, BiConsumer<Object, Consumer<Object>> handler) {
+    PartialFunction<Object, BoxedUnit> receive = plugin.receive();
+    Consumer<Object> pekko =
+        message -> {
+          if (receive.isDefinedAt(message)) {
+            receive.apply(message);
+          } else {
+            plugin.unhandled(message);
+          }
+        };
+    plugin
+        .context()
+        .become(
+            ReceiveBuilder.create()
+                .matchAny(message -> handler.accept(message, pekko))
+                .build()
+                .onMessage());
+  }
+}
