@@ -62,7 +62,7 @@ public final class EventCodec {
         : decoded;
   }
 
-  /** Returns an event's place among all events. */
+  /** Returns an event's offset. */
   public long offset(ByteString record) {
     return parse(record).getOffset();
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Learns how much of a shard's state would survive a crash, one mark at a time. It lives as long as
- * the database is open, longer than a {@link ShardMachine}: a machine that starts anew finds more
+ * the database is open, longer than a {@link ShardMachine}: a machine that starts again finds more
  * in the database than would survive. Belongs to one machine at a time.
  */
 public final class Durability {

@@ -27,7 +27,7 @@ final class OffsetIndex {
   private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
   /**
-   * The place of an event.
+   * The position of an event.
    *
    * @param stream the number of its persistence id
    * @param number its sequence number
@@ -80,7 +80,7 @@ final class OffsetIndex {
     }
   }
 
-  /** Deletes the places with these offsets from an index. */
+  /** Deletes the positions with these offsets from an index. */
   void delete(byte[] index, Set<Long> offsets) {
     Set<Long> left = new HashSet<>(offsets);
     keysOf(left, offset -> key(index, offset)).forEach(key -> deleteFrom(key, left));
@@ -93,7 +93,7 @@ final class OffsetIndex {
     return keys;
   }
 
-  /** Deletes places from one entry, and their offsets from the set. */
+  /** Deletes positions from one entry, and their offsets from the set. */
   private void deleteFrom(byte[] key, Set<Long> offsets) {
     ByteBuffer before = overlay.get(key).orElse(NONE);
     ByteBuffer after = ByteBuffer.allocate(before.remaining());
@@ -112,7 +112,7 @@ final class OffsetIndex {
     }
   }
 
-  /** Returns the first places of an index with offsets in a range, as the database has them. */
+  /** Returns the first positions of an index with offsets in a range, as the database has them. */
   List<Position> read(byte[] index, long from, long to, int atMost) {
     List<Position> found = new ArrayList<>();
     Consumer<ByteBuffer> collect =

@@ -77,7 +77,7 @@ public record ShardKeys(int shard) {
     return sized('o', entityType, 0).array();
   }
 
-  /** Returns a prefix with a number behind it. */
+  /** Returns a prefix with a number after it. */
   static byte[] numbered(byte[] prefix, long number) {
     return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(number).array();
   }
