@@ -103,7 +103,11 @@ class PassivationTest extends Cases {
     IntStream.rangeClosed(1, 11).forEach(entity::tell);
     letters.until("Dropped " + new ShardingEnvelope<>("a", 11));
     passivated.tell("stop");
-    return seen.next(10);
+    List<Object> buffered = seen.next(10);
+    @SuppressWarnings("unchecked")
+    ActorRef<Object> next = seen.next(ActorRef.class);
+    next.tell("stop");
+    return buffered;
   }
 
   @Case
@@ -178,11 +182,20 @@ class PassivationTest extends Cases {
     return List.of(active.contains("0"), active.contains("59"));
   }
 
+  @Case(differs = "pekko.cluster.sharding.passivation")
+  Object a_limit_without_a_replacement_policy_is_obeyed(Run run) {
+    Set<String> active = activeAfterMany(run, "");
+    if (run.isTroupe()) {
+      run.probe().awaitAssert(Run.TIMEOUT, () -> assertThat(active).hasSizeLessThanOrEqualTo(9));
+    }
+    return active.contains("0");
+  }
+
   /** Uses 60 entities in turn, of which each node may have 3. Returns a view of the active ones. */
   private static Set<String> activeAfterMany(Run run, String policy) {
     Observations seen = new Observations();
     Set<String> active = ConcurrentHashMap.newKeySet();
-    String limit = "passivation { strategy = few, few { active-entity-limit = 3, %s } }";
+    String limit = "passivation { strategy = few, few { active-entity-limit = 3\n %s } }";
     Entities.start(
         run,
         entity ->
@@ -241,7 +254,7 @@ class PassivationTest extends Cases {
         Behaviors.setup(
             context -> {
               parents.add(Adapter.toClassic(context).parent());
-              return Behaviors.ignore();
+              return Behaviors.receiveMessage(message -> Behaviors.same());
             });
     Entities.start(
         run, entity -> namesItsParent, type -> type.withSettings(run.settings(REMEMBER + rate)));

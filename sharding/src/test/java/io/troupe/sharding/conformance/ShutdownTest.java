@@ -40,6 +40,11 @@ class ShutdownTest extends Cases {
     return endNode(run, seen.next(ActorSystem.class), seen);
   }
 
+  /** Typed ActorSystems of one name are equal, so they are told apart by their addresses. */
+  private static void stop(Run run, ActorSystem<?> node) {
+    run.stop(run.onEachNode(ActorSystem::address).indexOf(node.address()));
+  }
+
   /** Returns what was noted before the node left the cluster. */
   private static List<Object> endNode(Run run, ActorSystem<?> node, Observations seen) {
     CoordinatedShutdown.get(node)
@@ -51,7 +56,7 @@ class ShutdownTest extends Cases {
               return CompletableFuture.completedStage(Done.getInstance());
             });
     run.pause();
-    run.stop(run.systems().indexOf(node));
+    stop(run, node);
     return seen.until("leaves");
   }
 
@@ -67,6 +72,17 @@ class ShutdownTest extends Cases {
     List<Object> seen =
         shared.onOwnNodes("", run -> shutDown(run, "handoff-timeout = 6s", Duration.ofSeconds(3)));
     assertThat(seen).containsExactly("bye", "stopped", "leaves");
+    return seen;
+  }
+
+  @Case(soak = true, differs = "pekko.cluster.sharding.handoff-timeout")
+  Object an_entity_has_four_seconds_to_stop_while_other_nodes_wait_for_its_shard(Run shared) {
+    String settings = "handoff-timeout = 30s";
+    Entities.start(
+        shared, entity -> Behaviors.empty(), type -> type.withSettings(shared.settings(settings)));
+    List<Object> seen =
+        shared.onOwnNodes(3, node -> "", run -> shutDown(run, settings, Duration.ofSeconds(8)));
+    assertThat(seen.contains("finished")).isNotEqualTo(shared.isTroupe());
     return seen;
   }
 
@@ -88,7 +104,7 @@ class ShutdownTest extends Cases {
                   });
           Entities.start(run, busy).tell("a");
           ActorSystem<?> node = nodes.next(ActorSystem.class);
-          run.stop(run.systems().indexOf(node));
+          stop(run, node);
           List<Object> all = seen.until("stopped");
           assertThat(all).endsWith("a 501", "stopped");
           return all;

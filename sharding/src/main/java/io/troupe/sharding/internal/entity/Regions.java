@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.journal.Names;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.pekko.EntityRefs;
+import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.pekko.PekkoRegions;
 import java.net.URLEncoder;
 import java.util.Collections;
@@ -215,8 +215,7 @@ public final class Regions implements Extension {
               return done;
             });
     return new Region(
-        Adapter.toClassic(region),
-        new Asks(type, settings.refusesHopelessAsks(), store.clock(), store.activity()));
+        Adapter.toClassic(region), new Asks(type, settings.refusesHopelessAsks(), store));
   }
 
   /** Returns the names of the types that may run on this node, as a view. */
@@ -256,7 +255,7 @@ public final class Regions implements Extension {
     }
     differences.checkDataCenter(dataCenter);
     return new LimitedEntityRef<>(
-        EntityRefs.of(shardRegion(type.name()), type, entityId, dataCenter), region.asks());
+        shardRegion(type.name()), type, entityId, dataCenter, region.asks());
   }
 
   private static IllegalStateException notStarted(String type) {

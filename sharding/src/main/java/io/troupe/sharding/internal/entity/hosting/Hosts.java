@@ -51,7 +51,11 @@ public final class Hosts {
   public record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished)
       implements Command {}
 
-  /** Stops all entities by their stop message, and starts none again. */
+  /**
+   * This node ends: all entities get their stop message, and none starts again.
+   *
+   * @param stopped completes when they have stopped, or have had the time of a hand-over
+   */
   public record StopAll(CompletableFuture<Done> stopped) implements Command {}
 
   record Undelivered(int shard, List<ToHost> messages) implements Command {}
@@ -182,7 +186,14 @@ public final class Hosts {
 
   private void onStopAll(CompletableFuture<Done> stopped) {
     isShuttingDown = true;
-    stopEntities(() -> stopped.complete(Done.getInstance()));
+    Runnable done = () -> stopped.complete(Done.getInstance());
+    stopEntities(done);
+    if (!stopped.isDone()) {
+      context
+          .getSystem()
+          .scheduler()
+          .scheduleOnce(HAND_OVER_TIMEOUT, done, context.getExecutionContext());
+    }
   }
 
   private void leave(ShardHost host) {

@@ -1,8 +1,10 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.sharding.AskRefusedException;
-import io.troupe.sharding.internal.client.Activity;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -17,23 +19,23 @@ import scala.runtime.BoxedUnit;
  * Sends the asks of this node to one type of entity, or refuses them in an overload. Asks with very
  * different timeouts have an {@link AskLimit} each, as they ask for different things. Thread-safe.
  */
-public final class Asks {
+public final class Asks implements LimitedEntityRef.Limit {
   private static final Logger LOG = LoggerFactory.getLogger(Asks.class);
 
   private final String type;
   private final boolean mayRefuse;
   private final LongSupplier clock;
-  private final Activity activity;
+  private final StoreNode store;
   private final String refusal;
 
   /** By the number of binary digits of the timeout. */
   private final Map<Integer, AskLimit> limits = new ConcurrentHashMap<>();
 
-  public Asks(String type, boolean mayRefuse, LongSupplier clock, Activity activity) {
+  public Asks(String type, boolean mayRefuse, StoreNode store) {
     this.type = type;
     this.mayRefuse = mayRefuse;
-    this.clock = clock;
-    this.activity = activity;
+    this.clock = store.clock();
+    this.store = store;
     this.refusal =
         "the ask was not sent: entities of type "
             + type
@@ -43,6 +45,7 @@ public final class Asks {
   /**
    * Returns what {@code ask} returns, or fails with {@link AskRefusedException} without calling it.
    */
+  @Override
   public <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
     if (!mayRefuse || timeoutNanos <= 0) {
       return ask.get();
@@ -51,7 +54,7 @@ public final class Asks {
     AskLimit limit =
         limits.computeIfAbsent(
             Long.numberOfLeadingZeros(timeoutNanos),
-            digits -> new AskLimit(startNanos, activity::busyPeriod, this::log));
+            digits -> new AskLimit(startNanos, this::busyPeriod, this::log));
     if (!limit.admit(startNanos, timeoutNanos)) {
       return Future$.MODULE$.failed(new AskRefusedException(refusal));
     }
@@ -73,6 +76,18 @@ public final class Asks {
         },
         ExecutionContext.parasitic$.MODULE$);
     return answer;
+  }
+
+  /**
+   * A node that leads no shard cannot see whether the store is busy. It takes that for granted, and
+   * goes by the answers alone.
+   */
+  private long busyPeriod() {
+    boolean leadsShard =
+        store.shardsNow().stream()
+            .flatMap(shards -> shards.all().stream())
+            .anyMatch(shard -> shard.leader().equals(Optional.of(store.self())));
+    return leadsShard ? store.activity().busyPeriod() : -1;
   }
 
   private void log(boolean isOverloaded) {

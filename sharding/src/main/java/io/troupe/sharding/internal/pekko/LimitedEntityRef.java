@@ -1,12 +1,14 @@
-package io.troupe.sharding.internal.entity;
+package io.troupe.sharding.internal.pekko;
 
-import io.troupe.sharding.internal.entity.routing.Asks;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRefProvider;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.internal.InternalRecipientRef;
 import org.apache.pekko.cluster.sharding.typed.internal.EntityRefImpl;
+import org.apache.pekko.cluster.sharding.typed.internal.EntityTypeKeyImpl;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey;
 import org.apache.pekko.japi.function.Function;
@@ -18,20 +20,35 @@ import scala.Function1;
 import scala.Option;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
- * Pekko's own reference to an entity, for Java and Scala, whose asks pass {@link Asks}.
+ * Pekko's own reference to an entity, for Java and Scala, whose asks pass a {@link Limit}. It sends
+ * Pekko's envelope to any region, by a class that is internal to Pekko.
  *
  * @param <M> the entity's messages
  */
-final class LimitedEntityRef<M> extends EntityRef<M>
+public final class LimitedEntityRef<M> extends EntityRef<M>
     implements org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M>,
         InternalRecipientRef<M> {
-  private final EntityRefImpl<M> entity;
-  private final Asks asks;
+  /** Decides whether an ask is sent. */
+  public interface Limit {
+    /** Returns what {@code ask} returns, or fails without calling it. */
+    <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask);
+  }
 
-  LimitedEntityRef(EntityRefImpl<M> entity, Asks asks) {
-    this.entity = entity;
+  private final EntityRefImpl<M> entity;
+  private final Limit asks;
+
+  public LimitedEntityRef(
+      org.apache.pekko.actor.ActorRef region,
+      org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey<M> type,
+      String entityId,
+      Optional<String> dataCenter,
+      Limit asks) {
+    this.entity =
+        new EntityRefImpl<>(
+            region, entityId, (EntityTypeKeyImpl<M>) type, OptionConverters.toScala(dataCenter));
     this.asks = asks;
   }
 
