@@ -153,7 +153,7 @@
   <profiles>
     <!--
       Builds and tests examples/bank with the oldest supported versions, against artifacts that it
-      installs below target. -Dlater.jdk names the JDK of the second run; the default is the build's.
+      installs below target. -Dlater.jdk names the JDK of the last run; the default is the build's.
     -->
     <profile>
       <id>versions</id>
@@ -192,13 +192,23 @@
                 </goals>
                 <configuration>
                   <cloneProjectsTo>${project.build.directory}/it/oldest-pekko</cloneProjectsTo>
-                  <profiles>
-                    <profile>protobuf-3</profile>
-                  </profiles>
                   <properties>
                     <pekko.version>1.1.5</pekko.version>
                     <!-- Queries, and so EventCopy, need Pekko 1.2. -->
                     <test>*Test,!CopyEventsTest</test>
+                  </properties>
+                </configuration>
+              </execution>
+              <execution>
+                <id>oldest-pekko-with-queries</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/it/queries</cloneProjectsTo>
+                  <properties>
+                    <pekko.version>1.2.1</pekko.version>
+                    <test>CopyEventsTest</test>
                   </properties>
                 </configuration>
               </execution>
@@ -208,13 +218,14 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
+                  <projectsDirectory>src/it</projectsDirectory>
+                  <pomIncludes>
+                    <pomInclude>scala-3/pom.xml</pomInclude>
+                  </pomIncludes>
                   <cloneProjectsTo>${project.build.directory}/it/scala-3</cloneProjectsTo>
                   <javaHome>${later.jdk}</javaHome>
-                  <profiles>
-                    <profile>scala-3</profile>
-                  </profiles>
                   <properties>
-                    <pekko.version>1.2.1</pekko.version>
+                    <bank>${project.basedir}/../examples/bank</bank>
                   </properties>
                 </configuration>
               </execution>

@@ -12,7 +12,6 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <scala.binary.version>2.13</scala.binary.version>
     <pekko.version>1.7.0</pekko.version>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
   </properties>
@@ -22,7 +21,7 @@
     <dependencies>
       <dependency>
         <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-bom_${scala.binary.version}</artifactId>
+        <artifactId>pekko-bom_2.13</artifactId>
         <version>${pekko.version}</version>
         <type>pom</type>
         <scope>import</scope>
@@ -38,15 +37,15 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
+      <artifactId>pekko-persistence-typed_2.13</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-serialization-jackson_${scala.binary.version}</artifactId>
+      <artifactId>pekko-serialization-jackson_2.13</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-slf4j_${scala.binary.version}</artifactId>
+      <artifactId>pekko-slf4j_2.13</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -57,7 +56,7 @@
     <!-- Only until the events of the old database are copied: CopyEvents. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-jdbc_${scala.binary.version}</artifactId>
+      <artifactId>pekko-persistence-jdbc_2.13</artifactId>
       <version>1.1.1</version>
     </dependency>
 
@@ -69,12 +68,12 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
+      <artifactId>pekko-actor-testkit-typed_2.13</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-testkit_${scala.binary.version}</artifactId>
+      <artifactId>pekko-persistence-testkit_2.13</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -116,46 +115,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- With Pekko's artifacts for Scala 3, in the place of those that Troupe brings. -->
-    <profile>
-      <id>scala-3</id>
-      <properties>
-        <scala.binary.version>3</scala.binary.version>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>io.troupe</groupId>
-          <artifactId>troupe-sharding</artifactId>
-          <version>${troupe.version}</version>
-          <exclusions>
-            <exclusion>
-              <groupId>org.apache.pekko</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.pekko</groupId>
-          <artifactId>pekko-cluster-sharding-typed_3</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.pekko</groupId>
-          <artifactId>pekko-persistence-query_3</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-    <!-- Only to show that an application's own protobuf does not matter. -->
-    <profile>
-      <id>protobuf-3</id>
-      <dependencies>
-        <dependency>
-          <groupId>com.google.protobuf</groupId>
-          <artifactId>protobuf-java</artifactId>
-          <version>3.25.8</version>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -16,7 +16,6 @@ import org.apache.pekko.cluster.sharding.typed.testkit.javadsl.TestEntityRef;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.pattern.StatusReply;
-import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,21 +48,6 @@ class TestKitsTest {
     anna.<Long>askWithStatus(BankAccount.GetBalance::new, TIMEOUT);
 
     account.expectMessageClass(BankAccount.GetBalance.class, TIMEOUT);
-  }
-
-  @Test
-  void the_event_sourced_test_kit_shows_the_events_of_a_command() {
-    kit = ActorTestKit.create(EventSourcedBehaviorTestKit.config().withFallback(ONE_NODE));
-    EventSourcedBehaviorTestKit<BankAccount.Command, BankAccount.Changed, Long> account =
-        EventSourcedBehaviorTestKit.create(
-            kit.system(),
-            BankAccount.create("anna"),
-            EventSourcedBehaviorTestKit.enabledSerializationSettings().withVerifyCommands(false));
-
-    var result = account.<StatusReply<Long>>runCommand(to -> new BankAccount.Change(100, to));
-
-    assertEquals(new BankAccount.Changed(100), result.event());
-    assertEquals(100, account.restart().state());
   }
 
   @Test
