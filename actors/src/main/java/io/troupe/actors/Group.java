@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * {@code Rejected(OVERLOADED)} at once.
  *
  * <p>Requests that wait at the same time are concurrent, whoever made them: they may take effect in
- * any order. Where the order matters, make the next request when the outcome of the last is there.
+ * any order. Where the order matters, make the next request when the previous one has its outcome.
  *
  * <p>The groups that {@link Troupe} starts support every method. Another implementation, such as a
  * fake in a test, may leave the default methods alone: {@link #read(Object, Duration)} then reads
@@ -47,9 +47,9 @@ public interface Group<C, Q, R> {
   CompletionStage<Outcome<R>> read(Q query);
 
   /**
-   * Reads a state that may lack what was written within {@code maxAge} before this call, and
-   * nothing older. This node's replica answers at once if it is sure to be as new; otherwise this
-   * reads linearizably.
+   * Reads with bounded staleness: the reply reflects every write acknowledged more than {@code
+   * maxAge} before this call. This node's replica answers at once if it knows that it is that
+   * recent; otherwise this reads linearizably.
    */
   default CompletionStage<Outcome<R>> read(Q query, Duration maxAge) {
     return read(query);
@@ -59,9 +59,9 @@ public interface Group<C, Q, R> {
   <T> void read(Q query, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt);
 
   /**
-   * Reads from this node's replica as it is: possibly old, without asking anyone, even when there
-   * is no leader. The outcome's index says how far the replica had applied. A replica that
-   * {@linkplain GroupStatus#lacksState lacks its state} asks the leader instead.
+   * Reads from this node's replica without asking other nodes. The reply may be stale, and comes
+   * even when there is no leader. The outcome's index says how far the replica had applied. A
+   * replica that {@linkplain GroupStatus#lacksState lacks its state} asks the leader instead.
    */
   CompletionStage<Outcome<R>> readLocal(Q query);
 
@@ -96,7 +96,10 @@ public interface Group<C, Q, R> {
     throw unsupported("beforeHandOver");
   }
 
-  /** Asks this node's replica, if it leads, to hand over to {@code target} or whoever fits best. */
+  /**
+   * Asks this node's replica, if it leads, to hand over to {@code target} or, if that is empty, to
+   * the most up-to-date voter.
+   */
   void transferLeadership(Optional<NodeId> target);
 
   /**
@@ -123,8 +126,8 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Sends the whole state to {@code lost}, a voter that now runs with an empty disk, and counts it
-   * again when it has caught up. Completes and fails as {@link #changeMembers} does.
+   * Sends the whole state to {@code lost}, a voter that now runs with an empty disk, and lets it
+   * vote again when it has caught up. Completes and fails as {@link #changeMembers} does.
    */
   default CompletionStage<Members> renewMember(NodeId lost) {
     return CompletableFuture.failedFuture(unsupported("renewMember"));
@@ -132,9 +135,9 @@ public interface Group<C, Q, R> {
 
   /**
    * Makes this node's replica the only member, with the log that it has, after a majority of the
-   * members was lost for good. <b>What only the others had is lost.</b> Refused while this replica
-   * hears a leader; but if the others live where it cannot hear them, there are two groups of this
-   * name afterwards, and the nodes of one do not hear those of the other.
+   * members was lost for good. <b>Writes that only the others had are lost.</b> Refused while this
+   * replica hears a leader; but if the others are only cut off, there are two groups of this name
+   * afterwards, which ignore each other.
    *
    * <p>Ask the node whose replica has the last entry of the largest term. Add other members then;
    * those that had the group need a new data directory. Fails as {@link #changeMembers} does.
@@ -144,10 +147,10 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Ends the group for ever and deletes its state on all members. The result completes when that is
-   * certain. Members that are away learn it when they are back, as long as a majority of the others
-   * has the group started. Its name stays taken: a node that starts it again is told that it was
-   * destroyed. Fails as {@link #changeMembers} does.
+   * Ends the group permanently and deletes its state on all members. The result completes when that
+   * is certain. Unreachable members learn it when they are back, as long as a majority of the
+   * others has the group started. Its name stays taken: a node that starts it again is told that it
+   * was destroyed. Fails as {@link #changeMembers} does.
    */
   default CompletionStage<Done> destroy() {
     return CompletableFuture.failedFuture(unsupported("destroy"));

@@ -2,8 +2,10 @@ package io.troupe.actors;
 
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.annotation.InternalApi;
 
 /** A task that runs on a node only while that node leads a group. */
+@InternalApi
 @FunctionalInterface
 public interface LeaderUser {
   /**

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.ExtensionId;
 /**
  * The Pekko extension: Troupe in one ActorSystem. It starts with the system if {@code
  * troupe.node-id} is set, and checks its configuration then; when the system is shut down in a
- * coordinated way, it hands over what it leads before the node leaves.
+ * coordinated way, it transfers the leadership of its groups before the node leaves.
  */
 public final class Troupe implements Extension {
   private final Node node;
@@ -39,7 +39,7 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * The extension of {@code system}.
+   * Returns the extension of {@code system}.
    *
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    */
@@ -59,11 +59,10 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Starts this node's replica of {@code group} with settings that do not stand in the
-   * configuration.
+   * Starts this node's replica of {@code group} with settings that are not in the configuration.
    *
-   * @param settings what would stand in {@code troupe.groups.NAME}: {@code voters}, and sections
-   *     {@code raft} and {@code client} with what shall differ from those of {@code troupe}
+   * @param settings the content that would be in {@code troupe.groups.NAME}: {@code voters}, and
+   *     sections {@code raft} and {@code client} that override those of {@code troupe}
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    * @throws IllegalStateException if the group is already started here
    */
@@ -84,7 +83,7 @@ public final class Troupe implements Extension {
 
   /**
    * Returns a handle on {@code group}, which has its replicas on other nodes. It works as {@link
-   * Group} says, but for what concerns this node's replica, as there is none:
+   * Group} says, except for the methods that need a replica on this node:
    *
    * <ul>
    *   <li>{@code readLocal} is {@code Rejected(STOPPED)}, and {@code status} fails;
@@ -124,8 +123,8 @@ public final class Troupe implements Extension {
 
   /**
    * Stops a group on this node, after handing leadership over and answering all pending requests.
-   * What is on the disk stays, so the group can be started here again. Until then it is a member
-   * that is away: let the group change its members first if that shall last.
+   * What is on the disk stays, so the group can be started here again. Until then the others see an
+   * unreachable member. To leave for good, change the members first.
    *
    * @return completes when the group has stopped here
    * @throws IllegalStateException if it is not started or called here
@@ -171,7 +170,7 @@ public final class Troupe implements Extension {
     return node.groups();
   }
 
-  /** Returns this node's name; empty if Troupe does not run here. */
+  /** Returns this node's id; empty if Troupe does not run here. */
   public Optional<NodeId> self() {
     return node.self();
   }
@@ -197,8 +196,8 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Returns where a node was last met, as Pekko writes an address; empty if it never was, or was a
-   * guest and is gone.
+   * Returns the Pekko address at which a node was last seen; empty if it never was, or if it had no
+   * replicas and is gone.
    */
   public Optional<String> addressOf(NodeId peer) {
     return node.addressOf(peer);

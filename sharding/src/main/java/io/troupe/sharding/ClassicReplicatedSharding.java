@@ -58,7 +58,7 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
     return Id.INSTANCE.get(system);
   }
 
-  /** Does the same for a typed ActorSystem. */
+  /** Returns the sharding of a typed ActorSystem. */
   public static ClassicReplicatedSharding get(ClassicActorSystemProvider system) {
     return get(system.classicSystem());
   }
@@ -83,7 +83,7 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
         Extractor.classic(typeName, messageExtractor::entityId, messageExtractor::entityMessage));
   }
 
-  /** Does the same with Scala's functions. */
+  /** Starts a type of entity with Scala's extractor functions. */
   @Override
   public ActorRef start(
       String typeName,
@@ -146,7 +146,7 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
     return CollectionConverters.asScala(regions.typeNames()).toSet();
   }
 
-  /** Returns one of Pekko's; it has no effect here. */
+  /** Returns one of Pekko's strategies. Troupe ignores allocation strategies. */
   @Override
   public ShardAllocationStrategy defaultShardAllocationStrategy(ClusterShardingSettings settings) {
     return regions.differences().defaultStrategy();

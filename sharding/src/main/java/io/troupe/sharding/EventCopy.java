@@ -39,9 +39,9 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Copies the events of an application from its present journal to the replicated one, with their
- * sequence numbers, timestamps and metadata. Can be repeated: then it copies what has come since.
- * So the application may run while most is copied, and stands still for the rest only. Its entities
- * must not run on Troupe before the last copy has ended.
+ * sequence numbers, timestamps and metadata. A repeated copy takes only the events that are new. So
+ * the application can run during the first copy, and must stop only for the last. Its entities must
+ * not run on Troupe before the last copy has ended.
  *
  * <pre>{@code
  * EventCopy.run(system, oldReadJournal, event -> Set.of());
@@ -101,11 +101,12 @@ public final class EventCopy {
 
   /**
    * Copies everything that {@code from} has and the replicated journal lacks. Fails if an event
-   * cannot be read or stored; what was copied before stays, and a repetition goes on after it.
+   * cannot be read or stored; what was copied before stays, and a repeated call continues from
+   * there.
    *
    * @param from the read journal of the present plugin
-   * @param tags gives each event its tags, as the application does; a read journal does not tell
-   *     them
+   * @param tags gives each event its tags, as the application does; a read journal does not return
+   *     tags
    */
   public static <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery>
       CompletionStage<Copied> run(

@@ -108,7 +108,10 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
         .start(system);
   }
 
-  /** Returns the same for Scala: {@code ReplicatedDaemonProcess.get(system).asScala}. */
+  /**
+   * Returns these daemon processes with Pekko's Scala API: {@code
+   * ReplicatedDaemonProcess.get(system).asScala}.
+   */
   public org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess asScala() {
     return new ScalaReplicatedDaemonProcess(this);
   }

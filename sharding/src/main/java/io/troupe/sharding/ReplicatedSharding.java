@@ -66,14 +66,16 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     return regions.entityRefFor(typeKey, entityId, Optional.empty());
   }
 
-  /** Reaches the same entity as without a data center: it runs once for all of them. */
+  /**
+   * Returns the same entity as without a data center: each entity runs once in the whole cluster.
+   */
   @Override
   public <M> EntityRef<M> entityRefFor(
       EntityTypeKey<M> typeKey, String entityId, String dataCenter) {
     return regions.entityRefFor(typeKey, entityId, Optional.of(dataCenter));
   }
 
-  /** Returns one of Pekko's; it has no effect here. */
+  /** Returns one of Pekko's strategies. Troupe ignores allocation strategies. */
   @Override
   public ShardAllocationStrategy defaultShardAllocationStrategy(ClusterShardingSettings settings) {
     return regions.differences().defaultStrategy();
@@ -88,7 +90,9 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     return regions.state();
   }
 
-  /** Returns the same for Scala: {@code ReplicatedSharding.get(system).asScala}. */
+  /**
+   * Returns this sharding with Pekko's Scala API: {@code ReplicatedSharding.get(system).asScala}.
+   */
   public org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding asScala() {
     return new ScalaReplicatedSharding(this);
   }

@@ -30,17 +30,17 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Places the shards of Pekko's own Cluster Sharding by Troupe's table. Every node gets its weighted
- * share, and when nodes come or go, as few shards move as can be. Types of entities with the same
+ * share, and when nodes come or go, as few shards move as possible. Types of entities with the same
  * number of shards have equal shards on the same nodes, as long as all nodes have all types.
  *
  * <pre>{@code
  * Entity.of(KEY, Account::create).withAllocationStrategy(TableAllocationStrategy.of(system))
  * }</pre>
  *
- * <p>With a prime number of shards a share is rounded up or down. Else it can be off by as many
- * more as are missing to the next prime: 9 for 1,000.
+ * <p>With a prime number of shards a share is rounded up or down. Otherwise it can also be off by
+ * the distance to the next prime: 9 for 1,000.
  *
- * <p>A node says its weight by a role of the Pekko Cluster, from {@code weight-1}, which is the
+ * <p>A node declares its weight by a role of the Pekko Cluster, from {@code weight-1}, which is the
  * default, to {@code weight-100}.
  */
 public final class TableAllocationStrategy
@@ -69,7 +69,8 @@ public final class TableAllocationStrategy
    * Returns a strategy for types with as many shards as {@code
    * pekko.cluster.sharding.number-of-shards} says.
    *
-   * @throws IllegalArgumentException if a role of this node begins as a weight and is none
+   * @throws IllegalArgumentException if a role of this node starts with {@code weight-} but is not
+   *     a valid weight
    */
   public static TableAllocationStrategy of(ActorSystem<?> system) {
     return of(system, system.settings().config().getInt("pekko.cluster.sharding.number-of-shards"));
@@ -89,7 +90,7 @@ public final class TableAllocationStrategy
     return new TableAllocationStrategy(shards, cluster);
   }
 
-  /** Called by Pekko's coordinator, about a shard that is nowhere. */
+  /** Called by Pekko's coordinator to place a shard that is not allocated. */
   @Override
   public Future<ActorRef> allocateShard(
       ActorRef requester, String shardId, Map<ActorRef, IndexedSeq<String>> current) {
@@ -100,7 +101,9 @@ public final class TableAllocationStrategy
             : regions.byNode.getOrDefault(plannedFor(regions).of(shardId), requester));
   }
 
-  /** Called by Pekko's coordinator now and then. Returns the shards that shall stop to move. */
+  /**
+   * Called by Pekko's coordinator periodically. Returns the shards to hand off, so that they move.
+   */
   @Override
   public Future<Set<String>> rebalance(
       Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {

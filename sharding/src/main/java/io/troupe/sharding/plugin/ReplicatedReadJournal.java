@@ -29,13 +29,13 @@ import scala.Option;
 /**
  * Persistence Query on the replicated journal: {@code
  * PersistenceQuery.get(system).getReadJournalFor(ReplicatedReadJournal.class,
- * ReplicatedReadJournal.IDENTIFIER)}. Queries of what is there now see every event that was
+ * ReplicatedReadJournal.IDENTIFIER)}. The {@code current} queries see every event that was
  * acknowledged before they began. Live ones read a shard only when it has something for them: at
  * once if this node has a replica, else within {@code refresh-interval}.
  *
- * <p>Offsets, of {@link #eventsByTag} and {@link #eventsBySlices}, are numbers that grow strictly,
- * not without gaps, over all events: an offset that was seen can be stored, and a query from it on,
- * at any node, gives all later events, each once.
+ * <p>Offsets, of {@link #eventsByTag} and {@link #eventsBySlices}, are numbers that grow strictly
+ * over all events, with gaps. An application can store an offset; a query from it, at any node,
+ * gives all later events, each once.
  */
 public final class ReplicatedReadJournal
     implements JavaReadJournal,
@@ -44,7 +44,7 @@ public final class ReplicatedReadJournal
         EventTimestampQuery,
         LoadEventQuery,
         PagedPersistenceIdsQuery {
-  /** The plugin's place in the configuration. */
+  /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.sharding.query";
 
   private final Persistence persistence;
@@ -56,14 +56,15 @@ public final class ReplicatedReadJournal
     this.events = new EventQueries(system, config.getDuration("refresh-interval"));
   }
 
-  /** Ids that have or had events; completes at the last. */
+  /** Streams the ids that have or had events, and completes. */
   @Override
   public Source<String, NotUsed> currentPersistenceIds() {
     return events.currentIds();
   }
 
   /**
-   * A page of the same ids. They are not sorted, and their order does not change.
+   * Streams a page of the ids that have or had events. They are not sorted, and their order does
+   * not change.
    *
    * @param afterId the last id of the page before; empty for the first page
    * @throws IllegalArgumentException if the limit is below 1
@@ -73,20 +74,23 @@ public final class ReplicatedReadJournal
     return events.pagedIds(afterId, limit);
   }
 
-  /** Ids that have or had events, then new ones; never completes. */
+  /** Streams the ids that have or had events, then new ones, and never completes. */
   @Override
   public Source<String, NotUsed> persistenceIds() {
     return events.liveIds();
   }
 
-  /** Events from one sequence number to another, of those that are there; completes at the last. */
+  /** Streams the events between two sequence numbers that exist now, and completes. */
   @Override
   public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
       String persistenceId, long fromSequenceNr, long toSequenceNr) {
     return events.byId(persistenceId, fromSequenceNr, toSequenceNr, /* isLive= */ false);
   }
 
-  /** The same, then new ones; completes after {@code toSequenceNr}. */
+  /**
+   * Streams the events between two sequence numbers, also new ones, and completes after {@code
+   * toSequenceNr}.
+   */
   @Override
   public Source<EventEnvelope, NotUsed> eventsByPersistenceId(
       String persistenceId, long fromSequenceNr, long toSequenceNr) {
@@ -115,7 +119,7 @@ public final class ReplicatedReadJournal
   }
 
   /**
-   * Events with a tag after an offset, of those that are there; completes at the last.
+   * Streams the events with a tag after an offset that exist now, and completes.
    *
    * @param offset {@code NoOffset} or a {@code Sequence}
    */
@@ -124,17 +128,17 @@ public final class ReplicatedReadJournal
     return events.byOffset(Selection.tag(tag), offset, /* isLive= */ false);
   }
 
-  /** The same, then new ones; never completes. */
+  /** Streams the same events as the {@code current} query, then new ones, and never completes. */
   @Override
   public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
     return events.byOffset(Selection.tag(tag), offset, /* isLive= */ true);
   }
 
   /**
-   * Events of the entities of a type whose persistence ids fall into some slices, after an offset,
-   * of those that are there; completes at the last.
+   * Streams the events after an offset that exist now, for the entities of a type whose persistence
+   * ids fall into the slices, and completes.
    *
-   * @param entityType what stands before the first {@code |} of their persistence ids
+   * @param entityType the text before the first {@code |} of their persistence ids
    * @param offset {@code NoOffset} or a {@code Sequence}, also of a query of other slices
    */
   @Override
@@ -146,7 +150,7 @@ public final class ReplicatedReadJournal
         .map(event -> inSlice(entityType, event));
   }
 
-  /** The same, then new ones; never completes. */
+  /** Streams the same events as the {@code current} query, then new ones, and never completes. */
   @Override
   public <E>
       Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
@@ -180,7 +184,7 @@ public final class ReplicatedReadJournal
     return persistence.getSliceRanges(numberOfRanges);
   }
 
-  /** Empty for an id that never had an event. */
+  /** Returns the highest sequence number of an id, or empty if it never had an event. */
   @Override
   public CompletionStage<Optional<Long>> currentLastSequenceNumberByPersistenceId(
       String persistenceId) {

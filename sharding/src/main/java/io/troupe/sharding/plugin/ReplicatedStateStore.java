@@ -30,7 +30,7 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * <p>Revisions of a persistence id start at 1 and each change must carry the next: an update that
  * does not fails with {@link JournalException.NotContiguous}, a deletion with {@code
- * DeleteRevisionException}, and nothing is changed. A deletion takes a revision too and keeps it.
+ * DeleteRevisionException}, and nothing is changed. A deletion uses up a revision, too.
  *
  * <p>Queries of changes give the last change of each state, deletions included, in the order of
  * their offsets. An offset is a {@code Sequence}; a query from it on, at any node, misses no later
@@ -44,7 +44,7 @@ public final class ReplicatedStateStore
         DurableStateStoreQuery<Object>,
         DurableStateStoreBySliceQuery<Object>,
         DurableStateStorePagedPersistenceIdsQuery<Object> {
-  /** The plugin's place in the configuration. */
+  /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.sharding.durable-state";
 
   private final Plugins plugins;
@@ -69,7 +69,7 @@ public final class ReplicatedStateStore
   }
 
   /**
-   * Replaces the state; fails with what its serializer throws, or as the class says.
+   * Replaces the state. Fails if the revision is wrong, the write fails, or the serializer throws.
    *
    * @param revision one more than that of the state it follows
    * @param tag may be empty; at most 120 KiB
@@ -80,7 +80,10 @@ public final class ReplicatedStateStore
     return plugins.forCaller(states.upsert(persistenceId, revision, value, tag));
   }
 
-  /** Deletes whatever is newest; two writers that do so do not notice each other. */
+  /**
+   * Deletes the newest state, whatever its revision; two writers that do so do not notice each
+   * other.
+   */
   @Override
   @Deprecated
   public CompletionStage<Done> deleteObject(String persistenceId) {
@@ -93,7 +96,7 @@ public final class ReplicatedStateStore
   }
 
   /**
-   * The states with a tag that were changed after an offset; completes at the last. A state that
+   * Streams the states with a tag that were changed after an offset, and completes. A state that
    * changes while this runs may be left to a query from the last offset on.
    *
    * @param offset {@code NoOffset} or a {@code Sequence}
@@ -103,7 +106,7 @@ public final class ReplicatedStateStore
     return queries.changes(Selection.tag(tag), offset, /* isLive= */ false);
   }
 
-  /** The same, then new changes; never completes. */
+  /** Streams the same changes as the {@code current} query, then new ones, and never completes. */
   @Override
   public Source<DurableStateChange<Object>, NotUsed> changes(String tag, Offset offset) {
     return queries.changes(Selection.tag(tag), offset, /* isLive= */ true);
@@ -112,7 +115,7 @@ public final class ReplicatedStateStore
   /**
    * As {@link #currentChanges}, for the entities of a type in some slices.
    *
-   * @param entityType what stands before the first {@code |} of their persistence ids
+   * @param entityType the text before the first {@code |} of their persistence ids
    */
   @Override
   public Source<DurableStateChange<Object>, NotUsed> currentChangesBySlices(
@@ -121,7 +124,7 @@ public final class ReplicatedStateStore
         Selection.slices(entityType, minSlice, maxSlice), offset, /* isLive= */ false);
   }
 
-  /** The same, then new changes; never completes. */
+  /** Streams the same changes as the {@code current} query, then new ones, and never completes. */
   @Override
   public Source<DurableStateChange<Object>, NotUsed> changesBySlices(
       String entityType, int minSlice, int maxSlice, Offset offset) {
@@ -130,8 +133,8 @@ public final class ReplicatedStateStore
   }
 
   /**
-   * A page of the ids of states that are not deleted. They are not sorted, and their order does not
-   * change.
+   * Streams a page of the ids of states that are not deleted. They are not sorted, and their order
+   * does not change.
    *
    * @param afterId the last id of the page before; empty for the first page
    * @throws IllegalArgumentException if the limit is below 1

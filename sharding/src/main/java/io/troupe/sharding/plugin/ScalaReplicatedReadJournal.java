@@ -19,7 +19,7 @@ import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.OptionConverters;
 
-/** Gives the queries of {@link ReplicatedReadJournal} to Scala. */
+/** The queries of {@link ReplicatedReadJournal}, for Scala. */
 public final class ScalaReplicatedReadJournal extends ScalaReadJournal
     implements EventsBySliceQuery,
         CurrentEventsBySliceQuery,

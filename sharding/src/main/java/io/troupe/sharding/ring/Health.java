@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The problems of the sharded store, as one node sees them. It goes by the nodes that it can reach,
- * and by the state on its own disk.
+ * The problems of the sharded store, as one node sees them. The node judges by the nodes that it
+ * can reach, and by the state on its own disk.
  *
  * @param away the unreachable nodes that are members or still hold shards
  * @param unavailable the shards that have no reachable majority
