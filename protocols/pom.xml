@@ -16,7 +16,7 @@
 
   <properties>
     <javadoc.internalSources>
-      **/paxos/**,**/support/**,**/Frame.java,**/LogPosition.java,**/Outbox.java,
+      **/paxos/**,**/support/**,**/Outbox.java,
       **/raft/Raft*,**/LogEvent.java,**/Output.java,**/PersistentState.java,**/Refusal.java,
       **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java
     </javadoc.internalSources>

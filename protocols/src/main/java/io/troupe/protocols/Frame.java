@@ -15,7 +15,6 @@ package io.troupe.protocols;
  * @param count number of entries, at least 1
  * @param commands the encoded commands; their encoding is the shells' business. Empty for a no-op
  */
-@InternalApi
 public record Frame(Kind kind, long term, long firstIndex, int count, Bytes commands) {
   /** The bytes that every window and limit counts for a frame beyond its commands. */
   public static final int OVERHEAD_BYTES = 32;

@@ -7,7 +7,6 @@ package io.troupe.protocols;
  * @param term the term in which the entry was created; 0 only for {@link #ORIGIN}
  * @param index the entry's index; the first entry has index 1
  */
-@InternalApi
 public record LogPosition(long term, long index) {
   /** The place before the first entry; every log holds it. */
   public static final LogPosition ORIGIN = new LogPosition(0, 0);

@@ -75,6 +75,23 @@ public class ApiBoundaryTest {
         .isEmpty();
   }
 
+  /** The Javadoc tool of JDK 17 crashes on such a type, with "unknown element". */
+  @ParameterizedTest
+  @FieldSource("PUBLISHED")
+  void no_listed_package_has_a_left_out_record_with_a_nested_type(String module) {
+    PublishedJavadoc javadoc = new PublishedJavadoc(module);
+    List<String> listedPackages =
+        typesOf(module).filter(javadoc::lists).map(JavaClass::getPackageName).toList();
+
+    assertThat(
+            typesOf(module)
+                .filter(type -> Api.isVisible(type) && !javadoc.lists(type))
+                .filter(type -> listedPackages.contains(type.getPackageName()))
+                .filter(type -> type.getEnclosingClass().filter(JavaClass::isRecord).isPresent())
+                .map(JavaClass::getName))
+        .isEmpty();
+  }
+
   @Test
   void the_demo_node_uses_only_the_api_and_nothing_deprecated() {
     assertThat(
