@@ -9,6 +9,7 @@ import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.nio.file.Path;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,27 @@ class FoundingTest {
   @Test
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
+      get(StoreNode.get(nodes.system(0)).shards());
+      int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
+
+      StoreNode second =
+          LoggingTestKit.warn("has a store already")
+              .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
+
+      assertThat(second.placement()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void a_founder_learns_of_another_store_in_untrusted_mode() {
+    String untrusted =
+        """
+        pekko.remote.artery.untrusted-mode = on
+        pekko.remote.artery.trusted-selection-paths = [
+          "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
+        """;
+    try (Nodes nodes = new Nodes(directory, 1, untrusted)) {
       get(StoreNode.get(nodes.system(0)).shards());
       int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
 

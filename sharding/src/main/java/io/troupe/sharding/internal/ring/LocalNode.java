@@ -63,7 +63,8 @@ public final class LocalNode {
       return runTemporary(system, host, ALONE, "no network");
     }
     NodeId self = RingSettings.nameOf(system.address());
-    return TestNode.matches(system)
+    boolean hasCluster = system.settings().classicSettings().HasCluster();
+    return hasCluster && TestNode.matches(system.settings().config())
         ? runTemporary(system, host, self, "port 0, no seed nodes")
         : runByAddress(system, host, self);
   }

@@ -28,10 +28,11 @@ final class TestNode {
 
   private TestNode() {}
 
-  static boolean matches(ActorSystem<?> system) {
-    Config config = system.settings().config();
-    return system.settings().classicSettings().HasCluster()
-        && hasRandomPort(config)
+  /**
+   * @param config of an ActorSystem that has Pekko Cluster
+   */
+  static boolean matches(Config config) {
+    return hasRandomPort(config)
         && config.getList(RingSettings.SEED_NODES).isEmpty()
         && RingSettings.namedFounders(config).isEmpty()
         && (config.hasPath("pekko.test.single-expect-default")
