@@ -166,7 +166,11 @@ class DocumentationTest {
   /** Returns the Java, protobuf and configuration files of the modules and the example. */
   private static List<Path> sources() throws IOException {
     List<Path> directories =
-        new ArrayList<>(List.of(ROOT.resolve("conf"), ROOT.resolve("examples/bank/src")));
+        new ArrayList<>(
+            List.of(
+                ROOT.resolve("conf"),
+                ROOT.resolve("examples/bank/src"),
+                ROOT.resolve("examples/parcels/src")));
     try (Stream<Path> top = Files.list(ROOT)) {
       top.map(module -> module.resolve("src")).filter(Files::isDirectory).forEach(directories::add);
     }

@@ -1,0 +1,4 @@
+package parcels;
+
+/** Marks the messages and events that Jackson serializes. */
+public interface CborSerializable {}
