@@ -1,19 +1,20 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.pekko.JavaAndScala;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
-import org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess;
 import scala.Function1;
 import scala.Option;
 import scala.jdk.javaapi.OptionConverters;
 import scala.reflect.ClassTag;
 
 /** {@link ReplicatedDaemonProcess} as Scala uses it. */
-final class ScalaReplicatedDaemonProcess implements ShardedDaemonProcess {
+final class ScalaReplicatedDaemonProcess extends JavaAndScala.ScalaDaemonProcess {
   private final ReplicatedDaemonProcess daemons;
 
   ScalaReplicatedDaemonProcess(ReplicatedDaemonProcess daemons) {
+    super(daemons);
     this.daemons = daemons;
   }
 
@@ -62,10 +63,5 @@ final class ScalaReplicatedDaemonProcess implements ShardedDaemonProcess {
         settings,
         OptionConverters.toJava(stopMessage),
         OptionConverters.toJava(strategy));
-  }
-
-  @Override
-  public ReplicatedDaemonProcess asJava() {
-    return daemons;
   }
 }

@@ -7,16 +7,16 @@ import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
-import org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey;
 
 /** {@link ReplicatedSharding} as Scala uses it. */
-final class ScalaReplicatedSharding implements ClusterSharding {
+final class ScalaReplicatedSharding extends JavaAndScala.ScalaSharding {
   private final ReplicatedSharding sharding;
 
   ScalaReplicatedSharding(ReplicatedSharding sharding) {
+    super(sharding);
     this.sharding = sharding;
   }
 
@@ -81,10 +81,5 @@ final class ScalaReplicatedSharding implements ClusterSharding {
   @Override
   public ShardAllocationStrategy defaultShardAllocationStrategy(ClusterShardingSettings settings) {
     return sharding.defaultShardAllocationStrategy(settings);
-  }
-
-  @Override
-  public ReplicatedSharding asJava() {
-    return sharding;
   }
 }

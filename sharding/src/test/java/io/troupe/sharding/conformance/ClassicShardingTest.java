@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.PoisonPill;
+import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -130,6 +131,31 @@ class ClassicShardingTest extends Cases {
 
   private static List<Object> entitiesByShard(List<ShardRegionStats> regions) {
     return regions.stream().flatMap(region -> region.getStats().values().stream()).toList();
+  }
+
+  /** Each of the three shards keeps one entity. */
+  @Case
+  Object the_limit_of_active_entities_can_be_lowered(Run run) {
+    ClusterShardingSettings settings =
+        ClusterShardingSettings.create(
+            run.shardingConfig(
+                """
+                passivation.strategy = limited
+                passivation.limited { active-entity-limit = 1000, replacement.policy = least-recently-used }
+                """));
+    Props props = Counter.props(run.typeName(), IGNORE);
+    List<ActorRef> regions =
+        run.onEachNode(
+            system ->
+                run.classic(system).start(run.typeName(), props, settings, Counter.EXTRACTOR));
+    IntStream.range(0, 30).forEach(id -> ask(regions.get(0), new Envelope("c" + id, "get")));
+    int before = entityIds(regions).size();
+    regions.forEach(
+        one ->
+            one.tell(
+                new ShardRegion.SetActiveEntityLimit(3 / regions.size()), ActorRef.noSender()));
+    run.probe().awaitAssert(() -> assertThat(entityIds(regions)).hasSize(3));
+    return before;
   }
 
   @Case

@@ -62,11 +62,10 @@ class DifferencesTest extends Cases {
   }
 
   private static boolean exists(Run run, String path) {
-    Object identity =
-        Run.get(
-            Patterns.ask(
-                run.system().classicSystem().actorSelection(path), new Identify(""), TIMEOUT));
-    return ((ActorIdentity) identity).getActorRef().isPresent();
+    return run.systems().stream()
+        .map(system -> system.classicSystem().actorSelection(path))
+        .map(actor -> (ActorIdentity) Run.get(Patterns.ask(actor, new Identify(""), TIMEOUT)))
+        .anyMatch(identity -> identity.getActorRef().isPresent());
   }
 
   @Case(differs = KEY + "number-of-shards")
@@ -247,7 +246,7 @@ class DifferencesTest extends Cases {
     return NotedLease.ACQUIRED.stream().anyMatch(name -> name.contains(run.typeName() + "-"));
   }
 
-  /** Returns whether the first of the entities answers, after it has had time to. */
+  /** Waits for an ask, and returns whether it was answered. */
   private static boolean answers(Run run, CompletionStage<?> ask) {
     return Run.get(ask.handle((reply, failure) -> failure == null));
   }
@@ -275,12 +274,12 @@ class DifferencesTest extends Cases {
     return refusals.stream().map(Optional::isPresent).toList();
   }
 
-  /** The first node has only a proxy. Each node has one of a second type, for its log. */
+  /** All nodes start a proxy, and all but the last then start the type. */
   @Case(differs = "startProxy", soak = true)
   Object a_proxy_is_not_enough_on_a_node_that_holds_shards(Run run) {
     return run.onOwnNodes(
         3,
-        node -> "",
+        node -> "pekko.cluster.min-nr-of-members = 1",
         own -> {
           String type = own.typeName();
           List<ActorRef> proxies =
@@ -312,7 +311,7 @@ class DifferencesTest extends Cases {
         .formatted(type, morePaths);
   }
 
-  /** The sender is a node without shards, which alone is in untrusted mode. */
+  /** The sender is a node without shards. */
   @Case(differs = "pekko.remote.artery.untrusted-mode", soak = true)
   Object untrusted_mode_needs_one_more_trusted_path(Run run) {
     return run.onOwnNodes(

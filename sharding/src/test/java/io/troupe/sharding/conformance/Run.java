@@ -158,6 +158,11 @@ final class Run implements AutoCloseable {
     return cluster.startNodeWithoutShards(settings);
   }
 
+  /** Adds a node without waiting for it to join. Only within {@link #onOwnNodes}. */
+  ActorSystem<?> startNodeOutsideTheCluster(String settings) {
+    return cluster.start(0, settings);
+  }
+
   /** Ends a node by its coordinated shutdown. Only within {@link #onOwnNodes}. */
   void stop(int node) {
     cluster.kit(node).shutdownTestKit();

@@ -61,7 +61,7 @@ final class TestCluster implements AutoCloseable {
     return system;
   }
 
-  private ActorSystem<?> start(int port, String settings) {
+  ActorSystem<?> start(int port, String settings) {
     ActorTestKit kit = ActorTestKit.create("conformance", config(port, settings));
     LoggedDifferences.forget(kit.system());
     kits.add(kit);
@@ -89,7 +89,7 @@ final class TestCluster implements AutoCloseable {
                 seedPorts.stream()
                     .map(seed -> "\"pekko://conformance@127.0.0.1:" + seed + "\"")
                     .collect(Collectors.joining(", ")),
-                seedPorts.size(),
+                Math.max(1, seedPorts.size()),
                 directory.resolve("snapshots"),
                 directory);
     return ConfigFactory.load(

@@ -8,11 +8,14 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.AllDeadLetters;
+import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.ClusterShardingHealthCheck;
@@ -247,6 +250,38 @@ class TypedShardingTest extends Cases {
             .withDataCenter("east"));
     Optional<String> dataCenter = run.sharding().entityRefFor(type, "a", "east").getDataCenter();
     return List.of(askSix(run.sharding(), type), dataCenter);
+  }
+
+  /** The node is alone in a cluster that has not formed, so its region must hold all messages. */
+  @Case(soak = true)
+  Object a_region_holds_no_more_messages_than_its_buffer_size(Run run) {
+    String waiting =
+        """
+        pekko.cluster.seed-nodes = [], pekko.cluster.sharding.buffer-size = 10
+        troupe { node-id = lonely, sharding.founding-nodes = [lonely, absent] }
+        """;
+    return run.onOwnNodes(
+        0,
+        node -> "",
+        own -> {
+          ActorSystem<?> system = own.startNodeOutsideTheCluster(waiting);
+          TestProbe<AllDeadLetters> dropped = own.probe();
+          system
+              .classicSystem()
+              .eventStream()
+              .subscribe(Adapter.toClassic(dropped.ref()), AllDeadLetters.class);
+          ActorRef<ShardingEnvelope<Integer>> region =
+              own.init(Entity.of(own.typeKey(Integer.class), entity -> Behaviors.empty()));
+          IntStream.range(0, 11)
+              .forEach(number -> region.tell(new ShardingEnvelope<>("a", number)));
+          Object first;
+          do {
+            first = dropped.receiveMessage().message();
+            first = first instanceof Dropped wrapped ? wrapped.message() : first;
+            first = first instanceof ShardingEnvelope<?> envelope ? envelope.message() : first;
+          } while (!(first instanceof Integer));
+          return first;
+        });
   }
 
   @Case(soak = true)

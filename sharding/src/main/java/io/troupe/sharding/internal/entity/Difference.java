@@ -37,8 +37,8 @@ public enum Difference {
       "is not enough on this node, which holds shards: unless it also starts the type, messages to"
           + " the entities of the shards that it leads are held and then dropped"),
   GRACEFUL_SHUTDOWN(
-      "stops this node's entities and the region, but moves no shard: until the node ends, messages"
-          + " from other nodes start entities here again"),
+      "stops this node's entities and the region, but moves no shard: until the node ends,"
+          + " remembered entities and those that other nodes send to start here again"),
   UNTRUSTED_MODE(
       "drops the messages to entities that come from other nodes: add \""
           + RegionTransport.PATH

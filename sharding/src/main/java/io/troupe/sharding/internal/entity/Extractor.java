@@ -3,8 +3,8 @@ package io.troupe.sharding.internal.entity;
 import io.troupe.sharding.internal.journal.Names;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ActorContext;
 import org.apache.pekko.actor.Dropped;
@@ -35,40 +35,40 @@ public final class Extractor {
   private final boolean isTyped;
   private final Function<Object, @Nullable String> entityId;
   private final UnaryOperator<Object> content;
-  private final BooleanSupplier sendsEnvelopes;
+  private final Predicate<Object> travels;
 
   private Extractor(
       String type,
       boolean isTyped,
       Function<Object, @Nullable String> entityId,
       UnaryOperator<Object> content,
-      BooleanSupplier sendsEnvelopes) {
+      Predicate<Object> travels) {
     this.type = type;
     this.isTyped = isTyped;
     this.entityId = entityId;
     this.content = content;
-    this.sendsEnvelopes = sendsEnvelopes;
+    this.travels = travels;
   }
 
   /** Returns one that knows only Pekko's envelope. */
   static Extractor typed(String type) {
-    return new Extractor(type, true, message -> null, message -> message, () -> false);
+    return new Extractor(type, true, message -> null, message -> message, envelope -> false);
   }
 
   /**
    * Returns one that also knows the application's envelopes.
    *
-   * @param sendsEnvelopes whether all nodes can open them
+   * @param travels whether such an envelope may go to another node unopened
    */
   @SuppressWarnings("unchecked") // a message of another class fails in the extractor
   static <E> Extractor typed(
-      String type, ShardingMessageExtractor<E, ?> extractor, BooleanSupplier sendsEnvelopes) {
+      String type, ShardingMessageExtractor<E, ?> extractor, Predicate<Object> travels) {
     return new Extractor(
         type,
         true,
         message -> extractor.entityId((E) message),
         message -> extractor.unwrapMessage((E) message),
-        sendsEnvelopes);
+        travels);
   }
 
   /**
@@ -78,7 +78,7 @@ public final class Extractor {
    */
   public static Extractor classic(
       String type, Function<Object, @Nullable String> entityId, UnaryOperator<Object> content) {
-    return new Extractor(type, false, entityId, content, () -> true);
+    return new Extractor(type, false, entityId, content, envelope -> true);
   }
 
   /** Returns the message with its entity; or empty, after dropping it with a line in the log. */
@@ -89,7 +89,7 @@ public final class Extractor {
         return drop(message, "its id is empty, or the message extractor does not know it", region);
       }
       Names.require("entity", type + "|" + id);
-      boolean staysClosed = isOwnEnvelope(message) && sendsEnvelopes.getAsBoolean();
+      boolean staysClosed = isOwnEnvelope(message) && travels.test(message);
       return Optional.of(
           new Addressed(id, staysClosed ? message : contentOf(message), staysClosed));
     } catch (Exception thrown) {
@@ -132,10 +132,8 @@ public final class Extractor {
   private <T> Optional<T> drop(Object message, String why, ActorContext region) {
     LOG.error(
         "a message of {} to an entity of type {} is dropped: {}", message.getClass(), type, why);
-    region
-        .system()
-        .eventStream()
-        .publish(new Dropped(message, why, region.sender(), region.self()));
+    Dropped dropped = new Dropped(message, why, region.sender(), region.self());
+    region.system().deadLetters().tell(dropped, region.self());
     return Optional.empty();
   }
 }

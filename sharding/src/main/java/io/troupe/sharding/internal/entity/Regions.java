@@ -37,9 +37,6 @@ import scala.jdk.javaapi.OptionConverters;
 
 /** Starts and finds the regions of a node, for the typed and the classic API. Thread-safe. */
 public final class Regions implements Extension {
-  /** The level of compatibility from which nodes open the envelopes of typed entities. */
-  private static final int LEVEL_OF_ENVELOPES = 2;
-
   private record Region(ActorRef actor, Asks asks) {}
 
   private final ActorSystem<?> system;
@@ -126,8 +123,8 @@ public final class Regions implements Extension {
     }
     differences.reportExtractor();
     Compatibility compatibility = ReplicaHost.get(system).compatibility();
-    return Extractor.typed(
-        name, entity.messageExtractor().get(), () -> compatibility.level() >= LEVEL_OF_ENVELOPES);
+    TypedEnvelopes envelopes = new TypedEnvelopes(system, compatibility::level);
+    return Extractor.typed(name, entity.messageExtractor().get(), envelopes::travels);
   }
 
   /** Starts a classic entity type, or returns its region if it was started before. */

@@ -25,7 +25,9 @@ public final class Backlog {
   /** Counts a message as held and returns true, or drops it if there is no room. */
   boolean admit(EntityMessage message) {
     if (held >= maxMessages) {
-      drop(message, "troupe.sharding.entities.max-held-messages are waiting already");
+      drop(
+          message,
+          "the region is full: see buffer-size and troupe.sharding.entities.max-held-messages");
       return false;
     }
     held++;
