@@ -52,7 +52,8 @@ class LostDisksTest {
     lose(2);
     assertThat(get(admin(0).replace(ids.get(2)))).isInstanceOf(AdminResult.Refused.class);
     startEmpty(2);
-    await("the node is heard", () -> get(admin(0).status()).unreachable().isEmpty());
+    awaitUnreachable(0, 0);
+    awaitUnreachable(1, 0);
 
     assertThat(done(admin(0).replace(ids.get(2)))).hasSize(6).contains(new GroupId("ring"));
     assertThat(done(admin(1).replace(ids.get(2)))).as("asked again").hasSize(6);
@@ -141,7 +142,9 @@ class LostDisksTest {
   }
 
   private void awaitUnreachable(int node, int count) {
-    await("the loss is seen", () -> get(admin(node).status()).unreachable().size() == count);
+    await(
+        count + " nodes are unreachable",
+        () -> get(admin(node).status()).unreachable().size() == count);
   }
 
   /** Waits until a node's own logs say that all its groups have so many voters. */
