@@ -28,7 +28,7 @@ final class FreedSpace {
   private long consideredBytes;
   private long storedBytes;
 
-  /** What the last compaction was to free, and the size of the shard before it. */
+  /** The bytes that the last compaction was to free, and the size of the shard before it. */
   private long requestedBytes;
 
   private long sizeAtRequest;

@@ -135,8 +135,8 @@ public record ShardKeys(int shard) {
   }
 
   /**
-   * Where {@link States#indexOlder} goes on, as a byte 1 and a persistence id; no bytes when it is
-   * done.
+   * The state at which {@link States#indexOlder} goes on, as a byte 1 and a persistence id; no
+   * bytes when it is done.
    */
   byte[] statesToIndex() {
     return of('i', 0).array();

@@ -50,7 +50,7 @@ final class ChangeFeed {
     this.movedAtNanos = clock.getAsLong() - PASS_INTERVAL.toNanos();
   }
 
-  /** How far one query has read this shard. Its fields are guarded by the feed's lock. */
+  /** The progress of one query in this shard. Its fields are guarded by the feed's lock. */
   final class Cursor {
     private final Subscription query;
 
