@@ -261,7 +261,8 @@ class MembersTest {
       assertThatThrownBy(() -> TestCluster.get(leading.renewMember(new NodeId(leader))))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage(
-              "group ledger: only another voter can be renewed, of node-1,node-2,node-3");
+              "group ledger: only another voter can be renewed; the members are"
+                  + " node-1,node-2,node-3");
       assertThatThrownBy(() -> leading.changeMembers(nodes()))
           .isInstanceOf(IllegalArgumentException.class);
     }

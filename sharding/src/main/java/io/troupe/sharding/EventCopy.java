@@ -148,7 +148,7 @@ public final class EventCopy {
               if (last > 0 && both.size() != 2) {
                 throw new Refusal("its event " + last + " is in only one of the journals");
               } else if (last > 0 && !both.get(0).equals(both.get(1))) {
-                throw new Refusal("it has other events here");
+                throw new Refusal("the replicated journal has different events for it");
               }
             });
   }

@@ -83,7 +83,7 @@ public final class TableAllocationStrategy
    */
   public static TableAllocationStrategy of(ActorSystem<?> system, int shards) {
     if (shards < 1) {
-      throw new IllegalArgumentException("the number of shards is " + shards);
+      throw new IllegalArgumentException("the number of shards must be at least 1, not " + shards);
     }
     Cluster cluster = Cluster.get(Adapter.toClassic(system));
     weightOf(cluster.selfMember());
@@ -156,7 +156,9 @@ public final class TableAllocationStrategy
           return RingMember.of(nodeAt(member.address())).weighing(weight).weight();
         } catch (NumberFormatException wrong) {
           throw new IllegalArgumentException(
-              "pekko.cluster.roles: \"" + role + "\" is no weight; write weight-1 to weight-100",
+              "pekko.cluster.roles: \""
+                  + role
+                  + "\" is not a valid weight; write weight-1 to weight-100",
               wrong);
         }
       }

@@ -243,7 +243,12 @@ class EventCopyTest {
     say(NEW, "anna", false, "uno");
 
     assertThat(copy())
-        .isEqualTo(new Copied(1, 0, new TreeMap<>(Map.of("anna", "it has other events here"))));
+        .isEqualTo(
+            new Copied(
+                1,
+                0,
+                new TreeMap<>(
+                    Map.of("anna", "the replicated journal has different events for it"))));
     assertThat(events(replicated(), "anna")).containsExactly("1 uno");
   }
 }

@@ -70,7 +70,7 @@ class ShardingAdminTest {
 
   @Test
   void recovery_needs_this_node_and_only_running_nodes_as_survivors() {
-    assertRefused(admin.recover(List.of()), "none of the survivors");
+    assertRefused(admin.recover(List.of()), "not one of the survivors");
     assertRefused(admin.recover(List.of(admin.self(), STRANGER)), "[stranger] are away");
   }
 

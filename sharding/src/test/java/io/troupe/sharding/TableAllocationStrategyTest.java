@@ -63,7 +63,7 @@ class TableAllocationStrategyTest {
     ActorTestKit kit = ActorTestKit.create("stock", config("weight-heavy"));
     try {
       assertThatThrownBy(() -> TableAllocationStrategy.of(kit.system()))
-          .hasMessageContaining("pekko.cluster.roles: \"weight-heavy\" is no weight");
+          .hasMessageContaining("pekko.cluster.roles: \"weight-heavy\" is not a valid weight");
     } finally {
       kit.shutdownTestKit();
     }

@@ -43,7 +43,8 @@ final class Reconfiguration {
     } else if (change.renewed().isPresent()) {
       return mayRenew(members, change.renewed().get())
           ? Optional.empty()
-          : Optional.of(new NoSuchChange("only another voter can be renewed, of " + members));
+          : Optional.of(
+              new NoSuchChange("only another voter can be renewed; the members are " + members));
     }
     boolean isNothing =
         members.stage() == Members.Stage.SETTLED

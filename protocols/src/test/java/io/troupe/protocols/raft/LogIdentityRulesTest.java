@@ -229,7 +229,7 @@ class LogIdentityRulesTest {
     List<Output> stranger =
         leader.on(new ChangeMembers(9, List.of(), Optional.of(new NodeId("d"))));
 
-    Refusal refusal = new NoSuchChange("only another voter can be renewed, of a,b,c");
+    Refusal refusal = new NoSuchChange("only another voter can be renewed; the members are a,b,c");
     assertThat(self).containsExactly(new Output.ProposalRefused(9, refusal));
     assertThat(stranger).containsExactly(new Output.ProposalRefused(9, refusal));
   }

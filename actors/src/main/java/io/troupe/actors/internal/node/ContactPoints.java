@@ -39,7 +39,7 @@ final class ContactPoints {
     Address address =
         OptionConverters.toJava(AddressFromURIString.unapply(entry))
             .filter(parsed -> parsed.hasGlobalScope() && parsed.toString().equals(entry))
-            .orElseThrow(() -> refused(entry, "is no address of a node", self));
+            .orElseThrow(() -> refused(entry, "is not the address of a node", self));
     int port = address.getPort().orElse(0);
     if (port < 1 || port > LARGEST_PORT) {
       throw refused(entry, "has no port between 1 and " + LARGEST_PORT, self);
@@ -48,7 +48,7 @@ final class ContactPoints {
     } else if (!address.system().equals(self.system())) {
       throw refused(
           entry,
-          "is of the ActorSystem "
+          "belongs to the ActorSystem "
               + address.system()
               + ", and this one is "
               + self.system()

@@ -50,7 +50,7 @@ final class LocalGroups {
     requireNew(group.id());
     if (!settings.voters().contains(node.self())) {
       LOG.info(
-          "group {}: node {} is none of the first members ({}); it calls them until it is made a"
+          "group {}: node {} is not one of the first members ({}); it calls them until it is made a"
               + " member",
           group.id(),
           node.self(),

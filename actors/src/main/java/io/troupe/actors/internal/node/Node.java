@@ -90,7 +90,7 @@ public final class Node implements ReplicaHost {
 
   private synchronized void startNode(NodeId self, Path dataDir, boolean isGuest) {
     if (running != null) {
-      throw new IllegalStateException("this node runs already, as " + running.self());
+      throw new IllegalStateException("this node is already running, as " + running.self());
     }
     NodeStart start = new NodeStart(system, surroundings, settings, direct, met);
     running = start.run(self, dataDir, isGuest, requests, pending::register);

@@ -74,7 +74,8 @@ final class PaxosFields {
     LastAccepted<Bytes> last =
         state.hasLastAccepted() ? decode(state.getLastAccepted()) : LastAccepted.nothing();
     if (last.ballot().isAbove(promised)) {
-      throw new WireFormatException("accepted " + last + ", promised only " + promised);
+      throw new WireFormatException(
+          "an acceptor has accepted " + last + ", above its promise " + promised);
     }
     return new AcceptorState<>(promised, last);
   }

@@ -39,7 +39,7 @@ final class PaxosMessageCodec {
       case INQUIRE -> new Inquire();
       case INTRODUCE -> new Introduce(PaxosFields.decode(message.getIntroduce().getWho()));
       case INTRODUCED -> introduced(message.getIntroduced());
-      case BODY_NOT_SET -> throw new WireFormatException("a Paxos message of no known kind");
+      case BODY_NOT_SET -> throw new WireFormatException("unknown kind of Paxos message");
     };
   }
 

@@ -33,7 +33,7 @@ final class RaftMessageDecoder {
       case INSTALL_SNAPSHOT -> installSnapshot(term, message.getInstallSnapshot());
       case SNAPSHOT_CHUNK_ACCEPTED -> chunkAccepted(term, message.getSnapshotChunkAccepted());
       case TIMEOUT_NOW -> new TimeoutNow(term);
-      case BODY_NOT_SET -> throw new WireFormatException("a Raft message of no known kind");
+      case BODY_NOT_SET -> throw new WireFormatException("unknown kind of Raft message");
     };
   }
 

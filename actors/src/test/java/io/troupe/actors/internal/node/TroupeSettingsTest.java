@@ -229,7 +229,7 @@ class TroupeSettingsTest {
         "pekko://test@10.0.0.1:7355 "
       })
   void a_contact_point_that_is_no_address_is_refused(String entry) {
-    assertContactPointRefused(entry, "is no address of a node");
+    assertContactPointRefused(entry, "is not the address of a node");
   }
 
   @ParameterizedTest
@@ -237,7 +237,7 @@ class TroupeSettingsTest {
     "pekko://test@10.0.0.1:0, has no port between 1 and 65535",
     "pekko://test@10.0.0.1:65536, has no port between 1 and 65535",
     "akka://test@10.0.0.1:7355, does not begin with pekko://",
-    "pekko://tset@10.0.0.1:7355, is of the ActorSystem tset"
+    "pekko://tset@10.0.0.1:7355, belongs to the ActorSystem tset"
   })
   void a_contact_point_that_no_node_can_have_is_refused(String entry, String why) {
     assertContactPointRefused(entry, why);

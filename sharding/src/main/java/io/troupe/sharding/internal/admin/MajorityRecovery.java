@@ -60,7 +60,7 @@ record MajorityRecovery(
             .toList();
     if (!survivors.contains(store.self())) {
       return Optional.of(
-          "node %s is none of the survivors %s: ask each of those"
+          "node %s is not one of the survivors %s: ask each of those"
               .formatted(store.self(), survivors));
     } else if (!away.isEmpty()) {
       return Optional.of(

@@ -356,7 +356,7 @@ public final class ShardDatabase implements AutoCloseable {
     try {
       used.close();
     } catch (RuntimeException failed) {
-      LOG.warn("The shards' database in {} was not closed in good order", directory, failed);
+      LOG.warn("The shards' database in {} was not closed cleanly", directory, failed);
     }
   }
 

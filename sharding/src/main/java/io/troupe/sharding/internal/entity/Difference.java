@@ -32,7 +32,7 @@ public enum Difference {
   ROLE(
       "cannot be honoured on this node, which lacks the role and holds shards: entities run on"
           + " every such node. Add the role to pekko.cluster.roles, or let the node hold no shards:"
-          + " it then has no troupe.node-id and is none of troupe.sharding.founding-nodes"),
+          + " it then has no troupe.node-id and is not one of troupe.sharding.founding-nodes"),
   PROXY(
       "is not enough on this node, which holds shards: unless it also starts the type, messages to"
           + " the entities of the shards that it leads are held and then dropped"),

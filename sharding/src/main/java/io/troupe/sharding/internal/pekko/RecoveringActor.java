@@ -67,7 +67,8 @@ public final class RecoveringActor {
       }
       return Optional.empty();
     } catch (IllegalAccessException e) {
-      throw new AssertionError("the field was made accessible", e);
+      throw new AssertionError(
+          "a field of Pekko cannot be read, although it was made accessible", e);
     }
   }
 

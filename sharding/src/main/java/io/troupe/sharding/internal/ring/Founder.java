@@ -97,7 +97,7 @@ final class Founder {
             .map(
                 proposal ->
                     proposal.getFounding().equals(wanted)
-                        ? proposal.getNode() + " wants the same"
+                        ? proposal.getNode() + " has the same settings"
                         : proposal.getNode()
                             + " wants "
                             + FoundingDifference.between(wanted, proposal.getFounding()))

@@ -109,7 +109,7 @@ public final class LocalNode {
     Config config = system.settings().config();
     Role role = role(config, self);
     if (role == Role.GUEST) {
-      LOG.info("Node {} is no founding node: it reaches all shards and keeps none", self);
+      LOG.info("Node {} is not a founding node: it can reach all shards, and stores none", self);
       host.runAsGuest(self, temporaryDirectory(system));
     } else {
       LOG.info("troupe.node-id is not set: this node is called {}, after its address", self);

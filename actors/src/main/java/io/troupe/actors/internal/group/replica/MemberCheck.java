@@ -59,7 +59,7 @@ final class MemberCheck {
   /** Refuses to retire. If no leader is heard, one is asked, so that the next try may succeed. */
   void refuse(ClientCommand.Retire retire) {
     String why =
-        "group %s: %s may be a member, of %s"
+        "group %s: node %s may still be a member; the last committed members are %s"
             .formatted(context.group(), context.self(), raft.committedMembers());
     retire.done().completeExceptionally(new MembersChangeException.Refused(why));
     router.suggest(retire.nodes());

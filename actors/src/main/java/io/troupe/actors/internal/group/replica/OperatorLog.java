@@ -40,7 +40,7 @@ final class OperatorLog {
       LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
           .log(
               "group {} has not begun: all of its first members must run at the same time once, and"
-                  + " {} did not agree yet",
+                  + " {} have not agreed yet",
               group,
               missing);
     }
