@@ -7,6 +7,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
+import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.hosting.Hosts.HandOver;
 import io.troupe.sharding.internal.entity.routing.Backlog;
@@ -62,7 +63,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
   /** Entities of the type run on this node from now on. Comes at most once. */
-  record StartHosting(EntityType type, Extractor extractor) {}
+  record StartHosting(EntityType type, HostSettings settings, Extractor extractor) {}
 
   /** Stops the entities that run here, and then calls {@code done}. */
   record StopEntities(Runnable done) {}
@@ -169,7 +170,7 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onStartHosting(StartHosting start) {
     Hosts started =
-        new Hosts(getContext(), timers, start.type(), setup.store(), random, this::post);
+        new Hosts(getContext(), timers, start.type(), start.settings(), setup.store(), random, this::post);
     hosts = started;
     extractor = start.extractor();
     destinations.forEach((shard, destination) -> started.onLeader(shard, destination.leadership));

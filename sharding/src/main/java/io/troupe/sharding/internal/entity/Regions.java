@@ -6,6 +6,7 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
+import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.journal.Names;
@@ -167,8 +168,9 @@ public final class Regions implements Extension {
   }
 
   private ActorRef startHosting(EntityType type, Extractor extractor) {
+    HostSettings hosting = HostSettings.of(type.settings(), system.settings().config());
     ActorRef region = region(type.name(), type.settings());
-    region.tell(new RegionActor.StartHosting(type, extractor), ActorRef.noSender());
+    region.tell(new RegionActor.StartHosting(type, hosting, extractor), ActorRef.noSender());
     return region;
   }
 

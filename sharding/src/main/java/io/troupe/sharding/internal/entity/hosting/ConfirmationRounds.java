@@ -74,7 +74,7 @@ final class ConfirmationRounds {
       deliver.accept(current);
       beginRound();
     } else {
-      tasks.schedule(this, HostTasks.RETRY, this::ask);
+      tasks.retry(this::ask);
     }
   }
 

@@ -45,8 +45,7 @@ final class EntityStarts {
   /** Starts an entity after a delay. */
   void startAfter(Duration delay, String entityId) {
     delayed.add(entityId);
-    Delayed key = new Delayed(entityId);
-    tasks.schedule(key, delay, () -> whenConfirmed(key, () -> startIfDelayed(entityId)));
+    tasks.schedule(new Delayed(entityId), delay, () -> whenConfirmed(() -> startIfDelayed(entityId)));
   }
 
   private void startIfDelayed(String entityId) {
@@ -63,14 +62,14 @@ final class EntityStarts {
     }
   }
 
-  private void whenConfirmed(Object key, Runnable task) {
+  private void whenConfirmed(Runnable task) {
     tasks.whenDone(
         mayRun.get(),
         answer -> {
           if (answer.orElse(false)) {
             task.run();
           } else {
-            tasks.schedule(key, HostTasks.RETRY, () -> whenConfirmed(key, task));
+            tasks.retry(() -> whenConfirmed(task));
           }
         });
   }
@@ -92,7 +91,7 @@ final class EntityStarts {
           request.get(),
           answer ->
               answer.ifPresentOrElse(
-                  this::onPage, () -> tasks.schedule(this, HostTasks.RETRY, () -> read(request))));
+                  this::onPage, () -> tasks.retry(() -> read(request))));
     }
 
     private void onPage(Ids page) {
@@ -102,7 +101,6 @@ final class EntityStarts {
 
     private void startBatch(Ids page) {
       whenConfirmed(
-          this,
           () -> {
             takeBatch().forEach(start);
             if (!unstarted.isEmpty()) {

@@ -65,7 +65,7 @@ final class HostActor {
    */
   record Leave() implements Command {}
 
-  private record Task(Runnable task) implements Command {}
+  private record Task(Runnable task) implements DeadLetterSuppression, Command {}
 
   private record StopTimeout() implements Command {}
 
@@ -323,6 +323,15 @@ final class HostActor {
     public <T> void whenDone(CompletionStage<T> request, Consumer<Optional<T>> next) {
       context.pipeToSelf(
           request, (result, failure) -> new Task(() -> next.accept(Optional.ofNullable(result))));
+    }
+
+    @Override
+    public void retry(Runnable task) {
+      ActorRef self = classic.self();
+      setup
+          .store()
+          .scheduler()
+          .scheduleOnce(RETRY, () -> self.tell(new Task(task), self), classic.dispatcher());
     }
 
     @Override

@@ -23,7 +23,7 @@ import scala.jdk.javaapi.OptionConverters;
  * @param restartBackoff the pause before a remembered entity that has stopped starts again
  * @param startRate of the remembered entities of one shard
  */
-record HostSettings(
+public record HostSettings(
     boolean leases,
     int maxUnconfirmed,
     int maxBuffered,
@@ -44,8 +44,8 @@ record HostSettings(
     static final Rate UNLIMITED = new Rate(Integer.MAX_VALUE, Duration.ZERO);
   }
 
-  /** Where both have a key for one thing, Pekko's counts unless it has its default. */
-  static HostSettings of(ClusterShardingSettings pekko, Config system) {
+  /** Reads them. If both have a key for one thing, Pekko's counts unless it has its default. */
+  public static HostSettings of(ClusterShardingSettings pekko, Config system) {
     Config troupe = system.getConfig("troupe.sharding.entities");
     TuningParameters tuning = pekko.tuningParameters();
     PassivationStrategySettings passivation = pekko.passivationStrategySettings();

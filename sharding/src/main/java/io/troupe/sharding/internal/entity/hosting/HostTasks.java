@@ -13,6 +13,9 @@ interface HostTasks {
   /** Runs {@code next} with the result of a request, which is empty if that failed. */
   <T> void whenDone(CompletionStage<T> request, Consumer<Optional<T>> next);
 
+  /** Runs a task after {@link #RETRY}, also while a test has stopped the application's timers. */
+  void retry(Runnable task);
+
   /** Runs a task after a delay, in place of one with an equal key that still waits. */
   void schedule(Object key, Duration delay, Runnable task);
 }

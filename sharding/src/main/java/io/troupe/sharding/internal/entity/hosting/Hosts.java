@@ -82,13 +82,14 @@ public final class Hosts {
       ActorContext<Object> context,
       TimerScheduler<Object> timers,
       EntityType type,
+      HostSettings settings,
       StoreNode store,
       RandomGenerator random,
       BiConsumer<NodeId, RegionMessage> post) {
     this.context = context;
     this.timers = timers;
     this.type = type;
-    this.settings = HostSettings.of(type.settings(), context.getSystem().settings().config());
+    this.settings = settings;
     this.store = store;
     this.random = random;
     this.post = post;
@@ -189,10 +190,7 @@ public final class Hosts {
     Runnable done = () -> stopped.complete(Done.getInstance());
     stopEntities(done);
     if (!stopped.isDone()) {
-      context
-          .getSystem()
-          .scheduler()
-          .scheduleOnce(HAND_OVER_TIMEOUT, done, context.getExecutionContext());
+      store.scheduler().scheduleOnce(HAND_OVER_TIMEOUT, done, context.getExecutionContext());
     }
   }
 
