@@ -59,12 +59,12 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Events", "claim", "setClaimedBy"), 1),
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 23),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 23),
-        arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 1),
+        arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 6),
         arguments(new OmittedCall("ConfirmationRounds", "onAnswer", "accept"), 1),
-        arguments(new OmittedCall("HostActor", "leave", "addAll"), 27),
-        arguments(new OmittedCall("EntityActors", "terminated", "forEach"), 6),
-        arguments(new OmittedCall("Hosts", "onLeader", "leave"), 1),
-        arguments(new OmittedCall("ShardHost", "onUndelivered", "forEach"), 27),
+        arguments(new OmittedCall("HostActor", "leave", "addAll"), 29),
+        arguments(new OmittedCall("EntityActors", "terminated", "forEach"), 28),
+        arguments(new OmittedCall("Hosts", "onLeader", "leave"), 7),
+        arguments(new OmittedCall("ShardHost", "onUndelivered", "forEach"), 29),
         arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
         arguments(new OmittedCall("Route", "onNoHost", "follow"), 92),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
@@ -123,8 +123,8 @@ class PlantedBugsTest {
 
   static Stream<Arguments> inRoutes() {
     return Stream.of(
-        arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 1),
-        arguments(new OmittedCall("Route", "post", "merge"), 1));
+        arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 7),
+        arguments(new OmittedCall("Route", "post", "merge"), 7));
   }
 
   @ParameterizedTest

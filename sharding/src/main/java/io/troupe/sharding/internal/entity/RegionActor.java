@@ -170,7 +170,14 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onStartHosting(StartHosting start) {
     Hosts started =
-        new Hosts(getContext(), timers, start.type(), start.settings(), setup.store(), random, this::post);
+        new Hosts(
+            getContext(),
+            timers,
+            start.type(),
+            start.settings(),
+            setup.store(),
+            random,
+            this::post);
     hosts = started;
     extractor = start.extractor();
     destinations.forEach((shard, destination) -> started.onLeader(shard, destination.leadership));

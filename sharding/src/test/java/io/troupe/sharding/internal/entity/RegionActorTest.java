@@ -25,7 +25,9 @@ class RegionActorTest {
                 .withFallback(ConfigFactory.load()));
     try {
       TestProbe<String> got = kit.createTestProbe();
-      Behavior<String> entity = Behaviors.monitor(String.class, got.ref(), Behaviors.receiveMessage(any -> Behaviors.same()));
+      Behavior<String> entity =
+          Behaviors.monitor(
+              String.class, got.ref(), Behaviors.receiveMessage(any -> Behaviors.same()));
       ActorRef<Object> region =
           Regions.get(kit.system())
               .init(Entity.of(EntityTypeKey.create(String.class, "type"), context -> entity))

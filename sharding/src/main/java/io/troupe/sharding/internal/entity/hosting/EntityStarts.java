@@ -45,7 +45,8 @@ final class EntityStarts {
   /** Starts an entity after a delay. */
   void startAfter(Duration delay, String entityId) {
     delayed.add(entityId);
-    tasks.schedule(new Delayed(entityId), delay, () -> whenConfirmed(() -> startIfDelayed(entityId)));
+    tasks.schedule(
+        new Delayed(entityId), delay, () -> whenConfirmed(() -> startIfDelayed(entityId)));
   }
 
   private void startIfDelayed(String entityId) {
@@ -89,9 +90,7 @@ final class EntityStarts {
     private void read(Supplier<CompletionStage<Ids>> request) {
       tasks.whenDone(
           request.get(),
-          answer ->
-              answer.ifPresentOrElse(
-                  this::onPage, () -> tasks.retry(() -> read(request))));
+          answer -> answer.ifPresentOrElse(this::onPage, () -> tasks.retry(() -> read(request))));
     }
 
     private void onPage(Ids page) {
