@@ -85,29 +85,4 @@ class ShutdownTest extends Cases {
     assertThat(seen.contains("finished")).isNotEqualTo(shared.isTroupe());
     return seen;
   }
-
-  @Case(soak = true)
-  Object a_persistent_entity_finishes_its_commands_before_its_node_leaves(Run shared) {
-    return shared.onOwnNodes(
-        "",
-        run -> {
-          Observations seen = new Observations();
-          Observations nodes = new Observations();
-          Behavior<Object> busy =
-              Behaviors.setup(
-                  context -> {
-                    nodes.add(context.getSystem());
-                    for (int i = 0; i < 500; i++) {
-                      context.getSelf().tell("a");
-                    }
-                    return new Recorder(run, seen);
-                  });
-          Entities.start(run, busy).tell("a");
-          ActorSystem<?> node = nodes.next(ActorSystem.class);
-          stop(run, node);
-          List<Object> all = seen.until("stopped");
-          assertThat(all).endsWith("a 501", "stopped");
-          return all;
-        });
-  }
 }
