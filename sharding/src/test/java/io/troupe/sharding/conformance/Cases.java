@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Runs each {@link Case} of a subclass on Cluster Sharding and on Troupe, and compares. All
- * subclasses share their clusters. {@code -Dcase=PART} selects cases by a part of their name, and
+ * subclasses share their clusters. {@code -Dcase=PART} selects cases by a regular expression, and
  * {@code -Dvariant=THREE_BUSY} one {@link Variant} of the soak.
  */
 abstract class Cases {
@@ -62,7 +62,7 @@ abstract class Cases {
   private Stream<Method> cases() {
     return Arrays.stream(getClass().getDeclaredMethods())
         .filter(method -> method.isAnnotationPresent(Case.class))
-        .filter(method -> method.getName().contains(System.getProperty("case", "")))
+        .filter(method -> method.getName().matches(".*(" + System.getProperty("case", "") + ").*"))
         .sorted(Comparator.comparing(Method::getName));
   }
 

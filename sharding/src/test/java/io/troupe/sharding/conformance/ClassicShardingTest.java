@@ -9,9 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -266,6 +271,40 @@ class ClassicShardingTest extends Cases {
     host.tell(ShardRegion.gracefulShutdownInstance(), ActorRef.noSender());
     run.probe().expectTerminated(Adapter.toTyped(host));
     return lifecycle.receiveSeveralMessages(2);
+  }
+
+  /** The extractor holds the region for the first second of the phase in which regions stop. */
+  @Case(soak = true)
+  Object a_message_that_was_sent_before_a_shutdown_reaches_its_entity(Run run) {
+    return run.onOwnNodes(
+        1,
+        node -> "",
+        own -> {
+          CompletableFuture<Done> stopping = new CompletableFuture<>();
+          CoordinatedShutdown.get(own.system())
+              .addTask(
+                  CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
+                  "release",
+                  () -> stopping.completeOnTimeout(Done.done(), 1, TimeUnit.SECONDS));
+          List<String> lifecycle = new CopyOnWriteArrayList<>();
+          PartialFunction<Object, Tuple2<String, Object>> extract =
+              new PFBuilder<Object, Tuple2<String, Object>>()
+                  .match(
+                      Envelope.class,
+                      all -> new Tuple2<>("a", Counter.EXTRACTOR.entityMessage(all)))
+                  .match(
+                      String.class,
+                      late ->
+                          stopping.thenApply(done -> new Tuple2<String, Object>("a", late)).join())
+                  .build();
+          Props props = Counter.props(own.typeName(), lifecycle::add);
+          ActorRef region =
+              own.classic(own.system()).start(own.typeName(), props, extract, message -> "0");
+          ask(region, new Envelope("a", "get"));
+          region.tell("last", ActorRef.noSender());
+          own.stop(0);
+          return List.copyOf(lifecycle);
+        });
   }
 
   @Case(differs = "GracefulShutdown", soak = true)

@@ -14,17 +14,21 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.pekko.PekkoRegions;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -34,10 +38,14 @@ import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.pattern.Patterns;
 import scala.jdk.javaapi.OptionConverters;
 
 /** Starts and finds the regions of a node, for the typed and the classic API. Thread-safe. */
 public final class Regions implements Extension {
+  /** Half of the phase of the coordinated shutdown in which regions stop. */
+  private static final Duration PASS_TIMEOUT = Duration.ofSeconds(5);
+
   private record Region(ActorRef actor, Asks asks) {}
 
   private final ActorSystem<?> system;
@@ -209,12 +217,24 @@ public final class Regions implements Extension {
             () -> {
               CompletableFuture<Done> done = new CompletableFuture<>();
               CompletableFuture<Done> flushed = new CompletableFuture<>();
-              region.tell(new RegionActor.Flush(flushed));
+              afterClassicRegions(type, () -> region.tell(new RegionActor.Flush(flushed)));
               flushed.minimalCompletionStage().thenRun(() -> region.tell(new Hosts.StopAll(done)));
               return done;
             });
     return new Region(
         Adapter.toClassic(region), new Asks(type, settings.refusesHopelessAsks(), store));
+  }
+
+  /** Runs {@code next} when the messages that were sent to a type's classic regions have passed. */
+  private void afterClassicRegions(String type, Runnable next) {
+    CompletableFuture<?>[] passed =
+        Stream.concat(Stream.ofNullable(started.get(type)), Stream.ofNullable(proxies.get(type)))
+            .filter(region -> !region.path().name().equals(actorName(type)))
+            .map(region -> Patterns.ask(region, new Identify(type), PASS_TIMEOUT))
+            .map(CompletionStage::toCompletableFuture)
+            .toArray(CompletableFuture<?>[]::new);
+    CompletionStage<Void> all = CompletableFuture.allOf(passed);
+    all.whenComplete((done, timeout) -> next.run());
   }
 
   /** Returns the names of the types that may run on this node, as a view. */
