@@ -83,6 +83,19 @@ class FirstConfigurationTest {
   }
 
   @Test
+  @Tag("soak")
+  void a_second_node_beside_a_single_seed_node_keeps_nothing_and_so_may_leave() {
+    List<Integer> ports = FreePorts.take(2);
+    ports.forEach(port -> init(start("oneSeed", port, ports.subList(0, 1), "")));
+    assertThat(deposit(kits.get(1))).containsOnly(1L);
+
+    kits.get(1).shutdownTestKit();
+
+    assertThat(deposit(kits.get(0))).containsOnly(2L);
+    assertThat(directory.resolve("127.0.0.1-" + ports.get(1))).doesNotExist();
+  }
+
+  @Test
   void fewer_nodes_than_replicas_are_warned_of() {
     try (LoggedWarnings warnings = new LoggedWarnings("tooFew")) {
       List<Integer> ports = FreePorts.take(1);

@@ -92,8 +92,8 @@ public final class LocalNode {
   private static Joined runTemporary(
       ActorSystem<?> system, ReplicaHost host, NodeId self, String why) {
     Joined joined = new Joined(self, Role.HOLDER, Optional.of(self));
-    RingSettings.read(
-        system.settings().config(), joined, hasNetwork(system)); // refuses mistakes now
+    // Refuses wrong settings now, and not only when a test node has joined.
+    RingSettings.read(system.settings().config(), joined, hasNetwork(system));
     Path temporary = temporaryDirectory(system);
     LOG.warn(
         "This node has {} and no troupe.node-id, as in a test: events are kept in a temporary"
@@ -118,7 +118,10 @@ public final class LocalNode {
     return new Joined(self, role);
   }
 
-  /** Seed nodes are not chosen to hold data, and may be too few. A spare needs a lasting name. */
+  /**
+   * Seed nodes are not chosen to hold data, and may be too few. A spare needs a lasting name. A
+   * single seed node gets no spare: two replicas stop when either does, and a third may never come.
+   */
   private static Role role(Config config, NodeId self) {
     RingSettings settings = RingSettings.read(config, new Joined(self, Role.GUEST), true);
     if (settings.nodes().contains(self)) {
@@ -126,6 +129,7 @@ public final class LocalNode {
     }
     boolean hasTooFewSeeds =
         RingSettings.namedFounders(config).isEmpty()
+            && settings.nodes().size() > 1
             && settings.nodes().size() < settings.replicas();
     return hasTooFewSeeds && !TestNode.hasRandomPort(config) ? Role.SPARE : Role.GUEST;
   }
