@@ -307,7 +307,7 @@ class BadInputTest {
   }
 
   @Test
-  void a_node_that_hears_of_another_store_from_few_of_its_keepers_says_so_and_stays()
+  void a_node_that_hears_of_another_store_from_few_of_its_ring_voters_says_so_and_stays()
       throws IOException {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
       restartInOtherStore(

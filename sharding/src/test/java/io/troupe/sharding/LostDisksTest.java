@@ -50,6 +50,7 @@ class LostDisksTest {
   void a_node_with_a_new_disk_counts_again_in_all_its_groups() throws IOException {
     start(3, 3);
     lose(2);
+    awaitUnreachable(0, 1);
     assertThat(get(admin(0).replace(ids.get(2)))).isInstanceOf(AdminResult.Refused.class);
     startEmpty(2);
     awaitUnreachable(0, 0);

@@ -40,7 +40,7 @@ final class StoreIdentity {
           RingRecords.voters(other),
           Instant.ofEpochMilli(other.getFoundedMillis()),
           stops
-              ? "This node stops: give it its own directory, or an empty one"
+              ? "This node ends: give it its own directory, or an empty one"
               : "They are ignored: check the data directories of this node and of those");
     }
     hasLogged = true;
