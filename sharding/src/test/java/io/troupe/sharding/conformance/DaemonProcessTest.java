@@ -6,7 +6,9 @@ import io.troupe.sharding.ReplicatedDaemonProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -19,16 +21,18 @@ import scala.reflect.ClassTag;
 
 /** The workers of {@code ShardedDaemonProcess}. */
 class DaemonProcessTest extends Cases {
-  private record Event(int worker, String what, ActorRef<String> actor, ActorSystem<?> node) {}
+  private record Event(int worker, String what, ActorRef<String> actor, Address node) {}
 
   private static Behavior<String> worker(int number, TestProbe<Event> events) {
     return Behaviors.setup(
         context -> {
-          java.util.function.Consumer<String> report =
+          Consumer<String> report =
               what ->
                   events
                       .getRef()
-                      .tell(new Event(number, what, context.getSelf(), context.getSystem()));
+                      .tell(
+                          new Event(
+                              number, what, context.getSelf(), context.getSystem().address()));
           report.accept("started");
           return Behaviors.receive(String.class)
               .onAnyMessage(
@@ -109,17 +113,17 @@ class DaemonProcessTest extends Cases {
         own -> {
           TestProbe<Event> events = start(own, 12, "");
           List<Event> first = events.receiveSeveralMessages(12);
-          ActorSystem<?> leaving =
+          Address leaving =
               first.stream()
                   .map(Event::node)
-                  .filter(node -> !node.address().equals(own.system().address()))
+                  .filter(node -> !node.equals(own.system().address()))
                   .findAny()
                   .orElseThrow();
           List<Integer> moving =
               first.stream().filter(one -> one.node().equals(leaving)).map(Event::worker).toList();
           own.stop(
               IntStream.range(0, 3)
-                  .filter(node -> own.systems().get(node).address().equals(leaving.address()))
+                  .filter(node -> own.systems().get(node).address().equals(leaving))
                   .findAny()
                   .orElseThrow());
           List<Event> then = events.receiveSeveralMessages(3 * moving.size());
