@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Starts the replica of one process anew when its journal failed, after a pause that doubles from
- * one second to thirty, as {@code GroupActor} does in production.
+ * one second to thirty, as {@code SupervisorActor} does in production.
  */
 public final class Keeper {
   private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();

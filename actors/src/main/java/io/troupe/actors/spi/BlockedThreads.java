@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Semaphore;
@@ -51,7 +51,7 @@ public final class BlockedThreads implements Extension {
 
   private final boolean isWatching;
   private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
-  private final Map<Executor, Semaphore> extraThreads = new ConcurrentHashMap<>();
+  private final Map<ExecutorService, Semaphore> extraThreads = new ConcurrentHashMap<>();
 
   @SuppressWarnings("ThreadLocalUsage") // one for each ActorSystem, which owns the threads
   private final ThreadLocal<Watched> current = ThreadLocal.withInitial(this::watchThisThread);
@@ -115,10 +115,12 @@ public final class BlockedThreads implements Extension {
 
   private Watched watchThisThread() {
     Thread thread = Thread.currentThread();
-    Executor pool =
+    ExecutorService pool =
         thread instanceof Extra extra
             ? extra.pool
-            : GrowingThreadPool.current().map(Executor.class::cast).orElse(ForkJoinTask.getPool());
+            : GrowingThreadPool.current()
+                .map(ExecutorService.class::cast)
+                .orElse(ForkJoinTask.getPool());
     Watched made = new Watched(thread, pool);
     if (pool != null) {
       watched.add(made);
@@ -128,6 +130,7 @@ public final class BlockedThreads implements Extension {
 
   private synchronized void look() {
     watched.removeIf(each -> !each.thread.isAlive() && !each.hasExtra);
+    extraThreads.keySet().removeIf(ExecutorService::isTerminated); // Pekko replaces idle pools
     for (Watched each : watched) {
       long steps = each.steps.get();
       boolean isSameCall = steps % 2 == 1 && steps == each.stepsAtLastLook;
@@ -155,14 +158,14 @@ public final class BlockedThreads implements Extension {
     }
   }
 
-  private Semaphore extraThreadsOf(Executor pool) {
+  private Semaphore extraThreadsOf(ExecutorService pool) {
     return extraThreads.computeIfAbsent(pool, any -> new Semaphore(MAX_EXTRA_THREADS));
   }
 
   /** A thread that has run code that may block. */
   private static final class Watched {
     private final Thread thread;
-    private final @Nullable Executor pool;
+    private final @Nullable ExecutorService pool;
 
     /** Counts the beginnings and ends of calls, so it is odd during one. */
     private final AtomicLong steps = new AtomicLong();
@@ -174,7 +177,7 @@ public final class BlockedThreads implements Extension {
     private long looksInCall;
     private volatile boolean hasExtra;
 
-    private Watched(Thread thread, @Nullable Executor pool) {
+    private Watched(Thread thread, @Nullable ExecutorService pool) {
       this.thread = thread;
       this.pool = pool;
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * The pause before a replica that failed starts again: one second at first, and two after each
- * further life that lasted no longer than five. When a disk works again, a replica may still fail
+ * further run that lasted no longer than five. When a disk works again, a replica may still fail
  * once on its journal and once on its state, and must serve within ten seconds all the same.
  */
 public final class RestartPause {
@@ -14,7 +14,7 @@ public final class RestartPause {
 
   private boolean hasFailedBefore;
 
-  /** The pause after a life of {@code lived}. */
+  /** The pause after a run of {@code lived}. */
   public Duration after(Duration lived) {
     boolean isRepeated = hasFailedBefore && lived.compareTo(SHORT_LIFE) <= 0;
     hasFailedBefore = true;

@@ -71,7 +71,7 @@ public final class Deadlines {
     return later == 0 ? Long.compare(one.number, other.number) : Long.signum(later);
   }
 
-  /** Sets the timer anew only if it is needed earlier. */
+  /** Sets the timer again only if it is needed earlier. */
   private void setTimer() {
     if (queue.isEmpty() || (timer != null && timerDueNanos - queue.first().dueNanos <= 0)) {
       return;

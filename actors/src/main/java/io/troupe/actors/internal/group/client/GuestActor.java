@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   /**
-   * The group that is called, and the node's parts that the actor uses.
+   * The group that is called, and what the actor needs of its node.
    *
    * @param voters the nodes that are asked first, at least one
    */

@@ -11,15 +11,15 @@ import java.util.function.LongConsumer;
  *
  * <ul>
  *   <li>Length. When the logs exceed it, the longest is told to shorten itself. So one busy group
- *       may have all of it, many get equal parts, and a group that has come to rest gives its part
- *       back.
- *   <li>Memory. Each log gets an equal part, and moves older commands to files. Otherwise hundreds
+ *       may have all of it, many get equal shares, and a group that has come to rest gives its
+ *       share back.
+ *   <li>Memory. Each log gets an equal share, and moves older commands to files. Otherwise hundreds
  *       of groups would fill a small heap with what a lagging follower might need.
  *   <li>Writes that are not durable yet. The logs take turns in a {@link JournalQueue}.
  * </ul>
  */
 public final class LogBudget {
-  /** The part of a log that stays when it is shortened, for followers that are behind. */
+  /** The fraction of a log that stays when it is shortened, for followers that are behind. */
   private static final double KEPT = 0.2;
 
   /** The same where the state is on disk, and shortening costs no snapshot. */
@@ -28,7 +28,7 @@ public final class LogBudget {
   /** The heap that a frame takes beyond its commands, also when these have moved to a file. */
   static final int FRAME_BYTES = 200;
 
-  /** A snapshot costs several syncs, so a log below this part of the budget is left alone. */
+  /** A snapshot costs several syncs, so a log below this fraction of the budget is left alone. */
   private static final int MIN_FRACTION = 1024;
 
   private final TreeSet<Share> byLength =
@@ -83,7 +83,7 @@ public final class LogBudget {
     return Math.max(MIN_MEMORY_BYTES, memoryBytes / Math.max(1, openLogs.get()));
   }
 
-  /** The part of the budget that one log takes. Its methods belong to its replica. */
+  /** One log's share of the budget. Its methods belong to its replica. */
   final class Share {
     private final long number;
     private final boolean isOnDisk;

@@ -35,7 +35,7 @@ final class OutgoingSnapshot implements Closeable {
 
   /**
    * Whether {@code wanted} can be read from here. A follower that got the end and wants the start
-   * has refused the whole: the file must be opened anew, which tells whether it is damaged.
+   * has refused the whole: the file must be opened again, which tells whether it is damaged.
    */
   boolean serves(SendSnapshotChunk wanted) {
     boolean refused = sentToEnd && wanted.offset() == 0;
