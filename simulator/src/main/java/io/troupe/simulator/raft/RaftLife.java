@@ -4,7 +4,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;
-import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.Life;
 import java.util.List;
 
@@ -57,7 +56,7 @@ final class RaftLife implements Life<Post> {
     if (hasState) {
       carryOut(new RaftInput.Tick(), replica.start(node.incarnation(), node.nowNanos()));
     } else {
-      node.world().coverage().count(Sometimes.STARTED_WITHOUT_STATE);
+      LocalEffect.STARTED_WITHOUT_STATE.countIn(node.world().coverage());
       carryOut(
           new RaftInput.Tick(), replica.startWithoutState(node.incarnation(), node.nowNanos()));
     }
@@ -67,7 +66,7 @@ final class RaftLife implements Life<Post> {
   void stop() {
     node.trace("stop", "");
     if (leads()) {
-      node.world().coverage().count(Sometimes.LEADER_STOPPED);
+      LocalEffect.LEADER_STOPPED.countIn(node.world().coverage());
     }
     carryOut(new RaftInput.Tick(), replica.stop(node.nowNanos()));
   }
@@ -116,7 +115,7 @@ final class RaftLife implements Life<Post> {
     boolean isReport =
         input instanceof RaftInput.RequestUnanswered || input instanceof RaftInput.RequestRefused;
     if (isReport && replica.wakeAtNanos() < wakeAtNanos) {
-      node.world().coverage().count(Sometimes.LEADER_SUSPECTED);
+      LocalEffect.LEADER_SUSPECTED.countIn(node.world().coverage());
     }
     carryOut(input, outputs);
   }

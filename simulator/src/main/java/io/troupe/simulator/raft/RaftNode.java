@@ -106,7 +106,7 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
 
   private boolean tryToCatchUp(long nowNanos) {
     if (!mayCatchUp) {
-      world().coverage().count(Sometimes.CATCH_UP_DELAYED);
+      LocalEffect.CATCH_UP_DELAYED.countIn(world().coverage());
     }
     return mayCatchUp;
   }

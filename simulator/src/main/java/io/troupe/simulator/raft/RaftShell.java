@@ -97,7 +97,7 @@ final class RaftShell implements Output.Handler {
       world.coverage().count(Sometimes.GROUP_AT_REST);
     }
     if (message instanceof RaftMessage.AppendEntries && node.running().lacksState()) {
-      world.coverage().count(Sometimes.LED_WITHOUT_STATE);
+      LocalEffect.LED_WITHOUT_STATE.countIn(world.coverage());
     }
     invariants.sending(node.id(), to, message);
     node.send(to, new Addressed(node.running().header(), message));
@@ -106,7 +106,7 @@ final class RaftShell implements Output.Handler {
   @Override
   public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
     if (isAskedForState() && machine.index() == output.position().index()) {
-      world.coverage().count(Sometimes.STATE_SENT_ON_REQUEST);
+      LocalEffect.STATE_SENT_ON_REQUEST.countIn(world.coverage());
       snapshots.freeze(output.position(), machine);
     }
     Optional<Bytes> snapshot = snapshots.readToSend(output.position());

@@ -40,7 +40,9 @@ class RaftSimulationTest {
     long runs = 0;
     for (Recipe recipe : recipes()) {
       tally.add(run(recipe));
-      if (++runs >= MIN_SEEDS && NOT_EXPECTED.containsAll(tally.coverage().missing())) {
+      if (++runs >= MIN_SEEDS
+          && NOT_EXPECTED.containsAll(tally.coverage().missing())
+          && LocalEffect.missingIn(tally.coverage()).isEmpty()) {
         break;
       }
     }
@@ -50,6 +52,7 @@ class RaftSimulationTest {
       assertThat(tally.coverage().missing())
           .as("what never happened (L4)")
           .isSubsetOf(NOT_EXPECTED);
+      assertThat(LocalEffect.missingIn(tally.coverage())).as("what never happened (L4)").isEmpty();
     }
   }
 
