@@ -15,7 +15,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.troupe.protocols.raft.RaftMessage;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What this module may know, and what of it others may. */
@@ -76,14 +78,7 @@ class ArchitectureTest {
         .accessTargetWhere(
             describe(
                 "the target is a constructor or static method of a Raft message",
-                access ->
-                    access.getTargetOwner().isAssignableTo(RaftMessage.class)
-                        && (access.getName().equals("<init>")
-                            || access
-                                .getTarget()
-                                .resolveMember()
-                                .filter(it -> it.getModifiers().contains(JavaModifier.STATIC))
-                                .isPresent())))
+                access -> makesRaftMessage(access.getTargetOwner(), access.getName())))
         .check(ACTORS);
   }
 
@@ -165,5 +160,14 @@ class ArchitectureTest {
         .should()
         .haveModifier(JavaModifier.FINAL)
         .check(ACTORS);
+  }
+
+  /** By reflection: classes of other modules are known to ArchUnit by their names only. */
+  private static boolean makesRaftMessage(JavaClass owner, String member) {
+    return owner.getName().startsWith(RaftMessage.class.getName())
+        && (member.equals("<init>")
+            || Stream.of(owner.reflect().getMethods())
+                .anyMatch(
+                    it -> it.getName().equals(member) && Modifier.isStatic(it.getModifiers())));
   }
 }
