@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
  * Troupe's warnings and errors on the current thread and on those of the ActorSystems with one
  * name. Other tests log at the same time.
  */
-final class LoggedWarnings extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class LoggedWarnings extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.troupe");
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
   private final String thread = Thread.currentThread().getName();
   private final String system;
 
-  LoggedWarnings(String system) {
+  public LoggedWarnings(String system) {
     this.system = system;
     start();
     logger.addAppender(this);
@@ -34,7 +34,7 @@ final class LoggedWarnings extends AppenderBase<ILoggingEvent> implements AutoCl
     }
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return List.copyOf(lines);
   }
 

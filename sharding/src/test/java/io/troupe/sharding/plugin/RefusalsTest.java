@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.sharding.LoggedWarnings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -194,26 +195,22 @@ class RefusalsTest extends OnJournal {
   }
 
   @Test
-  void a_second_plugin_id_is_refused_as_it_would_not_have_data_of_its_own() {
+  void a_second_plugin_id_finds_the_data_of_the_first_and_warns_unless_it_is_meant_to() {
     var load = new SnapshotProtocol.LoadSnapshot(id, SnapshotSelectionCriteria.latest(), 1);
-
-    assertThat(firstOfReplay("second.journal"))
-        .isInstanceOfSatisfying(
-            JournalProtocol.ReplayMessagesFailure.class,
-            it -> assertThat(it.cause()).hasMessageContaining("second.journal.shares-data = on"));
-    assertThat(
-            ask(snapshots("second.snapshots"), load, SnapshotProtocol.LoadSnapshotFailed.class)
-                .cause())
-        .hasMessageContaining("second.snapshots.shares-data = on");
-    assertThat(failureOf(states("second.states").getObject(id)))
-        .hasMessageContaining("second.states.shares-data = on");
-  }
-
-  @Test
-  void a_second_plugin_id_that_says_so_finds_the_data_of_the_first() {
     journal.write(id, WRITER, 1, 1);
 
-    assertThat(firstOfReplay("sharing.journal"))
-        .isInstanceOf(JournalProtocol.ReplayedMessage.class);
+    try (LoggedWarnings warnings = new LoggedWarnings(journal.system().name())) {
+      assertThat(List.of(firstOfReplay("second.journal"), firstOfReplay("sharing.journal")))
+          .hasOnlyElementsOfType(JournalProtocol.ReplayedMessage.class);
+      ask(snapshots("second.snapshots"), load, SnapshotProtocol.LoadSnapshotResult.class);
+      get(states("second.states").getObject(id));
+
+      assertThat(String.join("\n", warnings.lines()))
+          .contains(
+              "second.journal.shares-data = on",
+              "second.snapshots.shares-data = on",
+              "second.states.shares-data = on")
+          .doesNotContain("sharing.journal");
+    }
   }
 }

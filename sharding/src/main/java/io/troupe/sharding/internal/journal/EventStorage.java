@@ -32,14 +32,12 @@ public final class EventStorage {
       CompletableFuture.completedStage(Done.getInstance());
 
   private final Plugins plugins;
-  private final Runnable requireAdmitted;
   private final EventCodec codec;
   private final Appends appends;
   private final Pending pending;
 
-  private EventStorage(ActorSystem system, Runnable requireAdmitted) {
+  private EventStorage(ActorSystem system) {
     this.plugins = Plugins.get(system);
-    this.requireAdmitted = requireAdmitted;
     this.codec = new EventCodec(system);
     this.appends = new Appends(plugins.store(), codec);
     this.pending = new Pending(plugins.executor());
@@ -47,14 +45,13 @@ public final class EventStorage {
 
   /** Returns the storage of the journal with this section and id. */
   public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
-    return new EventStorage(
-        system,
-        Plugins.get(system).ids().of(config, id, "pekko.persistence.journal.plugin")::require);
+    Plugins.get(system).ids().starts(config, id, "pekko.persistence.journal.plugin");
+    return new EventStorage(system);
   }
 
   /** Returns the storage for a writer that uses no journal. */
   public static EventStorage direct(ActorSystem system) {
-    return new EventStorage(system, () -> {});
+    return new EventStorage(system);
   }
 
   /**
@@ -92,7 +89,6 @@ public final class EventStorage {
 
   private CompletionStage<List<Optional<Exception>>> write(
       String id, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
-    requireAdmitted.run();
     Appends.Encoded encoded = appends.encode(id, writes, adapter);
     CompletionStage<Done> written = DONE;
     for (Append.Builder append : encoded.commands()) {
@@ -111,11 +107,7 @@ public final class EventStorage {
             .setHost(plugins.store().host());
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
-            id,
-            () -> {
-              requireAdmitted.run();
-              return plugins.write(id, Command.newBuilder().setDeleteEvents(delete));
-            });
+            id, () -> plugins.write(id, Command.newBuilder().setDeleteEvents(delete)));
     return plugins.claims().noteDeletion(id, deleted);
   }
 
@@ -138,7 +130,6 @@ public final class EventStorage {
     return pending.nowOrAfter(
         id,
         () -> {
-          requireAdmitted.run();
           appends.forgetRejected(id);
           return snapshotClaim != 0
               ? claims.confirm(id, snapshotClaim)

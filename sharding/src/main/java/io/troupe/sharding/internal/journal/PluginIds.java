@@ -1,18 +1,15 @@
 package io.troupe.sharding.internal.journal;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.TroupeConfigurationException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses a second id for a plugin. All ids that are configured from one section reach the same
- * data, whereas an application expects two journals to be separate. An id that says {@code
- * shares-data = on} is let in. Thread-safe.
+ * Warns of a second id for a plugin. All ids that are configured from one section reach the same
+ * data, whereas an application may expect two journals to be separate. Thread-safe.
  */
 final class PluginIds {
   private static final Logger LOG = LoggerFactory.getLogger(PluginIds.class);
@@ -20,63 +17,36 @@ final class PluginIds {
 
   private final Config system;
 
-  /** The id that has the data, by the plugin's class. */
+  /** The default id, or else the first that started, by the plugin's class. */
   private final Map<String, String> owners = new ConcurrentHashMap<>();
 
   PluginIds(Config system) {
     this.system = system;
   }
 
-  /** A plugin under one id. */
-  final class Admission {
-    private final Config config;
-    private final String id;
-    private final String defaultKey;
-    private final AtomicBoolean isLogged = new AtomicBoolean();
-    private volatile boolean isAdmitted;
-
-    private Admission(Config config, String id, String defaultKey) {
-      this.config = config;
-      this.id = id;
-      this.defaultKey = defaultKey;
-      this.isAdmitted = sharesData(config);
-    }
-
-    /**
-     * Admits the ActorSystem's default plugin, or else the first id that is used.
-     *
-     * @throws TroupeConfigurationException if another id has the data
-     */
-    void require() {
-      if (isAdmitted) {
-        return;
-      }
-      String owner =
-          owners.computeIfAbsent(
-              config.getString("class"), plugin -> defaultIdOf(plugin, defaultKey).orElse(id));
-      if (!owner.equals(id)) {
-        String why =
-            ("the plugin ids %s and %s would reach the same data, as a cluster has one store. Use"
-                    + " one id, with persistence ids that differ; or set %s.%s = on if they are"
-                    + " meant to share their data")
-                .formatted(owner, id, id, SHARES_DATA);
-        if (!isLogged.getAndSet(true)) {
-          LOG.error("{}", why);
-        }
-        throw new TroupeConfigurationException(why);
-      }
-      isAdmitted = true;
-    }
-  }
-
   /**
-   * Returns the admission of an id, which is decided at its first request.
+   * Notes that a plugin starts, and warns unless it is the only id or says {@code shares-data =
+   * on}.
    *
    * @param config the section of that id
    * @param defaultKey names the default plugin of this kind
    */
-  Admission of(Config config, String id, String defaultKey) {
-    return new Admission(config, id, defaultKey);
+  void starts(Config config, String id, String defaultKey) {
+    if (sharesData(config)) {
+      return;
+    }
+    String first =
+        owners.computeIfAbsent(
+            config.getString("class"), plugin -> defaultIdOf(plugin, defaultKey).orElse(id));
+    if (!first.equals(id)) {
+      LOG.warn(
+          "The plugin ids {} and {} reach the same data, as a cluster has one store. Use"
+              + " persistence ids that differ between them, and set {}.{} = on to end this warning",
+          first,
+          id,
+          id,
+          SHARES_DATA);
+    }
   }
 
   private Optional<String> defaultIdOf(String pluginClass, String defaultKey) {

@@ -29,14 +29,13 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
 /** Saves, deletes and loads the snapshots of persistent actors. Thread-safe. */
 public final class SnapshotStorage {
   private final Plugins plugins;
-  private final PluginIds.Admission admission;
   private final PayloadCodec payloads;
   private final Pending pending;
 
   /** Makes the storage of the snapshot store with this section and id. */
   public SnapshotStorage(ActorSystem system, Config config, String id) {
     this.plugins = Plugins.get(system);
-    this.admission = plugins.ids().of(config, id, "pekko.persistence.snapshot-store.plugin");
+    plugins.ids().starts(config, id, "pekko.persistence.snapshot-store.plugin");
     this.payloads = new PayloadCodec(system);
     this.pending = new Pending(plugins.executor());
   }
@@ -55,7 +54,6 @@ public final class SnapshotStorage {
     Claims claims = plugins.claims();
     claims
         .afterDeletions(id)
-        .thenRun(admission::require)
         .thenCompose(done -> claims.take(id, HostTerm.of(actor.path()), recovery::isAbandoned))
         .thenCompose(
             taken ->
@@ -104,7 +102,7 @@ public final class SnapshotStorage {
 
   public CompletionStage<Done> save(SnapshotMetadata metadata, Object state) {
     String id = metadata.persistenceId();
-    return pending.after(id, () -> write(id, saving(metadata, state)));
+    return pending.after(id, () -> plugins.write(id, saving(metadata, state)));
   }
 
   private Command.Builder saving(SnapshotMetadata metadata, Object state) {
@@ -140,13 +138,9 @@ public final class SnapshotStorage {
             .setCriteria(encoded(criteria))
             .setHost(plugins.store().host());
     CompletionStage<Done> deleted =
-        pending.nowOrAfter(id, () -> write(id, Command.newBuilder().setDeleteSnapshots(delete)));
+        pending.nowOrAfter(
+            id, () -> plugins.write(id, Command.newBuilder().setDeleteSnapshots(delete)));
     return plugins.claims().noteDeletion(id, deleted);
-  }
-
-  private CompletionStage<Done> write(String id, Command.Builder command) {
-    admission.require();
-    return plugins.write(id, command);
   }
 
   private static Criteria.Builder encoded(SnapshotSelectionCriteria criteria) {

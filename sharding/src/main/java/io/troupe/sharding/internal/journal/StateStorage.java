@@ -28,7 +28,6 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
  */
 public final class StateStorage {
   private final Plugins plugins;
-  private final PluginIds.Admission admission;
   private final PayloadCodec payloads;
   private final StateOwners owners;
   private final Pending pending;
@@ -39,7 +38,7 @@ public final class StateStorage {
   /** Makes the storage of the state store with this section and id. */
   public StateStorage(ActorSystem system, Config config, String id) {
     this.plugins = Plugins.get(system);
-    this.admission = plugins.ids().of(config, id, "pekko.persistence.state.plugin");
+    plugins.ids().starts(config, id, "pekko.persistence.state.plugin");
     this.payloads = new PayloadCodec(system);
     this.owners = new StateOwners(plugins.store().hosted());
     this.pending = new Pending(plugins.executor());
@@ -56,9 +55,7 @@ public final class StateStorage {
         actor.isPresent() ? owners.recovers(id, actor.get()) : owners.ofEntity(id);
     // An actor does not wait for its deletion, and its next incarnation must see it.
     CompletionStage<?> changed =
-        changes
-            .nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()))
-            .thenRun(admission::require);
+        changes.nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()));
     CompletionStage<?> claimed =
         entity.isEmpty()
             ? changed
@@ -151,11 +148,7 @@ public final class StateStorage {
     return changes.beside(
         id,
         pending.nowOrAfter(
-            id,
-            () -> {
-              admission.require();
-              return plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity));
-            }));
+            id, () -> plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity))));
   }
 
   private static CompletionStage<Done> write(

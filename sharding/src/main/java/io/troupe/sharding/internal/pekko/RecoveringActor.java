@@ -3,11 +3,14 @@ package io.troupe.sharding.internal.pekko;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.Function1;
 import scala.Option;
 import scala.concurrent.CanAwait;
@@ -22,6 +25,8 @@ import scala.util.Try;
  * callback holds the actor's context. So the read begins when that callback is attached.
  */
 public final class RecoveringActor {
+  private static final Logger LOG = LoggerFactory.getLogger(RecoveringActor.class);
+  private static final AtomicBoolean IS_LOGGED = new AtomicBoolean();
   private static final String BEHAVIOR = "org.apache.pekko.persistence.typed.state.internal.";
 
   /** Frames between this class and the behavior, with room for a store that wraps ours. */
@@ -64,6 +69,13 @@ public final class RecoveringActor {
         if (field.trySetAccessible() && field.get(callback) instanceof ActorContext<?> context) {
           return Optional.of(new RecoveringActor(Adapter.toClassic(context.getSelf())));
         }
+      }
+      if (!IS_LOGGED.getAndSet(true)) {
+        LOG.warn(
+            "This version of Pekko does not show which actor reads a durable state. Only entities"
+                + " whose persistence id is TYPE|id are kept from writing after their shard has"
+                + " moved; the others are guarded by revisions. Use such ids, or a supported"
+                + " version of Pekko");
       }
       return Optional.empty();
     } catch (IllegalAccessException e) {
