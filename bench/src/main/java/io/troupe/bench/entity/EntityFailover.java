@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 
 /**
  * Kills the node of some entities again and again, while others are written to, and measures until
- * each of them answers again. Each is asked at once with an ordinary timeout: by an HTTP handler on
- * a node that survives, and by a thread of a node without shards. An ask that is lost costs its
- * whole timeout.
+ * each of them answers again. Each is asked once, with an ordinary timeout: by an HTTP handler on a
+ * node that survives, and by a thread of a node without shards. An ask that is lost costs its whole
+ * timeout.
  */
 final class EntityFailover implements AutoCloseable {
   private static final int ENTITIES = 100;
@@ -28,6 +28,12 @@ final class EntityFailover implements AutoCloseable {
   private static final int WRITERS = 4;
 
   private static final Duration ORDINARY_TIMEOUT = Duration.ofSeconds(5);
+
+  /**
+   * An ask is lost if it leaves before its node has seen the connection reset, like one that was
+   * under way at the kill. So the asks begin a little later, and this time counts as silence.
+   */
+  private static final Duration BEFORE_ASKING = Duration.ofMillis(100);
 
   /**
    * The times from one kill until each watched entity answered, in milliseconds and sorted.
@@ -121,6 +127,7 @@ final class EntityFailover implements AutoCloseable {
     } else {
       victim.kill();
     }
+    Thread.sleep(BEFORE_ASKING.toMillis());
     List<Future<Long>> handlers = askAll(watched.size(), byHttp, killed);
     List<Future<Long>> clients = askAll(watched.size(), byClient, killed);
     Kill kill = new Kill(sorted(handlers), sorted(clients));
