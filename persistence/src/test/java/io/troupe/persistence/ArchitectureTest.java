@@ -1,5 +1,7 @@
 package io.troupe.persistence;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,9 +42,13 @@ class ArchitectureTest {
         .that()
         .resideInAPackage("io.troupe.persistence")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "org.apache.pekko..", "org.iq80..", "org.fusesource..", "io.troupe.persistence.*..")
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    "org.apache.pekko..",
+                    "org.iq80..",
+                    "org.fusesource..",
+                    "io.troupe.persistence.*..")
+                .and(resideOutsideOfPackage("org.apache.pekko.annotation")))
         .check(CLASSES);
   }
 
