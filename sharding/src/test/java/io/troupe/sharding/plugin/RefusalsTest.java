@@ -11,14 +11,24 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.sharding.LoggedWarnings;
+import io.troupe.sharding.ReplicatedSharding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageRejected;
@@ -34,6 +44,13 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryFailed;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
@@ -212,5 +229,91 @@ class RefusalsTest extends OnJournal {
               "second.states.shares-data = on")
           .doesNotContain("sharing.journal");
     }
+  }
+
+  @Test
+  void an_id_with_the_name_of_the_entitys_parent_is_refused_as_a_failover_would_change_it() {
+    List<Function<ActorPath, String>> ids =
+        List.of(
+            self -> self.parent().name() + "-" + self.name(), ActorPath::toStringWithoutAddress);
+    int types = 0;
+    for (Function<ActorPath, String> idOf : ids) {
+      assertThat(recovery("events" + types++, idOf, RefusalsTest::withEvents))
+          .contains("name of the entity's parent");
+      assertThat(recovery("state" + types++, idOf, RefusalsTest::withState))
+          .contains("name of the entity's parent");
+    }
+    assertThat(recovery("lasting", self -> "lasting-" + self.name(), RefusalsTest::withEvents))
+        .isEqualTo("recovered");
+  }
+
+  /** Starts an entity, and returns "recovered" or why it has not. */
+  private String recovery(
+      String type,
+      Function<ActorPath, String> idOf,
+      BiFunction<PersistenceId, CompletableFuture<String>, Behavior<String>> behavior) {
+    CompletableFuture<String> outcome = new CompletableFuture<>();
+    Behavior<String> entity =
+        Behaviors.setup(
+            actor ->
+                behavior.apply(
+                    PersistenceId.ofUniqueId(idOf.apply(actor.getSelf().path())), outcome));
+    ReplicatedSharding.get(Adapter.toTyped(journal.system()))
+        .init(Entity.of(EntityTypeKey.create(String.class, type), context -> entity))
+        .tell(new ShardingEnvelope<>("a b", "start"));
+    return get(outcome);
+  }
+
+  private static Behavior<String> withEvents(PersistenceId id, CompletableFuture<String> outcome) {
+    return new EventSourcedBehavior<String, String, String>(id) {
+      @Override
+      public String emptyState() {
+        return "";
+      }
+
+      @Override
+      public CommandHandler<String, String, String> commandHandler() {
+        return (state, command) -> Effect().none().thenRun(() -> outcome.complete("recovered"));
+      }
+
+      @Override
+      public EventHandler<String, String> eventHandler() {
+        return (state, event) -> state;
+      }
+
+      @Override
+      public SignalHandler<String> signalHandler() {
+        return newSignalHandlerBuilder()
+            .onSignal(
+                RecoveryFailed.class,
+                (state, failed) -> outcome.complete(failed.getFailure().toString()))
+            .build();
+      }
+    };
+  }
+
+  private static Behavior<String> withState(PersistenceId id, CompletableFuture<String> outcome) {
+    return new DurableStateBehavior<String, String>(id) {
+      @Override
+      public String emptyState() {
+        return "";
+      }
+
+      @Override
+      public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, String>
+          commandHandler() {
+        return (state, command) -> Effect().none().thenRun(() -> outcome.complete("recovered"));
+      }
+
+      @Override
+      public org.apache.pekko.persistence.typed.state.javadsl.SignalHandler<String>
+          signalHandler() {
+        return newSignalHandlerBuilder()
+            .onSignal(
+                org.apache.pekko.persistence.typed.state.RecoveryFailed.class,
+                (state, failed) -> outcome.complete(failed.getFailure().toString()))
+            .build();
+      }
+    };
   }
 }

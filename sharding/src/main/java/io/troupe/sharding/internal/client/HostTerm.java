@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,12 +13,13 @@ import org.apache.pekko.actor.ActorPath;
  * be the shard of its persistence id.
  */
 public record HostTerm(int shard, long term) {
+  private static final String HOST_PREFIX = "shard-";
   private static final Pattern ENTITY_PATH =
-      Pattern.compile("/system/troupe-region-[^/]+/shard-(\\d+)-(\\d+)/");
+      Pattern.compile("/system/troupe-region-[^/]+/shard-(\\d+)-(\\d+)/([^/]*)");
 
   /** Returns the name of the actor that hosts the entities under this leadership. */
   public String hostName() {
-    return "shard-" + shard + "-" + term;
+    return HOST_PREFIX + shard + "-" + term;
   }
 
   /** Returns the leadership of an entity or of one of its children; empty for other actors. */
@@ -24,5 +28,23 @@ public record HostTerm(int shard, long term) {
     return host.lookingAt()
         ? Optional.of(new HostTerm(Integer.parseInt(host.group(1)), Long.parseLong(host.group(2))))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether a text has the name of an actor's host, and besides that the name or id of its
+   * entity. An entity's id alone may look like the name of a host.
+   */
+  public static boolean isPartOf(String text, ActorPath actor) {
+    if (!text.contains(HOST_PREFIX)) {
+      return false;
+    }
+    Matcher path = ENTITY_PATH.matcher(actor.toStringWithoutAddress());
+    if (!path.lookingAt()) {
+      return false;
+    }
+    String rest = text.replace(of(actor).orElseThrow().hostName(), "");
+    String entity = path.group(3);
+    return !rest.equals(text)
+        && (rest.contains(entity) || rest.contains(URLDecoder.decode(entity, UTF_8)));
   }
 }

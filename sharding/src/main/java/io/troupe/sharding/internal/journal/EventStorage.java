@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -155,7 +156,10 @@ public final class EventStorage {
     Consumer<PersistentRepr> send =
         event ->
             adapters.fromJournal(event).forEach(it -> replay.send(RecoveryMessages.replayed(it)));
-    highest(id, replay.snapshotClaim(), HostTerm.of(request.actor().path()), replay::isAbandoned)
+    ActorPath actor = request.actor().path();
+    DONE.thenRun(() -> Names.requireLasting(id, actor))
+        .thenCompose(
+            done -> highest(id, replay.snapshotClaim(), HostTerm.of(actor), replay::isAbandoned))
         .thenCompose(
             highest -> {
               long to = Math.min(request.to(), highest);

@@ -55,7 +55,9 @@ public final class StateStorage {
         actor.isPresent() ? owners.recovers(id, actor.get()) : owners.ofEntity(id);
     // An actor does not wait for its deletion, and its next incarnation must see it.
     CompletionStage<?> changed =
-        changes.nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()));
+        changes
+            .nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()))
+            .thenRun(() -> actor.ifPresent(it -> Names.requireLasting(id, it.ref().path())));
     CompletionStage<?> claimed =
         entity.isEmpty()
             ? changed
