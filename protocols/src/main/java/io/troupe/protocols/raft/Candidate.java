@@ -44,7 +44,7 @@ final class Candidate implements RaftRole {
   /** A replica of a group that has not begun asks half as often each time it has asked so often. */
   private static final int ASKED_UNTIL_SLOWER = 8;
 
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_DOUBLINGS = 5;
 
   private final RaftContext context;
   private final VotingRules ballots;
@@ -157,7 +157,7 @@ final class Candidate implements RaftRole {
   /** Returns how many times as long as usual this replica waits for the others. */
   private long slowdown() {
     boolean hasBegun = context.log().last().index() > 0;
-    return hasBegun ? 1 : 1L << Math.min(context.timesAsked / ASKED_UNTIL_SLOWER, MOST_DOUBLINGS);
+    return hasBegun ? 1 : 1L << Math.min(context.timesAsked / ASKED_UNTIL_SLOWER, MAX_DOUBLINGS);
   }
 
   @Override

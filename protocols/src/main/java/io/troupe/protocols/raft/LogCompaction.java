@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Decides when a replica takes a snapshot, and how much of its log it keeps behind that (§7). */
 final class LogCompaction {
   /** Frames that are kept for a follower that gets a snapshot: each takes memory for itself. */
-  private static final int MOST_FRAMES = 1 << 18;
+  private static final int MAX_FRAMES = 1 << 18;
 
   private final RaftContext context;
   private boolean snapshotPending;
@@ -119,7 +119,7 @@ final class LogCompaction {
       return false;
     }
     long bytes = log().bytesBetween(needed.index(), log().last().index());
-    return log().between(needed.index(), log().last().index()).size() <= MOST_FRAMES
+    return log().between(needed.index(), log().last().index()).size() <= MAX_FRAMES
         && bytes
             <= context.settings.maxLogBytes() - 2 * context.settings.snapshotAfter(snapshotBytes);
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftContext {
   /** Keeps the number of a group short, as it stands in every message. */
-  private static final long MOST_GROUPS = 1L << 48;
+  private static final long MAX_GROUPS = 1L << 48;
 
   final RaftSettings settings;
   final NodeId self;
@@ -161,7 +161,7 @@ final class RaftContext {
 
   /** Returns a number for a new group, which no other has. */
   long newGroup() {
-    return 1 + random.nextLong(MOST_GROUPS);
+    return 1 + random.nextLong(MAX_GROUPS);
   }
 
   /**

@@ -15,7 +15,7 @@ import org.apache.pekko.serialization.Serializers;
 /** A message from one node to an actor of another, as the bytes that Artery would send. */
 final class Parcel {
   static final String GATEWAY = "/system/troupe/gateway";
-  private static final String DOOR = "/system/troupe-entities";
+  private static final String TRANSPORT = "/system/troupe-entities";
 
   private final Object message;
   private final String path;
@@ -63,7 +63,7 @@ final class Parcel {
 
   /** Artery keeps the order of messages to one actor, and regions rely on that; Raft does not. */
   boolean keepsOrder() {
-    return path.equals(DOOR);
+    return path.equals(TRANSPORT);
   }
 
   /** Artery repeats no message, and requests of clients rely on that; Raft does not. */

@@ -7,7 +7,6 @@ import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
 import io.troupe.actors.internal.transport.GatewayActor;
-import io.troupe.actors.internal.transport.GatewaySettings;
 import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.Identity;
 import io.troupe.actors.internal.transport.MetNode;
@@ -86,7 +85,7 @@ final class NodeStart {
     // A node that ran before may have older clients, which greet it only after some seek intervals.
     Duration delay =
         Files.exists(directory.resolve(INCARNATION))
-            ? settings.seekInterval().multipliedBy(10)
+            ? settings.gateway().seekInterval().multipliedBy(10)
             : Duration.ZERO;
     NodeLevel level =
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
@@ -105,11 +104,7 @@ final class NodeStart {
         onDuplicate ->
             new GatewaySetup(
                 new Identity(system.name(), self, directory.id(), isGuest, incarnation),
-                new GatewaySettings(
-                    settings.contactPoints(),
-                    settings.seekInterval(),
-                    settings.maxEnvelopeBytes(),
-                    settings.watchConnections()),
+                settings.gateway(),
                 surroundings,
                 port,
                 support,

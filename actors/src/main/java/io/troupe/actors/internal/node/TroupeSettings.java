@@ -11,6 +11,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.paxos.PaxosSettings;
 import io.troupe.actors.internal.paxos.QuorumChoice;
+import io.troupe.actors.internal.transport.GatewaySettings;
 import io.troupe.actors.internal.transport.NodeLevel;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.wire.Addressee;
@@ -37,10 +38,7 @@ record TroupeSettings(
     Path dataDir,
     int maxLevel,
     Optional<String> journalPluginId,
-    List<String> contactPoints,
-    Duration seekInterval,
-    int maxEnvelopeBytes,
-    boolean watchConnections,
+    GatewaySettings gateway,
     Optional<DirectSettings> direct,
     BudgetSettings budget,
     ReplicaSettings replica,
@@ -77,10 +75,11 @@ record TroupeSettings(
         Path.of(system.getString("troupe.data-dir")),
         maxLevel(system),
         JournalChoice.read(system),
-        ContactPoints.read(system, self),
-        Duration.ofNanos(nanos(system, "troupe.gateway.seek-interval")),
-        messageBytes(system, "troupe.gateway.max-envelope-bytes"),
-        system.getBoolean("troupe.gateway.watch-connections"),
+        new GatewaySettings(
+            ContactPoints.read(system, self),
+            Duration.ofNanos(nanos(system, "troupe.gateway.seek-interval")),
+            messageBytes(system, "troupe.gateway.max-envelope-bytes"),
+            system.getBoolean("troupe.gateway.watch-connections")),
         DirectSettings.read(system, self),
         BudgetSettings.read(system),
         GroupSettingsReader.defaults(system),

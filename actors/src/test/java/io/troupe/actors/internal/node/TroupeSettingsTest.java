@@ -204,7 +204,7 @@ class TroupeSettingsTest {
     String entries = "pekko://test@10.0.0.1:7355, pekko://test@node-2.example:1";
 
     assertThat(settings("troupe.gateway.contact-points = [" + quoted(entries) + "]"))
-        .extracting(TroupeSettings::contactPoints)
+        .extracting(read -> read.gateway().contactPoints())
         .isEqualTo(List.of(entries.split(", ")));
     assertThat(settings("troupe.gateway.contact-points = [\"pekko://test@[::1]:7355\"]"))
         .isNotNull();

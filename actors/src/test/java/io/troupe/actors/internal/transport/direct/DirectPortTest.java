@@ -184,17 +184,24 @@ class DirectPortTest {
   @Test
   void a_connection_that_leads_nowhere_is_replaced() {
     TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
-    try (DirectPort here = open(0);
+    AtomicInteger attempts = new AtomicInteger();
+    Resolver counting =
+        host -> {
+          attempts.incrementAndGet();
+          return CompletableFuture.completedStage(InetAddress.getLoopbackAddress());
+        };
+    try (DirectPort here = DirectPort.open(settings(0), kit.system(), counting);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
       DirectConnection connection = here.connect(THERE, HOST, there.access());
       sendFirst(connection, probe);
+      int before = attempts.get();
 
       probe.awaitAssert(
           Duration.ofSeconds(10),
           () -> {
             connection.reconnect(); // does nothing while the connection is young
-            assertThat(connection.send(envelope(1))).isFalse();
+            assertThat(attempts).hasValueGreaterThan(before);
             return true;
           });
 
