@@ -247,6 +247,22 @@ class RefusalsTest extends OnJournal {
         .isEqualTo("recovered");
   }
 
+  @Test
+  void an_id_with_the_name_of_the_region_works_and_is_warned_of_once() {
+    Function<ActorPath, String> idOf = self -> self.parent().parent().name() + "-" + self.name();
+
+    try (LoggedWarnings warnings = new LoggedWarnings(journal.system().name())) {
+      assertThat(recovery("first", idOf, RefusalsTest::withEvents)).isEqualTo("recovered");
+      assertThat(recovery("second", idOf, RefusalsTest::withState)).isEqualTo("recovered");
+
+      assertThat(warnings.lines())
+          .filteredOn(line -> line.contains("name of the entity's region"))
+          .singleElement()
+          .asString()
+          .contains("troupe-region-first-a+b");
+    }
+  }
+
   /** Starts an entity, and returns "recovered" or why it has not. */
   private String recovery(
       String type,

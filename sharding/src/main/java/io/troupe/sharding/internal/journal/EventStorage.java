@@ -157,7 +157,7 @@ public final class EventStorage {
         event ->
             adapters.fromJournal(event).forEach(it -> replay.send(RecoveryMessages.replayed(it)));
     ActorPath actor = request.actor().path();
-    DONE.thenRun(() -> Names.requireLasting(id, actor))
+    DONE.thenRun(() -> plugins.idsFromPaths().check(id, actor))
         .thenCompose(
             done -> highest(id, replay.snapshotClaim(), HostTerm.of(actor), replay::isAbandoned))
         .thenCompose(

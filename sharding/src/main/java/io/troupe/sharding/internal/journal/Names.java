@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.journal;
 
-import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
-import org.apache.pekko.actor.ActorPath;
 
 /** Checks the texts by which data is found: persistence ids, tags and entity types. */
 public final class Names {
@@ -33,23 +31,7 @@ public final class Names {
     return text;
   }
 
-  /**
-   * Checks that an actor will have the same persistence id on another node.
-   *
-   * @throws IllegalArgumentException if the id is made of the names of an entity and its parent
-   */
-  static void requireLasting(String persistenceId, ActorPath actor) {
-    if (HostTerm.isPartOf(persistenceId, actor)) {
-      throw refused(
-          "persistence id",
-          persistenceId,
-          "contains the name of the entity's parent, which changes with each leader of its shard,"
-              + " so the entity would not find its data again: make the id of the type and the"
-              + " entity's id");
-    }
-  }
-
-  private static IllegalArgumentException refused(String kind, String text, String why) {
+  static IllegalArgumentException refused(String kind, String text, String why) {
     String shown =
         text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text;
     return new IllegalArgumentException("the " + kind + " \"" + shown + "\" " + why);

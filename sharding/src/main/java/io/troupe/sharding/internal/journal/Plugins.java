@@ -37,6 +37,7 @@ public final class Plugins implements Extension {
   private final StoreNode store;
   private final Executor executor;
   private final Recoveries recoveries = new Recoveries();
+  private final IdsFromPaths idsFromPaths = new IdsFromPaths();
   private final BlockedThreads threads;
   private final PluginIds ids;
   private final Claims claims;
@@ -85,6 +86,10 @@ public final class Plugins implements Extension {
 
   PluginIds ids() {
     return ids;
+  }
+
+  IdsFromPaths idsFromPaths() {
+    return idsFromPaths;
   }
 
   Recoveries recoveries() {

@@ -57,7 +57,8 @@ public final class StateStorage {
     CompletionStage<?> changed =
         changes
             .nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()))
-            .thenRun(() -> actor.ifPresent(it -> Names.requireLasting(id, it.ref().path())));
+            .thenRun(
+                () -> actor.ifPresent(it -> plugins.idsFromPaths().check(id, it.ref().path())));
     CompletionStage<?> claimed =
         entity.isEmpty()
             ? changed
