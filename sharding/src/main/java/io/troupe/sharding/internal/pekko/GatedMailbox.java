@@ -32,7 +32,13 @@ public final class GatedMailbox {
     /** Returns whether an actor may take a message now. Called before each one. */
     boolean isOpen();
 
-    /** Runs {@code resume} once, on any thread, when the gate has opened again. */
+    /**
+     * Returns whether the gate is closed for good. An actor that has a message is then stopped, as
+     * its parent may be waiting for room in its mailbox.
+     */
+    boolean hasEnded();
+
+    /** Runs {@code resume} once, on any thread, when the gate has opened again or has ended. */
     void whenOpen(Runnable resume);
   }
 
@@ -121,7 +127,11 @@ public final class GatedMailbox {
         return queue.dequeue();
       }
       isWaiting = true;
-      gate.whenOpen(this::resume);
+      if (gate.hasEnded()) {
+        actor.self().stop();
+      } else {
+        gate.whenOpen(this::resume);
+      }
       return null;
     }
 

@@ -76,7 +76,9 @@ final class EntityLease implements GatedMailbox.Gate {
   }
 
   private void claim() {
-    if (!ended.isDone()) {
+    if (ended.isDone()) {
+      resumeAll();
+    } else {
       setup
           .claim()
           .get()
@@ -140,12 +142,14 @@ final class EntityLease implements GatedMailbox.Gate {
     endsWithLeadership = true;
   }
 
-  /** Lets no entity take a message again. */
+  /** Lets no entity take a message again, and stops those that have one. */
   void end() {
     ended.complete(null);
+    resumeAll();
   }
 
-  boolean hasEnded() {
+  @Override
+  public boolean hasEnded() {
     return ended.isDone();
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.hosting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.entity.hosting.EntityActors.Ending;
@@ -95,6 +96,7 @@ final class HostActor {
   private final EntityStarts starts;
   private final RememberedEntities remembered;
   private final DroppedMessages dropped;
+  private final BlockedThreads threads;
 
   private HostActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
     this.context = context;
@@ -118,6 +120,7 @@ final class HostActor {
             tasks, () -> confirmLeader().thenApply(setup.lease()::extend), entities::start);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.dropped = DroppedMessages.of(setup.type().name(), context);
+    this.threads = BlockedThreads.get(context.getSystem());
   }
 
   static Behavior<Object> create(Setup setup) {
@@ -136,7 +139,7 @@ final class HostActor {
         .onMessage(Deliver.class, deliver -> same(() -> onDeliver(deliver.message())))
         .onMessage(Task.class, task -> same(task.task()))
         .onMessage(SetLimit.class, limit -> same(() -> entities.setLimit(limit.entities())))
-        .onMessage(Leave.class, leave -> leave())
+        .onMessage(Leave.class, leave -> threads.run(this::leave))
         .onMessage(LeaseEnded.class, ended -> onLeaseEnded())
         .onAnyMessage(message -> same(() -> onEntityMessage(message)))
         .onSignal(Terminated.class, signal -> same(() -> onTerminated(idOf(signal))))
@@ -144,9 +147,13 @@ final class HostActor {
         .build();
   }
 
-  private static Behavior<Object> same(Runnable step) {
-    step.run();
-    return Behaviors.same();
+  /** A step may block, on a full mailbox of an entity. Other hosts then get another thread. */
+  private Behavior<Object> same(Runnable step) {
+    return threads.run(
+        () -> {
+          step.run();
+          return Behaviors.same();
+        });
   }
 
   private void onDeliver(ToHost message) {
@@ -177,7 +184,9 @@ final class HostActor {
 
   private void deliver(List<ToHost> messages) {
     for (ToHost message : messages) {
-      if (!entities.deliver(message)) {
+      if (setup.lease().hasEnded()) {
+        drop(message, "this node lost their shard while it was delivering them");
+      } else if (!entities.deliver(message)) {
         drop(message, "the buffer for entities that are being passivated is full");
       }
     }
@@ -270,7 +279,6 @@ final class HostActor {
     List<ToHost> undelivered = entities.passivateAll();
     undelivered.addAll(rounds.takeAll());
     classic.parent().tell(new Hosts.Undelivered(term.shard(), undelivered), classic.self());
-    setup.lease().endWithLeadership();
     timers.cancelAll();
     timers.startSingleTimer(new StopTimeout(), setup.settings().stopTimeout());
     return entities.ids().isEmpty() ? Behaviors.stopped() : leaving();

@@ -106,6 +106,7 @@ final class ShardHost {
   boolean leave() {
     if (state instanceof Running host) {
       host.actor().tell(new HostActor.Leave());
+      host.lease().endWithLeadership(); // not left to the host, which a full mailbox may block
       state = new Returning(host.lease(), new ArrayList<>());
       return true;
     }

@@ -33,6 +33,11 @@ class EntityLeaseTest {
           ConfigFactory.parseString(
               """
               pekko.actor.testkit.typed.single-expect-default = 30s
+              blocking-mailbox {
+                mailbox-type = org.apache.pekko.dispatch.BoundedMailbox
+                mailbox-capacity = 1
+                mailbox-push-timeout-time = 1h
+              }
               pinned { type = PinnedDispatcher, executor = thread-pool-executor }
               """));
 
@@ -154,6 +159,35 @@ class EntityLeaseTest {
 
     assertThat(ended).succeedsWithin(TIMEOUT);
     assertThat(lease.extend(new LeaderConfirmation(true, 10))).isFalse();
+  }
+
+  /** The host is blocked, and so cannot take the message that tells it to leave. */
+  @Test
+  void the_loss_of_the_shard_frees_a_host_that_waits_for_room_in_a_mailbox()
+      throws InterruptedException {
+    ActorRef entity = spawn(typed(MailboxSelector.fromConfig("blocking-mailbox")));
+    ShardHost host = new ShardHost(sent -> {}, 1);
+    host.started(new ShardHost.Running(KIT.system().ignoreRef(), 1, lease));
+    CompletableFuture<Void> delivered =
+        CompletableFuture.runAsync(() -> tell(entity, "a", "b"), task -> new Thread(task).start());
+    CompletableFuture<LeaderConfirmation> claim = nextClaim();
+
+    host.leave();
+    claim.complete(LeaderConfirmation.NO);
+
+    assertThat(lease.hasEnded()).isTrue();
+    assertThat(delivered).succeedsWithin(TIMEOUT);
+    handled.expectTerminated(Adapter.toTyped(entity), TIMEOUT);
+  }
+
+  @Test
+  void an_entity_that_gets_a_message_after_the_end_of_the_lease_stops() {
+    ActorRef entity = spawn(typed(MailboxSelector.defaultMailbox()));
+    lease.end();
+
+    tell(entity, "a");
+
+    handled.expectTerminated(Adapter.toTyped(entity), TIMEOUT);
   }
 
   @Test
