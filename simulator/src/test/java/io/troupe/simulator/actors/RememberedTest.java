@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -68,13 +69,22 @@ class RememberedTest {
               world.pass(Duration.ofNanos(1L << random.nextInt(16, 27)));
             }
             world.pass(REST);
-            List<String> before = List.copyOf(running);
+            List<String> before = runningBetweenHandOvers(world);
 
             handOver(world);
 
-            assertThat(running).as("round " + round).containsExactlyInAnyOrderElementsOf(before);
+            assertThat(runningBetweenHandOvers(world))
+                .as("round " + round)
+                .containsExactlyInAnyOrderElementsOf(before);
           }
         });
+  }
+
+  /** At any time a shard may be on its way back to its preferred leader, which takes a moment. */
+  private List<String> runningBetweenHandOvers(StoreWorld world) {
+    List<String> first = List.copyOf(running);
+    world.pass(Duration.ofMillis(200));
+    return Set.copyOf(first).equals(Set.copyOf(running)) ? first : runningBetweenHandOvers(world);
   }
 
   private void run(Consumer<StoreWorld> test) {
