@@ -15,6 +15,7 @@ final class OneNode {
         pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
         pekko.persistence.state.plugin = troupe.sharding.durable-state
         pekko.loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
+        pekko.logger-startup-timeout = 60s
         pekko.logging-filter = "org.apache.pekko.event.slf4j.Slf4jLoggingFilter"
         pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
         troupe { node-id = node-1, data-dir = "%s", sharding.shards = 3 }
