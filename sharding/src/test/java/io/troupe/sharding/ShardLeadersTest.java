@@ -103,8 +103,14 @@ class ShardLeadersTest {
               missing.countDown();
               return Behaviors.same();
             });
-    try (Nodes nodes =
-        new Nodes(directory, 1, "pekko.coordinated-shutdown.run-by-actor-system-terminate = on")) {
+    String shutdown =
+        """
+        pekko.coordinated-shutdown {
+          run-by-actor-system-terminate = on
+          phases.cluster-sharding-shutdown-region.timeout = 60s
+        }
+        """;
+    try (Nodes nodes = new Nodes(directory, 1, shutdown)) {
       ActorSystem<?> guest = nodes.system(nodes.startGuest());
       get(StoreNode.get(nodes.system(0)).shards());
       get(StoreNode.get(guest).shards());
