@@ -29,12 +29,15 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 class StoreSoakTest {
-  /** Buffers and logs are so small that the state is in tables, and the logs cannot replace it. */
+  /**
+   * Buffers and logs are so small that the state is in tables, and the logs cannot replace it. A
+   * bit may flip in a table that only the scan reads.
+   */
   private static final String SETTINGS =
       """
       history { clients = 4, bursts = off, projection = on }
       troupe.persistence.leveldb.journal.native = %1$s
-      troupe.sharding.state { native = %1$s, write-buffer-size = 128 KiB }
+      troupe.sharding.state { native = %1$s, write-buffer-size = 128 KiB, scan-interval = 10s }
       troupe.sharding.raft { snapshot-after-bytes = 16 KiB, retained-bytes = 16 KiB }
       """;
 
