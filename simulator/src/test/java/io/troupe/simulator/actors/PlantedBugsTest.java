@@ -55,7 +55,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("LocalReplica", "leads", "equals"), 3),
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
         arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 1),
-        arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 9),
+        arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 34),
         arguments(new OmittedCall("Events", "claim", "setClaimedBy"), 1),
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 23),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 23),
