@@ -42,6 +42,8 @@
     <module>actors</module>
     <module>testkit</module>
     <module>sharding</module>
+    <module>management</module>
+    <module>cli</module>
     <module>simulator</module>
     <module>app</module>
     <module>demo</module>
@@ -59,6 +61,8 @@
     <pekko.version>1.7.0</pekko.version>
     <pekko-projection.version>1.0.0</pekko-projection.version>
     <pekko-http.version>1.3.0</pekko-http.version>
+    <pekko-management.version>1.1.1</pekko-management.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <pcmind-leveldb.version>1.2</pcmind-leveldb.version>
     <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
@@ -146,6 +150,26 @@
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-http_${scala.binary.version}</artifactId>
         <version>${pekko-http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-http-spray-json_${scala.binary.version}</artifactId>
+        <version>${pekko-http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-management_${scala.binary.version}</artifactId>
+        <version>${pekko-management.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>
@@ -261,6 +285,16 @@
       <dependency>
         <groupId>io.troupe</groupId>
         <artifactId>troupe-sharding</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-management</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

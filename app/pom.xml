@@ -38,6 +38,16 @@
     </dependency>
 
     <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-cli</artifactId>
+    </dependency>
+
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-http_${scala.binary.version}</artifactId>
     </dependency>

@@ -55,6 +55,16 @@
       </dependency>
       <dependency>
         <groupId>io.troupe</groupId>
+        <artifactId>troupe-management</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
         <artifactId>troupe-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
