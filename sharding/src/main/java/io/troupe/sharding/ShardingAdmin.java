@@ -66,6 +66,27 @@ public final class ShardingAdmin implements Extension {
     return store.health();
   }
 
+  /** Returns at once whether this node should get requests. Asks no other node. */
+  public HealthAnswer readiness() {
+    return operations.readiness();
+  }
+
+  /**
+   * Returns at once whether this node works, or needs a restart. The state of other nodes never
+   * makes it a no.
+   */
+  public HealthAnswer liveness() {
+    return operations.liveness();
+  }
+
+  /**
+   * Asks whether every group keeps a majority if {@code node} stops now. Changes nothing. The
+   * answer is no if that is not certain, and never an exception.
+   */
+  public CompletionStage<HealthAnswer> canStop(NodeId node) {
+    return operations.canStop(Objects.requireNonNull(node));
+  }
+
   /**
    * Moves all shards of a node to the others. It may be stopped when {@link Placement#heldBy} is 0,
    * and takes no shards until it is {@linkplain #admit admitted}. Refused if too few nodes would be

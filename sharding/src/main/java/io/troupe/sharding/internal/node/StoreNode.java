@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.database.ShardDatabase;
@@ -62,6 +63,7 @@ public final class StoreNode implements Extension {
   private final LargeItems largeItems;
   private final Maintenance maintenance;
   private final HostedEntities hosted = new HostedEntities();
+  private final ProblemSources problems = new ProblemSources();
   private final long host;
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
@@ -103,6 +105,7 @@ public final class StoreNode implements Extension {
             settings,
             new RingFile(replicaHost).isReplicated(),
             this::refillTurn);
+    problems.add("the database", database::problems);
     this.maintenance = new Maintenance(shared, database, largeItems, this::placement);
     Adapter.toClassic(system).registerOnTermination(database::close);
     Departure.register(system, replicaHost, this::placement);
@@ -194,7 +197,12 @@ public final class StoreNode implements Extension {
         now,
         replicaHost::isReachable,
         maintenance.isRefilling() ? List.of(self.node()) : List.of(),
-        database.problems());
+        problems.now());
+  }
+
+  /** Returns the registry by which other parts add problems to this node's health. */
+  public ProblemSources problems() {
+    return problems;
   }
 
   private void onPlacement(RingClient ring, Placement now) {
