@@ -15,7 +15,7 @@
   <description>Pekko's sharded entities and their events, replicated: shard groups, the ring coordinator, and plugins for Pekko Persistence.</description>
 
   <properties>
-    <javadoc.internalSources>**/internal/**,**/sharding/store/**,**/RingNode.java</javadoc.internalSources>
+    <javadoc.internalSources>**/internal/**,**/spi/**,**/sharding/store/**,**/RingNode.java</javadoc.internalSources>
     <tests.parallelism>4</tests.parallelism>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
