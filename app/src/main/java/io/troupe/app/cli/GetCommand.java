@@ -1,8 +1,8 @@
 package io.troupe.app.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
-import io.troupe.app.console.Launcher;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Launcher;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpResponse;

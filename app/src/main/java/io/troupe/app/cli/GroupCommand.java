@@ -1,12 +1,12 @@
 package io.troupe.app.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
-import io.troupe.app.console.Ink;
-import io.troupe.app.console.Launcher;
-import io.troupe.app.console.Screen;
-import io.troupe.app.console.Table;
 import io.troupe.app.http.GroupView;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Ink;
+import io.troupe.cli.console.Launcher;
+import io.troupe.cli.console.Screen;
+import io.troupe.cli.console.Table;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;

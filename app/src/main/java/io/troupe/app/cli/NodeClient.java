@@ -2,10 +2,10 @@ package io.troupe.app.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
 import io.troupe.app.http.GroupView;
 import io.troupe.app.http.ShardsView;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

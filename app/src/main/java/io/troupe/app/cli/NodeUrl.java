@@ -1,6 +1,6 @@
 package io.troupe.app.cli;
 
-import io.troupe.app.console.CommandFailure;
+import io.troupe.cli.console.CommandFailure;
 import picocli.CommandLine.Option;
 
 /** The option that says which node to talk to. */

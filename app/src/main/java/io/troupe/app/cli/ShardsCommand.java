@@ -1,14 +1,14 @@
 package io.troupe.app.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
-import io.troupe.app.console.Ink;
-import io.troupe.app.console.Launcher;
-import io.troupe.app.console.Screen;
-import io.troupe.app.console.Table;
-import io.troupe.app.console.Table.Cell;
 import io.troupe.app.http.ShardsView;
 import io.troupe.app.http.ShardsView.NodeView;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Ink;
+import io.troupe.cli.console.Launcher;
+import io.troupe.cli.console.Screen;
+import io.troupe.cli.console.Table;
+import io.troupe.cli.console.Table.Cell;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;

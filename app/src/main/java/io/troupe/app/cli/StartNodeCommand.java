@@ -1,10 +1,10 @@
 package io.troupe.app.cli;
 
 import com.typesafe.config.Config;
-import io.troupe.app.console.ExitCode;
 import io.troupe.app.node.AppNode;
 import io.troupe.app.node.ConfFile;
 import io.troupe.app.node.NodeStartException;
+import io.troupe.cli.console.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.troupe.app.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.troupe.app.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
 import io.troupe.app.journal.JournalCommand;
 import io.troupe.app.node.NodeStartException;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;

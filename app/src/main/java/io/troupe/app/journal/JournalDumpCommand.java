@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import io.troupe.persistence.tools.JournalFiles.Dumped;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.troupe.app.journal;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import io.troupe.persistence.tools.JournalFiles.IdStatistics;
 import io.troupe.persistence.tools.JournalFiles.StateStatistics;
 import java.io.PrintWriter;

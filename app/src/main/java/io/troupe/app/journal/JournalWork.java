@@ -1,9 +1,9 @@
 package io.troupe.app.journal;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
-import io.troupe.app.console.Launcher;
-import io.troupe.app.console.Screen;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Launcher;
+import io.troupe.cli.console.Screen;
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.ProgressListener;

@@ -2,7 +2,7 @@ package io.troupe.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.app.cli.TroupeCommand;
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.ExitCode;
 import io.troupe.persistence.DataDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;

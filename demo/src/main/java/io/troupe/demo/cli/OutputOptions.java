@@ -1,9 +1,9 @@
 package io.troupe.demo.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
-import io.troupe.app.console.Ink;
-import io.troupe.app.console.Launcher;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Ink;
+import io.troupe.cli.console.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.troupe.demo.cli;
 
-import io.troupe.app.console.CommandFailure;
+import io.troupe.cli.console.CommandFailure;
 import io.troupe.demo.propose.PaxosRecording;
 import io.troupe.demo.propose.RunSettings;
 import picocli.CommandLine.Command;

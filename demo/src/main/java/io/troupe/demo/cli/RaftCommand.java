@@ -1,6 +1,6 @@
 package io.troupe.demo.cli;
 
-import io.troupe.app.console.CommandFailure;
+import io.troupe.cli.console.CommandFailure;
 import io.troupe.demo.propose.RaftRecording;
 import io.troupe.demo.recording.Recording;
 import picocli.CommandLine.Command;

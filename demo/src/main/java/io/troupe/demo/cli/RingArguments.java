@@ -1,6 +1,6 @@
 package io.troupe.demo.cli;
 
-import io.troupe.app.console.CommandFailure;
+import io.troupe.cli.console.CommandFailure;
 import io.troupe.demo.ring.RingQuestion;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.HashRing;

@@ -1,7 +1,7 @@
 package io.troupe.demo.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import io.troupe.demo.ring.RingJson;
 import io.troupe.demo.ring.RingPage;
 import io.troupe.demo.ring.RingReport;

@@ -1,7 +1,7 @@
 package io.troupe.demo.cli;
 
-import io.troupe.app.console.CommandFailure;
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import io.troupe.demo.propose.RunSettings;
 import io.troupe.demo.recording.Recording;
 import io.troupe.demo.recording.RecordingJson;

@@ -11,9 +11,9 @@ import static j2html.TagCreator.th;
 import static j2html.TagCreator.thead;
 import static j2html.TagCreator.tr;
 
-import io.troupe.app.console.Table;
-import io.troupe.app.console.Table.Cell;
-import io.troupe.app.console.Table.Word;
+import io.troupe.cli.console.Table;
+import io.troupe.cli.console.Table.Cell;
+import io.troupe.cli.console.Table.Word;
 import j2html.tags.DomContent;
 
 /** Renders a {@link Table} as HTML. */

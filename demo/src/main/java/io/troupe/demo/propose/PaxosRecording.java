@@ -5,7 +5,7 @@ import io.troupe.actors.Decision;
 import io.troupe.actors.Synod;
 import io.troupe.actors.SynodSpec;
 import io.troupe.actors.Troupe;
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Table;
 import io.troupe.demo.recording.RecordedEvent.RoleLevel;
 import io.troupe.demo.recording.RecordedEvent.Tone;
 import io.troupe.demo.recording.Recording;

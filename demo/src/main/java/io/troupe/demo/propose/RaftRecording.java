@@ -5,7 +5,7 @@ import io.troupe.actors.Group;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Table;
 import io.troupe.demo.recording.RecordedEvent.RoleLevel;
 import io.troupe.demo.recording.RecordedEvent.Tone;
 import io.troupe.demo.recording.Recording;

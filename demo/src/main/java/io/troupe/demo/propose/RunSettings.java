@@ -1,6 +1,6 @@
 package io.troupe.demo.propose;
 
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Table;
 import io.troupe.demo.recording.RecordedEvent;
 import io.troupe.demo.recording.RecordedEvent.RoleLevel;
 import io.troupe.demo.recording.Recording;

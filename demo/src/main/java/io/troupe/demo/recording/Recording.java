@@ -1,6 +1,6 @@
 package io.troupe.demo.recording;
 
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Table;
 import io.troupe.demo.recording.RecordedEvent.RoleLevel;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.troupe.demo.recording;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Table;
 import java.util.ArrayList;
 import java.util.List;
 

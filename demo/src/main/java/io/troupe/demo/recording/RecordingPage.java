@@ -12,7 +12,7 @@ import static j2html.TagCreator.section;
 import static j2html.TagCreator.span;
 import static j2html.TagCreator.ul;
 
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Table;
 import io.troupe.demo.page.HtmlPage;
 import io.troupe.demo.page.HtmlTable;
 import j2html.tags.DomContent;

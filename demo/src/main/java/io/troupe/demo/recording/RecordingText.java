@@ -1,6 +1,6 @@
 package io.troupe.demo.recording;
 
-import io.troupe.app.console.Ink;
+import io.troupe.cli.console.Ink;
 import io.troupe.demo.recording.RecordedEvent.Lost;
 import io.troupe.demo.recording.RecordedEvent.Sent;
 import io.troupe.demo.recording.RecordedEvent.Tone;

@@ -1,8 +1,8 @@
 package io.troupe.demo.ring;
 
-import io.troupe.app.console.Table;
-import io.troupe.app.console.Table.Cell;
-import io.troupe.app.console.Table.Word;
+import io.troupe.cli.console.Table;
+import io.troupe.cli.console.Table.Cell;
+import io.troupe.cli.console.Table.Word;
 import io.troupe.demo.ring.RingReport.KeyRow;
 import io.troupe.demo.ring.RingReport.NodeRow;
 import io.troupe.protocols.NodeId;

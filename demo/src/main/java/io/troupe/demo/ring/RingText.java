@@ -1,6 +1,6 @@
 package io.troupe.demo.ring;
 
-import io.troupe.app.console.Ink;
+import io.troupe.cli.console.Ink;
 import io.troupe.protocols.ring.ShardPlan;
 import java.util.stream.Collectors;
 

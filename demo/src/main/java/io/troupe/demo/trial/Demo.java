@@ -1,6 +1,6 @@
 package io.troupe.demo.trial;
 
-import io.troupe.app.console.Screen;
+import io.troupe.cli.console.Screen;
 import io.troupe.demo.trial.Audit.Verdict;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;

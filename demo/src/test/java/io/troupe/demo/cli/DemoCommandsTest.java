@@ -2,7 +2,7 @@ package io.troupe.demo.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.app.console.ExitCode;
+import io.troupe.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,8 +2,8 @@ package io.troupe.demo.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.app.console.Ink;
-import io.troupe.app.console.Table;
+import io.troupe.cli.console.Ink;
+import io.troupe.cli.console.Table;
 import io.troupe.demo.recording.MessageText.Weight;
 import io.troupe.demo.recording.RecordedEvent.Acted;
 import io.troupe.demo.recording.RecordedEvent.Delivered;

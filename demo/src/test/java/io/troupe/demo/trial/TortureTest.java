@@ -2,7 +2,7 @@ package io.troupe.demo.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.app.console.Screen;
+import io.troupe.cli.console.Screen;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.troupe.app.console;
+package io.troupe.cli.console;
 
 /** Ends a command with one message for a person, and an exit code. */
 public final class CommandFailure extends Exception {

@@ -1,4 +1,4 @@
-package io.troupe.app.console;
+package io.troupe.cli.console;
 
 /** The exit codes of {@code ./troupe}. */
 public final class ExitCode {

@@ -1,5 +1,5 @@
 /** The parts that all commands share: text and progress on a terminal, failures, and exit codes. */
 @NullMarked
-package io.troupe.app.console;
+package io.troupe.cli.console;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.troupe.app.console;
+package io.troupe.cli.console;
 
 import java.util.List;
 
