@@ -44,10 +44,12 @@
     <module>sharding</module>
     <module>management</module>
     <module>cli</module>
+    <module>s3</module>
     <module>simulator</module>
     <module>app</module>
     <module>demo</module>
     <module>compatibility</module>
+    <module>fuzz</module>
   </modules>
 
   <properties>
@@ -295,6 +297,11 @@
       <dependency>
         <groupId>io.troupe</groupId>
         <artifactId>troupe-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

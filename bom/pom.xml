@@ -65,6 +65,11 @@
       </dependency>
       <dependency>
         <groupId>io.troupe</groupId>
+        <artifactId>troupe-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
         <artifactId>troupe-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
