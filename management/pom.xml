@@ -15,7 +15,7 @@
   <description>Routes, health checks, metrics and a dashboard for any application, on Pekko Management.</description>
 
   <properties>
-    <javadoc.internalSources>**/internal/**</javadoc.internalSources>
+    <javadoc.internalSources>**/internal/**,**/spi/**</javadoc.internalSources>
     <tests.parallelism>3</tests.parallelism>
   </properties>
 

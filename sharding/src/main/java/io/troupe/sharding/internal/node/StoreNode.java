@@ -127,6 +127,11 @@ public final class StoreNode implements Extension {
     return Id.INSTANCE.apply(system);
   }
 
+  /** Returns whether the extension of {@code system} exists. */
+  public static boolean isStarted(ActorSystem<?> system) {
+    return system.hasExtension(Id.INSTANCE);
+  }
+
   /** Returns this node. */
   public NodeId self() {
     return self.node();

@@ -1,0 +1,107 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Problem;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * The table of routes. Thread-safe.
+ *
+ * <p>A pattern is a path such as {@code /troupe/nodes/{node}/drain}; a name in braces matches one
+ * segment, and a final slash counts. The first route that matches answers. Its handler runs after
+ * the guard has let the request in, and must not block.
+ */
+public final class Router {
+  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+
+  private record Entry(
+      String method,
+      List<String> pattern,
+      Access access,
+      Function<Call, CompletionStage<HttpResponse>> handler) {}
+
+  /** The handler of a request, and who may call it. */
+  public record Match(
+      Access access, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {}
+
+  /** Adds a route for GET and HEAD. */
+  public void get(
+      String pattern, Access access, Function<Call, CompletionStage<HttpResponse>> handler) {
+    entries.add(new Entry("GET", segments(pattern), access, handler));
+  }
+
+  /** Adds a route for POST, which counts as a change. */
+  public void post(String pattern, Function<Call, CompletionStage<HttpResponse>> handler) {
+    entries.add(new Entry("POST", segments(pattern), Access.CHANGE, handler));
+  }
+
+  /** Adds a route for PUT, which counts as a change. */
+  public void put(String pattern, Function<Call, CompletionStage<HttpResponse>> handler) {
+    entries.add(new Entry("PUT", segments(pattern), Access.CHANGE, handler));
+  }
+
+  /**
+   * Finds the route of a request. If only the method is wrong, the match answers 405.
+   *
+   * @param path its decoded segments; the last is empty after a final slash
+   */
+  public Optional<Match> find(String method, List<String> path) {
+    List<Entry> atPath = entries.stream().filter(entry -> matches(entry, path)).toList();
+    for (Entry entry : atPath) {
+      if (entry.method().equals(method.equals("HEAD") ? "GET" : method)) {
+        Map<String, String> named = named(entry, path);
+        return Optional.of(
+            new Match(entry.access(), request -> entry.handler().apply(new Call(request, named))));
+      }
+    }
+    if (atPath.isEmpty()) {
+      return Optional.empty();
+    }
+    String allowed =
+        atPath.stream()
+            .map(entry -> entry.method().equals("GET") ? "GET, HEAD" : entry.method())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    HttpResponse refusal = Problem.methodNotAllowed(method, allowed);
+    return Optional.of(
+        new Match(Access.OPEN, request -> CompletableFuture.completedStage(refusal)));
+  }
+
+  private static List<String> segments(String pattern) {
+    return List.of(pattern.substring(1).split("/", -1));
+  }
+
+  private static boolean matches(Entry entry, List<String> path) {
+    if (entry.pattern().size() != path.size()) {
+      return false;
+    }
+    for (int i = 0; i < path.size(); i++) {
+      String expected = entry.pattern().get(i);
+      if (expected.startsWith("{") ? path.get(i).isEmpty() : !expected.equals(path.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Map<String, String> named(Entry entry, List<String> path) {
+    Map<String, String> named = new HashMap<>();
+    for (int i = 0; i < path.size(); i++) {
+      String expected = entry.pattern().get(i);
+      if (expected.startsWith("{")) {
+        named.put(expected.substring(1, expected.length() - 1), path.get(i));
+      }
+    }
+    return named;
+  }
+}

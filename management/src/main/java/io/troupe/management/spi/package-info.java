@@ -1,0 +1,5 @@
+/** The server, guard and answers that the demo node shares with the management port. Not API. */
+@NullMarked
+package io.troupe.management.spi;
+
+import org.jspecify.annotations.NullMarked;
