@@ -25,6 +25,13 @@
     </dependency>
 
     <dependency>
+      <!-- For "backup list" and "backup verify", which read a bucket themselves. -->
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-s3</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -70,4 +77,77 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Makes target/troupe.jar, which is published with the classifier "all". -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <finalName>troupe</finalName>
+              <shadedArtifactAttached>true</shadedArtifactAttached>
+              <shadedClassifierName>all</shadedClassifierName>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <!-- The command starts no ActorSystem and opens no LevelDB. -->
+              <artifactSet>
+                <includes>
+                  <include>io.troupe:*</include>
+                  <include>com.fasterxml.jackson.core:*</include>
+                  <include>info.picocli:*</include>
+                  <include>org.slf4j:slf4j-api</include>
+                  <include>org.reactivestreams:*</include>
+                  <include>software.amazon.*:*</include>
+                </includes>
+                <excludes>
+                  <exclude>io.troupe:troupe-leveldb</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>module-info.class</exclude>
+                    <exclude>reference.conf</exclude>
+                    <exclude>troupe/shaded/io/netty/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- The Apache License, once in each of some thirty jars. -->
+                  <artifact>software.amazon.*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE*</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>io.troupe.cli.Main</mainClass>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE.txt</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
