@@ -75,17 +75,26 @@ public final class EventCopy {
   }
 
   /**
-   * The number of ids and events that were copied.
+   * The result of a copy, an export or an import. What was at the destination before is not
+   * counted, except in {@code ids}.
    *
-   * @param ids how many persistence ids there are
+   * @param ids how many persistence ids have or had events
    * @param events how many events were copied now
-   * @param refused the ids that cannot be copied in full, and why; their events are not counted
+   * @param snapshots how many snapshots were copied now
+   * @param states how many durable states were copied now
+   * @param refused the ids that cannot be copied in full, and why
    */
-  public record Copied(long ids, long events, SortedMap<String, String> refused) {
+  public record Copied(
+      long ids, long events, long snapshots, long states, SortedMap<String, String> refused) {
     private static final Copied NOTHING = new Copied(0, 0, new TreeMap<>());
 
     public Copied {
       refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
+    }
+
+    /** Makes the result of a copy of events alone. */
+    public Copied(long ids, long events, SortedMap<String, String> refused) {
+      this(ids, events, 0, 0, refused);
     }
 
     private static Copied refused(String id, String why) {

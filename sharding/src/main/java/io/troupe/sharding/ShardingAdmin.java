@@ -2,14 +2,19 @@ package io.troupe.sharding;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.Operations;
+import io.troupe.sharding.internal.export.Exports;
+import io.troupe.sharding.internal.export.Scope;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -33,10 +38,12 @@ public final class ShardingAdmin implements Extension {
 
   private final StoreNode store;
   private final Operations operations;
+  private final Exports exports;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
     this.operations = new Operations(system, store);
+    this.exports = new Exports(system);
   }
 
   /**
@@ -139,5 +146,61 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
     return operations.recover(List.copyOf(survivors));
+  }
+
+  /**
+   * Writes all events, snapshots, durable states and remembered entities, as they are at one
+   * moment, into a file of JSON Lines on this node. The file exists only once it is complete.
+   * Refused if it exists already. A node runs one export, import or copy at a time.
+   */
+  public CompletionStage<AdminResult<Copied>> export(Path file, Consumer<Progress> progress) {
+    return exports.export(file, Scope.ALL, progress);
+  }
+
+  /**
+   * {@linkplain #export(Path, Consumer) Exports} the entities of one type: the persistence ids that
+   * begin with it and {@code |}. Refused if there are none.
+   */
+  public CompletionStage<AdminResult<Copied>> export(
+      Path file, String type, Consumer<Progress> progress) {
+    return exports.export(file, Scope.ofType(type), progress);
+  }
+
+  /**
+   * {@linkplain #export(Path, Consumer) Exports} one entity, whose persistence id is {@code
+   * type|entityId}, or {@code entityId} if the type is empty. Refused if nothing of it is stored.
+   */
+  public CompletionStage<AdminResult<Copied>> export(
+      Path file, String type, String entityId, Consumer<Progress> progress) {
+    return exports.export(file, Scope.ofEntity(type, entityId), progress);
+  }
+
+  /**
+   * Adds the content of an exported file on this node to the store. Refused, before anything is
+   * written, if a line is wrong. Nothing is overwritten: an id that has other data in the store
+   * keeps it, and is listed in {@link Copied#refused}. A repeated call adds what is missing. Send
+   * the entities of the file no messages until it is done.
+   */
+  public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
+    return exports.importFrom(file, progress);
+  }
+
+  /**
+   * Copies the store, as it is at one moment, into other plugins of Pekko Persistence, which this
+   * node's configuration has. What has no plugin is left out. Events arrive with their numbers and
+   * tags, and those with a common tag in their order. At the end, each id is read back and its
+   * events are counted; those that differ are listed in {@link Copied#refused}. A repeated call
+   * copies what is new.
+   *
+   * @param journal a plugin id, such as {@code jdbc-journal}
+   * @param snapshotStore a plugin id, such as {@code jdbc-snapshot-store}
+   * @param stateStore a plugin id, such as {@code jdbc-durable-state-store}
+   */
+  public CompletionStage<AdminResult<Copied>> copyTo(
+      Optional<String> journal,
+      Optional<String> snapshotStore,
+      Optional<String> stateStore,
+      Consumer<Progress> progress) {
+    return exports.copyTo(journal, snapshotStore, stateStore, progress);
   }
 }
