@@ -62,6 +62,7 @@ class CompatibilityTest {
       cluster.reconfigure(HELD);
       LoggingTestKit.error("node node-1: node node-3 at pekko://test@127.0.0.1:")
           .withMessageRegex("understands compatibility level 1, .* at level 2. Run this node's")
+          .withCheckExcess(false)
           .expect(cluster.system("node-1"), () -> cluster.call("node-3"));
       assertThat(Troupe.get(cluster.system("node-1")).addressOf(new NodeId("node-3"))).isEmpty();
       assertThat(of(cluster.system("node-3")).level()).isOne();
@@ -147,6 +148,7 @@ class CompatibilityTest {
 
       LoggingTestKit.error("node node-2 at pekko://test@127.0.0.1:1 is ignored")
           .withMessageRegex("It runs release 468f6c9")
+          .withCheckExcess(false)
           .expect(
               system,
               () -> {

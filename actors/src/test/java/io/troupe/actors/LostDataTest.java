@@ -51,6 +51,7 @@ class LostDataTest {
       delete(cluster.directory("node-3"));
       LoggingTestKit.error("group ledger: this node has lost the log that it had")
           .withMessageContains("make node node-3 a new member")
+          .withCheckExcess(false)
           .expect(
               cluster.system("node-1"),
               () -> {

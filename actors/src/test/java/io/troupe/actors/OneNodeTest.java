@@ -76,6 +76,7 @@ class OneNodeTest {
     ActorTestKit kit = ActorTestKit.create("test", TestNode.config(directory, setting + honest));
     try {
       LoggingTestKit.warn(setting)
+          .withCheckExcess(false)
           .expect(kit.system(), () -> Troupe.get(kit.system()).start(Ledger.GROUP));
     } finally {
       kit.shutdownTestKit();

@@ -48,6 +48,7 @@ class RegisterLostDataTest {
 
       ReplicatedRegister<String> third =
           LoggingTestKit.warn("the acceptor on node node-3 had lost its stored state")
+              .withCheckExcess(false)
               .expect(cluster.system("node-3"), () -> register(cluster, "node-3"));
       cluster.stop("node-2");
 

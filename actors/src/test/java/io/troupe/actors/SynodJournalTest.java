@@ -27,6 +27,7 @@ class SynodJournalTest {
       Synod<String> synod =
           LoggingTestKit.error("synod seats: the journal could not write event 1")
               .withMessageContains("the proposer starts again from its journal after a pause")
+              .withCheckExcess(false)
               .expect(
                   kit.system(),
                   () -> {

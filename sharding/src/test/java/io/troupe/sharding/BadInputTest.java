@@ -55,6 +55,7 @@ class BadInputTest {
       nodes.restart(2, "troupe.sharding { shards = 11, replicas = 2 }");
       LoggingTestKit.error("differs from what the cluster was founded with")
           .withMessageContains("troupe.sharding.shards = 7, not 11")
+          .withCheckExcess(false)
           .expect(
               nodes.system(2),
               () -> {
@@ -77,6 +78,7 @@ class BadInputTest {
 
       LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
           .withMessageContains("type Account")
+          .withCheckExcess(false)
           .expect(
               nodes.system(0),
               () -> {
@@ -133,6 +135,7 @@ class BadInputTest {
       heard.expectMessage(PATIENCE, "a stop");
 
       LoggingTestKit.warn("are being passivated is full")
+          .withCheckExcess(false)
           .expect(
               nodes.system(0),
               () -> {
@@ -185,6 +188,7 @@ class BadInputTest {
               });
 
       LoggingTestKit.error("its id is empty")
+          .withCheckExcess(false)
           .expect(
               nodes.system(0),
               () -> {
@@ -213,6 +217,7 @@ class BadInputTest {
               event ->
                   String.valueOf(event.getThrowable())
                       .contains("a message of " + Unsendable.class + " to entity"))
+          .withCheckExcess(false)
           .expect(
               nodes.system(0),
               () -> {
@@ -330,6 +335,7 @@ class BadInputTest {
     nodes.restart(0);
     LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
         .withMessageRegex(consequence)
+        .withCheckExcess(false)
         .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
   }
 

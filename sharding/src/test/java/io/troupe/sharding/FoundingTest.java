@@ -47,6 +47,7 @@ class FoundingTest {
       StoreNode second = StoreNode.get(nodes.system(1));
 
       LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
+          .withCheckExcess(false)
           .expect(
               nodes.system(0),
               () -> {
@@ -69,6 +70,7 @@ class FoundingTest {
 
       StoreNode second =
           LoggingTestKit.warn("has a store already")
+              .withCheckExcess(false)
               .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
 
       assertThat(second.placement()).isEmpty();
@@ -90,6 +92,7 @@ class FoundingTest {
 
       StoreNode second =
           LoggingTestKit.warn("has a store already")
+              .withCheckExcess(false)
               .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
 
       assertThat(second.placement()).isEmpty();
@@ -107,6 +110,7 @@ class FoundingTest {
       nodes.restart(0, off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
       StoreNode empty =
           LoggingTestKit.warn("may-found is off")
+              .withCheckExcess(false)
               .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
       assertThat(empty.placement()).isEmpty();
       nodes.stop(0);

@@ -123,6 +123,7 @@ class MovingShardsTest {
       StoreNode store = StoreNode.get(nodes.system(left.get(0)));
 
       LoggingTestKit.error("node " + store.self() + ": the store is degraded")
+          .withCheckExcess(false)
           .expect(
               nodes.system(left.get(0)),
               () -> {

@@ -1,22 +1,32 @@
 package io.troupe.testkit.multijvm;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Ports on the loopback interface that nobody listens on. */
+/**
+ * Ports on the loopback interface that nobody listens on. Tests that run side by side get different
+ * ones, also in other processes, so a port stays free until it is bound, and while its node is
+ * down. For that, a process reserves blocks of ports, each by holding its first port for UDP.
+ */
 public final class FreePorts {
-  /**
-   * Below the range that systems take outgoing connections' ports from: a node that is down must
-   * find its port free when it comes back.
-   */
+  /** Below the range that systems take outgoing connections' ports from. */
   private static final int LOWEST = 10_240;
 
   private static final int HIGHEST = 32_000;
+  private static final int BLOCK = 64;
   private static final int TRIES_MAX = 1_000;
+
+  /** Beyond so many blocks, the oldest is given back. */
+  private static final int MAX_BLOCKS = 64;
+
+  private static final ArrayDeque<DatagramSocket> RESERVED = new ArrayDeque<>();
+  private static final ArrayDeque<Integer> UNUSED = new ArrayDeque<>();
 
   private FreePorts() {}
 
@@ -25,35 +35,45 @@ public final class FreePorts {
    *
    * @throws TrialFailure if so many cannot be found
    */
-  public static List<Integer> take(int count) {
-    List<ServerSocket> held = new ArrayList<>();
+  public static synchronized List<Integer> take(int count) {
+    List<Integer> ports = new ArrayList<>();
+    for (int tries = 0; ports.size() < count && tries < TRIES_MAX; tries++) {
+      if (UNUSED.isEmpty()) {
+        reserveBlock();
+      } else {
+        int port = UNUSED.remove();
+        if (isFree(port)) {
+          ports.add(port);
+        }
+      }
+    }
+    if (ports.size() < count) {
+      throw new TrialFailure("no free ports between " + LOWEST + " and " + HIGHEST);
+    }
+    return List.copyOf(ports);
+  }
+
+  private static void reserveBlock() {
+    int first = LOWEST + BLOCK * ThreadLocalRandom.current().nextInt((HIGHEST - LOWEST) / BLOCK);
     try {
-      for (int tries = 0; held.size() < count && tries < TRIES_MAX; tries++) {
-        hold(held);
-      }
-      if (held.size() < count) {
-        throw new TrialFailure("no free ports between " + LOWEST + " and " + HIGHEST);
-      }
-      return held.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      held.forEach(FreePorts::release);
+      RESERVED.add(new DatagramSocket(first, InetAddress.getLoopbackAddress()));
+    } catch (IOException taken) {
+      return;
+    }
+    for (int port = first + 1; port < first + BLOCK; port++) {
+      UNUSED.add(port);
+    }
+    if (RESERVED.size() > MAX_BLOCKS) {
+      RESERVED.remove().close();
     }
   }
 
-  private static void hold(List<ServerSocket> held) {
-    int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+  private static boolean isFree(int port) {
     try {
-      held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
-    } catch (IOException e) {
-      // Taken: another one will do.
-    }
-  }
-
-  private static void release(ServerSocket socket) {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      throw new TrialFailure("cannot release port " + socket.getLocalPort(), e);
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      return true;
+    } catch (IOException taken) {
+      return false;
     }
   }
 }
