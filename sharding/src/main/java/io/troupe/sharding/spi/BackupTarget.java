@@ -12,8 +12,8 @@ import java.util.Optional;
  * target, and consists of ASCII letters, digits, {@code -} and {@code .}, with {@code /} between
  * its parts.
  *
- * <p>All methods block, and are thread-safe. Messages of exceptions reach operators, and must not
- * hold secrets.
+ * <p>All methods block, and are thread-safe. Messages of exceptions reach operators, and so does
+ * {@code toString}, which names the target, as in "the bucket backups". Neither may hold secrets.
  */
 public interface BackupTarget extends Closeable {
   /**

@@ -24,6 +24,7 @@ final class Counters {
   private final Overlay overlay;
   private long stream;
   private long ticks;
+  private long shift;
 
   /**
    * The entry of {@link OffsetIndex} of the newest event, and how many events were counted in it.
@@ -53,6 +54,12 @@ final class Counters {
     Optional<ByteBuffer> counted = stored.filter(bytes -> bytes.limit() > 2 * Long.BYTES);
     entry = counted.map(bytes -> bytes.getLong(2 * Long.BYTES)).orElse(0L);
     inEntry = counted.map(bytes -> (int) bytes.getLong(3 * Long.BYTES)).orElse(0);
+    shift = overlay.get(keys.clockShift()).map(bytes -> bytes.getLong(0)).orElse(0L);
+  }
+
+  /** Returns by how many ticks offsets are ahead of the clock: 0, unless the store was restored. */
+  long shift() {
+    return shift;
   }
 
   /** Stores the numbers. Call it before the changes that need them are written. */
@@ -87,7 +94,7 @@ final class Counters {
    * @param clock of whoever wrote the event, in microseconds since 1970
    */
   long nextOffset(long clock) {
-    ticks = Math.max(ticks + 1, Math.min(clock, LATEST) - EPOCH);
+    ticks = Math.max(ticks + 1, Math.min(clock, LATEST) - EPOCH + shift);
     return ticks * shards + keys.shard();
   }
 

@@ -27,6 +27,11 @@ public record ShardKeys(int shard) {
     return of('c', 0).array();
   }
 
+  /** The number of {@link Counters#shift}. */
+  byte[] clockShift() {
+    return ofText('l', "c");
+  }
+
   /** The numbers of {@link FreedSpace}. */
   byte[] freed() {
     return of('f', 0).array();

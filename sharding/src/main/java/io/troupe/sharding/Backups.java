@@ -1,0 +1,56 @@
+package io.troupe.sharding;
+
+import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.backup.format.Verification;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Lists and verifies the backups in a target, such as {@code file:///var/backups}. Needs neither a
+ * cluster nor Pekko, and writes nothing. All methods block, and throw an {@link IOException} with a
+ * message for the operator if the target cannot be read.
+ */
+public final class Backups {
+  private Backups() {}
+
+  /**
+   * Returns the complete backups, by cluster, and the oldest first. Reads only their manifests.
+   *
+   * @param unreadable gets a message for each backup that is left out because its manifest is
+   *     damaged, or has a later format
+   */
+  public static List<Backup> list(URI target, Consumer<String> unreadable) throws IOException {
+    try (BackupTarget opened = Targets.open(target)) {
+      return List.copyOf(new Catalog(opened).list(unreadable));
+    }
+  }
+
+  /**
+   * Reads all backups whole, and checks them.
+   *
+   * @return the first 100 problems; empty if there are backups, and all can be restored
+   */
+  public static List<String> verify(URI target, Consumer<Progress> progress) throws IOException {
+    try (BackupTarget opened = Targets.open(target)) {
+      return Verification.ofAll(opened, progress);
+    }
+  }
+
+  /**
+   * Reads one backup whole, with the earlier ones that it needs, and checks them.
+   *
+   * @param id a {@link Backup#id}
+   * @return the first 100 problems; empty if it can be restored
+   * @throws IOException also if there is no such backup
+   */
+  public static List<String> verify(URI target, String id, Consumer<Progress> progress)
+      throws IOException {
+    try (BackupTarget opened = Targets.open(target)) {
+      return Verification.of(opened, id, progress);
+    }
+  }
+}
