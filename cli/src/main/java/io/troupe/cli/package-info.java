@@ -1,4 +1,4 @@
-/** The operator's command, which talks to the management port of any application. */
+/** The operator's command, which works against the management port of any application. */
 @NullMarked
 package io.troupe.cli;
 

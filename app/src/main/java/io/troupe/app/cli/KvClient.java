@@ -3,12 +3,12 @@ package io.troupe.app.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.cli.client.NodeAddress;
+import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -16,7 +16,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
@@ -33,31 +32,23 @@ final class KvClient {
           .version(HttpClient.Version.HTTP_1_1)
           .connectTimeout(CONNECT_TIMEOUT)
           .build();
-  private final URI node;
+  private final NodeAddress node;
 
   /**
    * @param node the node's URL, such as http://127.0.0.1:8081
    * @throws CommandFailure if that is none
    */
   KvClient(String node) throws CommandFailure {
-    try {
-      this.node = URI.create(node.endsWith("/") ? node : node + "/");
-      if (this.node.getHost() == null || !"http".equals(this.node.getScheme())) {
-        throw new IllegalArgumentException("not an http URL");
-      }
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--url " + node + ": use a URL such as http://127.0.0.1:8081");
-    }
+    this.node = NodeAddress.parse("--url", node, "http");
   }
 
   /** Returns a request for a key; the caller adds method and headers. */
   HttpRequest.Builder key(String key) {
-    return request("kv/" + URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20"));
+    return request("kv/" + Request.encoded(key));
   }
 
   HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(node.resolve(path)).timeout(REQUEST_TIMEOUT);
+    return HttpRequest.newBuilder(node.resolve("/" + path)).timeout(REQUEST_TIMEOUT);
   }
 
   static HttpRequest.BodyPublisher body(byte[] value) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.app.node.AppNode;
 import io.troupe.app.node.ConfFile;
 import io.troupe.app.node.NodeStartException;
+import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -34,8 +35,15 @@ final class StartNodeCommand implements Callable<Integer> {
   private Path conf = Path.of("");
 
   @Override
-  public Integer call() throws NodeStartException {
-    Config config = ConfFile.load(conf);
+  public Integer call() throws CommandFailure {
+    try {
+      return run(ConfFile.load(conf));
+    } catch (NodeStartException e) {
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private int run(Config config) throws NodeStartException {
     AppNode node = AppNode.start(config);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(

@@ -1,15 +1,21 @@
 package io.troupe.app.cli;
 
 import io.troupe.app.journal.JournalCommand;
-import io.troupe.app.node.NodeStartException;
-import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.OperatorCommand;
+import io.troupe.cli.client.Program;
+import io.troupe.cli.client.Request;
+import io.troupe.cli.console.CommandLines;
 import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.store.ShardsCommand;
+import io.troupe.cli.store.StatusCommand;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -18,7 +24,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 @Command(
     name = "troupe",
     mixinStandardHelpOptions = true,
-    version = "troupe 0.1.0-SNAPSHOT",
+    version = OperatorCommand.VERSION,
     synopsisSubcommandLabel = "COMMAND",
     description = "Accounts and a key-value store on three nodes that act as one.",
     subcommands = {
@@ -26,17 +32,17 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       PutCommand.class,
       GetCommand.class,
       DeleteCommand.class,
-      StatusCommand.class,
-      GroupCommand.class,
+      KvStatusCommand.class,
       ShardsCommand.class,
       JournalCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done",
-      "1:the answer is no: no such key, condition failed, no agreement, data lost or damaged",
+      "1:the answer is no: refused, no such key, condition failed, no agreement, data lost or"
+          + " damaged",
       "2:the command line or a configuration file is wrong",
-      "3:no node could answer put, get, delete or status; nothing was done, try again",
+      "3:no node could answer (5 for group and shards); nothing was done, try again",
       "4:a write or a change may have been carried out, or not: read, or look at the status",
       "5:a node or the demo stopped because of an error"
     },
@@ -50,9 +56,16 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "  ./troupe get greeting",
       "  ./troupe status",
       "  ./troupe group status               who the members are; add, remove, replace them",
-      "  ./troupe shards status              which node holds how many shards; drain a node"
+      "  ./troupe status --watch             which node holds how many shards, and what is wrong",
+      "  ./troupe entity account anna        the events of an account"
     })
-public final class TroupeCommand {
+public final class TroupeCommand implements Program {
+  /** The commands that ask the demo's own API, and end with 5 if no node answers. */
+  private static final Set<String> OF_DEMO_API = Set.of("group", "shards");
+
+  /** The commands that take ids of entities, which may begin with @. */
+  private static final Set<String> WITH_IDS = Set.of("entity", "erase", "export");
+
   private final InputStream valuesIn;
   private final OutputStream valuesOut;
 
@@ -84,6 +97,9 @@ public final class TroupeCommand {
   /** Returns this command with all its subcommands, including the {@link ExtraCommands}. */
   public CommandLine commandLine() {
     CommandLine command = new CommandLine(this);
+    OperatorCommand.COMMANDS.stream()
+        .filter(type -> type != StatusCommand.class)
+        .forEach(command::addSubcommand);
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     List<String> examples = new ArrayList<>(List.of(usage.footer()));
     for (ExtraCommands extra : ServiceLoader.load(ExtraCommands.class)) {
@@ -94,25 +110,22 @@ public final class TroupeCommand {
     return command;
   }
 
-  int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    return commandLine()
-        .setOut(out)
-        .setErr(err)
-        .setUsageHelpWidth(100)
-        .setExecutionExceptionHandler(TroupeCommand::explain)
-        .execute(arguments);
+  @Override
+  public String defaultAddress() {
+    return NodeUrl.DEFAULT;
   }
 
-  private static int explain(Exception failure, CommandLine command, CommandLine.ParseResult parsed)
-      throws Exception {
-    PrintWriter err = command.getErr();
-    if (failure instanceof CommandFailure expected) {
-      err.println("troupe: " + expected.getMessage());
-      return expected.exitCode();
-    } else if (failure instanceof NodeStartException) {
-      err.println("troupe: " + failure.getMessage());
-      return ExitCode.USAGE;
-    }
-    throw failure;
+  @Override
+  public Optional<Request> substitute(String command, Request request) {
+    return OF_DEMO_API.contains(command) ? DemoRoutes.of(request) : Optional.empty();
+  }
+
+  int execute(PrintWriter out, PrintWriter err, String... arguments) {
+    String first = arguments.length == 0 ? "" : arguments[0];
+    CommandLine command = commandLine().setExpandAtFiles(!WITH_IDS.contains(first));
+    int exitCode = CommandLines.run(command, out, err, arguments);
+    return exitCode == ExitCode.UNAVAILABLE && OF_DEMO_API.contains(first)
+        ? ExitCode.FAILED
+        : exitCode;
   }
 }

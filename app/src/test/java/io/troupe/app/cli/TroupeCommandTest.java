@@ -2,9 +2,14 @@ package io.troupe.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.cli.OperatorCommand;
 import io.troupe.cli.console.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +23,31 @@ class TroupeCommandTest {
   void every_command_explains_itself(String command) {
     assertThat(run(command, "--help")).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).contains("Usage: troupe " + command);
+  }
+
+  @Test
+  void help_is_a_command() {
+    assertThat(run("help")).isEqualTo(ExitCode.OK);
+    assertThat(out.toString()).contains("Exit codes:");
+  }
+
+  @Test
+  void it_has_all_commands_of_the_operator() {
+    assertThat(new TroupeCommand().commandLine().getSubcommands().keySet())
+        .containsAll(new OperatorCommand(Map.of()).commandLine().getSubcommands().keySet());
+  }
+
+  @Test
+  void without_a_node_group_and_shards_end_with_5_and_others_with_3() throws IOException {
+    try (Socket notListening = new Socket()) {
+      notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+      String nobody = "127.0.0.1:" + notListening.getLocalPort();
+
+      assertThat(run("group", "--at", nobody, "status")).isEqualTo(ExitCode.FAILED);
+      assertThat(run("shards", "status", "--at", nobody)).isEqualTo(ExitCode.FAILED);
+      assertThat(run("status", "--at", nobody)).isEqualTo(ExitCode.UNAVAILABLE);
+      assertThat(err.toString().lines()).hasSize(3).allMatch(line -> line.contains(nobody));
+    }
   }
 
   @Test

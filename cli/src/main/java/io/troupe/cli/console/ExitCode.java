@@ -1,11 +1,11 @@
 package io.troupe.cli.console;
 
-/** The exit codes of {@code ./troupe}. */
+/** The exit codes of all commands. */
 public final class ExitCode {
   /** Done. */
   public static final int OK = 0;
 
-  /** The answer is no: the nodes did not agree, an event is not there, data is lost or damaged. */
+  /** The answer is no: a change is refused, something is not there, data is lost or damaged. */
   public static final int NO = 1;
 
   /** The command line or a configuration file is wrong. */
@@ -17,7 +17,7 @@ public final class ExitCode {
   /** A write or a change may have been carried out, or not. */
   public static final int UNKNOWN = 4;
 
-  /** A node or the demo stopped because of an error. */
+  /** The command, a node or the demo stopped because of an error. */
   public static final int FAILED = 5;
 
   private ExitCode() {}

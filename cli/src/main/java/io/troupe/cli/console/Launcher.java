@@ -1,8 +1,10 @@
 package io.troupe.cli.console;
 
+import java.io.Console;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
-/** The environment variables that the launcher {@code ./troupe} sets. */
+/** The surroundings of the process, partly as the launcher {@code ./troupe} describes them. */
 public final class Launcher {
   private Launcher() {}
 
@@ -14,7 +16,18 @@ public final class Launcher {
 
   /** Returns whether standard output is a terminal. */
   public static boolean hasTerminal() {
-    return "1".equals(System.getenv("TROUPE_TTY"));
+    String told = System.getenv("TROUPE_TTY");
+    return told == null ? isTerminal(System.console()) : told.equals("1");
+  }
+
+  /** Some JDKs after 21 have a console without a terminal, and a method that says so. */
+  private static boolean isTerminal(@Nullable Console console) {
+    try {
+      return console != null
+          && Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
+    } catch (ReflectiveOperationException earlierJdk) {
+      return true;
+    }
   }
 
   /**

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class Screen implements AutoCloseable {
   private static final String SPINNER = "|/-\\";
   private static final String CLEAR_LINE = "\r\u001b[K";
+
+  /** A line that wraps could not be cleared, so the terminal cuts it off. */
+  private static final String UNWRAPPED = "\u001b[?7l%s\u001b[?7h";
+
   private static final int BAR_WIDTH = 30;
   private static final long TERMINAL_MILLIS = 100;
   private static final long PLAIN_MILLIS = 5_000;
@@ -41,8 +45,9 @@ public final class Screen implements AutoCloseable {
 
   /** Begins a step; {@code now} is asked again and again how it goes. */
   public synchronized void begin(Supplier<String> now) {
+    boolean isFirst = step == null;
     step = now;
-    if (terminal) {
+    if (terminal && isFirst) {
       show();
     }
   }
@@ -64,7 +69,7 @@ public final class Screen implements AutoCloseable {
 
   /** Returns a bar that shows how much of {@code total} is done. */
   public static String bar(long done, long total) {
-    int filled = (int) Math.min(BAR_WIDTH, BAR_WIDTH * done / total);
+    int filled = (int) Math.max(0, Math.min(BAR_WIDTH, BAR_WIDTH * done / total));
     return " ["
         + "#".repeat(filled)
         + ".".repeat(BAR_WIDTH - filled)
@@ -93,7 +98,7 @@ public final class Screen implements AutoCloseable {
     }
     if (terminal) {
       char spin = SPINNER.charAt(ticks++ % SPINNER.length());
-      out.print(CLEAR_LINE + spin + " " + now.get());
+      out.print(CLEAR_LINE + UNWRAPPED.formatted(spin + " " + now.get()));
       out.flush();
     } else {
       say("  ... " + now.get());
@@ -103,5 +108,6 @@ public final class Screen implements AutoCloseable {
   @Override
   public void close() {
     ticker.interrupt();
+    finish();
   }
 }

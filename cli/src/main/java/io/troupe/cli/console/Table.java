@@ -5,12 +5,13 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * A table of results.
+ * A table of results. Its title and cells are made {@link Text#printable}.
  *
  * @param rows each with as many cells as there are heads
  */
 public record Table(String title, List<String> heads, List<List<Cell>> rows) {
   public Table {
+    title = Text.printable(title);
     heads = List.copyOf(heads);
     rows = rows.stream().map(List::copyOf).toList();
   }
@@ -64,6 +65,10 @@ public record Table(String title, List<String> heads, List<List<Cell>> rows) {
    */
   public record Word(String text, int node) {
     public static final int NO_NODE = -1;
+
+    public Word {
+      text = Text.printable(text);
+    }
 
     private String toText(Ink ink) {
       return node == NO_NODE ? text : ink.node(node, text);

@@ -33,8 +33,8 @@ public final class WrongDirectory {
       hint = "it is the database in a journal: name the directory above it";
     } else if (isLevelDb(directory)) {
       hint =
-          "it is a LevelDB database, perhaps of Pekko's plugin: Migration.run, or ./troupe journal"
-              + " migrate, converts it";
+          "it is a LevelDB database, perhaps of Pekko's plugin: convert it, with Migration.run"
+              + " or the demo's command journal migrate";
     }
     throw new DataDirectoryException("no journal in " + directory + "; " + hint);
   }

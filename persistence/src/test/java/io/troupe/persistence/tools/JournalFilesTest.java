@@ -216,7 +216,7 @@ class JournalFilesTest {
     refusedToOpen(file, file + " is a file");
     refusedToOpen(empty, "no journal in " + empty, SETTING);
     refusedToOpen(journal.resolve("db"), "name the directory above it");
-    refusedToOpen(other, "./troupe journal migrate");
+    refusedToOpen(other, "convert it, with Migration.run");
     assertThat(empty).isEmptyDirectory();
   }
 

@@ -1,30 +1,30 @@
-package io.troupe.app.cli;
+package io.troupe.cli.group;
 
-import io.troupe.app.http.GroupView;
+import io.troupe.cli.client.ConnectionOptions;
+import io.troupe.cli.client.GroupView;
+import io.troupe.cli.client.NodeClient;
+import io.troupe.cli.client.Polling;
+import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
-import io.troupe.cli.console.Ink;
-import io.troupe.cli.console.Launcher;
+import io.troupe.cli.console.Printer;
 import io.troupe.cli.console.Screen;
 import io.troupe.cli.console.Table;
-import java.io.PrintWriter;
-import java.net.URI;
+import io.troupe.cli.console.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code ./troupe group}: who the members of groups are. */
+/** {@code troupe group}: who the members of groups are. */
 @Command(
     name = "group",
     mixinStandardHelpOptions = true,
@@ -36,14 +36,14 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  ./troupe group status",
-      "  ./troupe group replace --node node-3     node-3 is back with an empty disk",
-      "  ./troupe group add kv --node node-4 --node node-5",
-      "  ./troupe group add kv --node node-6 --instead-of node-1",
-      "  ./troupe group remove kv --node node-1",
-      "  ./troupe group transfer kv --node node-2"
+      "  troupe group status",
+      "  troupe group replace --node node-3     node-3 is back with an empty disk",
+      "  troupe group add kv --node node-4 --node node-5",
+      "  troupe group add kv --node node-6 --instead-of node-1",
+      "  troupe group remove kv --node node-1",
+      "  troupe group transfer kv --node node-2"
     })
-final class GroupCommand {
+public final class GroupCommand {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
   private static final long SECONDS_WITHOUT_HINT = 15;
 
@@ -53,14 +53,9 @@ final class GroupCommand {
   private static final String EVEN = "Allow an even number of members.";
 
   @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(
-      names = "--at",
-      paramLabel = "URL",
-      defaultValue = "http://127.0.0.1:8081",
-      scope = ScopeType.INHERIT,
-      description = "The HTTP address of any node that runs. Default: ${DEFAULT-VALUE}.")
-  private URI at = URI.create("");
+  private @Nullable NodeClient client;
 
   /** A change of the members of one group. */
   private interface Change {
@@ -72,33 +67,32 @@ final class GroupCommand {
       name = "status",
       mixinStandardHelpOptions = true,
       description = "Show who leads, and who the members are.")
-  int status(@Parameters(paramLabel = "NAME", arity = "0..1") String name) throws CommandFailure {
+  int status(@Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name)
+      throws CommandFailure {
     List<List<String>> rows = new ArrayList<>();
     for (GroupView group : named(name)) {
       rows.add(
           List.of(
               group.group(),
-              Objects.requireNonNullElse(group.leader(), "-"),
+              group.leader().orElse("-"),
               "" + group.term(),
               "" + group.commitIndex(),
               "" + group.lastIndex(),
               members(group)));
     }
-    out()
-        .println(
-            Table.of(
-                    "Groups, as " + at + " knows them",
-                    List.of("group", "leader", "term", "committed", "last entry", "members"),
-                    rows)
-                .toText(new Ink(Launcher.hasColours())));
+    try (Printer out = new Printer(spec)) {
+      out.table(
+          Table.of(
+              "Groups, as " + api().address() + " knows them",
+              List.of("group", "leader", "term", "committed", "last entry", "members"),
+              rows));
+    }
     return ExitCode.OK;
   }
 
   private static String members(GroupView group) {
     String voters = String.join(", ", group.voters());
-    return group.stage().equals("settled")
-        ? voters
-        : voters + "; soon " + String.join(", ", group.next());
+    return group.isSettled() ? voters : voters + "; soon " + String.join(", ", group.next());
   }
 
   @Command(
@@ -110,13 +104,13 @@ final class GroupCommand {
         "They receive the state first, and vote when they have it."
       })
   int add(
-      @Parameters(paramLabel = "NAME", arity = "0..1") String name,
+      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) List<String> nodes,
       @Option(
               names = "--instead-of",
               paramLabel = "NODE",
               description = "A member that is removed as soon as the new ones vote.")
-          List<String> leaving,
+          @Nullable List<String> leaving,
       @Option(names = "--even", description = EVEN) boolean even)
       throws CommandFailure {
     return change(
@@ -137,7 +131,7 @@ final class GroupCommand {
       mixinStandardHelpOptions = true,
       description = "Remove members. Their copies of the group's data are useless afterwards.")
   int remove(
-      @Parameters(paramLabel = "NAME", arity = "0..1") String name,
+      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) List<String> nodes,
       @Option(names = "--even", description = EVEN) boolean even)
       throws CommandFailure {
@@ -164,14 +158,14 @@ final class GroupCommand {
             + " state, the others decide without it."
       })
   int replace(
-      @Parameters(paramLabel = "NAME", arity = "0..1") String name,
+      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) String node)
       throws CommandFailure {
     int changed = 0;
     for (GroupView group : named(name)) {
       if (group.voters().contains(node)) {
-        out().println(group.group() + ": " + node + " receives the state again");
-        api().change(group.group(), "members?renewed=" + NodeClient.encoded(node));
+        say(group.group() + ": " + node + " receives the state again");
+        put(api(), group.group(), "members?renewed=" + Request.encoded(node));
         awaitSettled(group.group(), group.voters());
         changed++;
       }
@@ -185,23 +179,38 @@ final class GroupCommand {
   @Command(
       name = "transfer",
       mixinStandardHelpOptions = true,
-      description = "Transfer leadership to another member. Ask the leader, with --at.")
+      description = "Transfer leadership to another member. The leader must be among --at.")
   int transfer(
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) String node)
       throws CommandFailure {
-    api().change(name, "leader?to=" + NodeClient.encoded(node));
+    put(leaderOf(name), name, "leader?to=" + Request.encoded(node));
     long begunNanos = System.nanoTime();
-    while (!node.equals(api().group(name).leader())) {
+    while (!api().group(name).leader().equals(Optional.of(node))) {
       if (System.nanoTime() - begunNanos > TRANSFER_NANOS) {
         throw new CommandFailure(
             ExitCode.NO,
             name + ": " + node + " does not lead yet. It may be behind, or not run; try again");
       }
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      Polling.pause(BETWEEN_LOOKS);
     }
-    out().println(name + ": " + node + " leads");
+    say(name + ": " + node + " leads");
     return ExitCode.OK;
+  }
+
+  /** Returns the named node that leads; or any, whose refusal names the leader. */
+  private NodeClient leaderOf(String name) throws CommandFailure {
+    for (NodeClient node : api().each()) {
+      try {
+        GroupView group = node.group(name);
+        if (group.leader().equals(Optional.of(group.node()))) {
+          return node;
+        }
+      } catch (CommandFailure e) {
+        // The request that follows reports it, if no node leads.
+      }
+    }
+    return api();
   }
 
   @Command(
@@ -214,55 +223,58 @@ final class GroupCommand {
             + " last entry of the largest term; then add others, with empty data directories."
       })
   int recover(
-      @Parameters(paramLabel = "NAME", arity = "0..1") String name,
+      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
       @Option(
               names = "--yes",
               description = "Carry it out. Without this, only show what would happen.")
           boolean yes)
       throws CommandFailure {
+    if (api().each().size() > 1) {
+      throw CommandFailure.usage("name with --at only the one node that shall go on alone");
+    }
     for (GroupView group : named(name)) {
-      if (group.leader() != null) {
-        out().printf("%s: %s leads, nothing to do%n", group.group(), group.leader());
+      if (group.leader().isPresent()) {
+        say("%s: %s leads, nothing to do".formatted(group.group(), group.leader().get()));
         continue;
       }
       String node = group.node();
-      out()
-          .printf(
-              "%s: %s %s alone with what it has, up to entry %d in term %d%n",
-              group.group(),
-              node,
-              yes ? "goes on" : "would go on",
-              group.lastIndex(),
-              group.term());
+      say(
+          "%s: %s %s alone with what it has, up to entry %d in term %d"
+              .formatted(
+                  group.group(),
+                  node,
+                  yes ? "goes on" : "would go on",
+                  group.lastIndex(),
+                  group.term()));
       if (yes) {
-        api().change(group.group(), "members?alone=" + NodeClient.encoded(node));
+        put(api(), group.group(), "members?alone=" + Request.encoded(node));
       }
     }
     if (!yes) {
-      out().println("nothing is changed; add --yes if the other members are lost for good");
+      say("nothing is changed; add --yes if the other members are lost for good");
     }
     return ExitCode.OK;
   }
 
-  private int change(String name, boolean even, Change change) throws CommandFailure {
+  private int change(@Nullable String name, boolean even, Change change) throws CommandFailure {
     for (GroupView group : named(name)) {
       List<String> target = change.apply(group.next()).stream().sorted().toList();
       if (target.equals(group.next())) {
-        out().println(group.group() + ": nothing to do, the members are " + members(group));
+        say(group.group() + ": nothing to do, the members are " + members(group));
         continue;
       }
-      out().println(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
+      say(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
       if (target.size() % 2 == 0 && !even) {
         throw CommandFailure.usage(
             "%d members tolerate the loss of %d, no more than %d members do: add --node or --instead-of, or --even"
                 .formatted(target.size(), (target.size() - 1) / 2, target.size() - 1));
       }
-      api()
-          .change(
-              group.group(),
-              "members?voters="
-                  + NodeClient.encoded(String.join(",", target))
-                  + (even ? "&even=yes" : ""));
+      put(
+          api(),
+          group.group(),
+          "members?voters="
+              + Request.encoded(String.join(",", target))
+              + (even ? "&even=yes" : ""));
       awaitSettled(group.group(), target);
     }
     return ExitCode.OK;
@@ -270,28 +282,29 @@ final class GroupCommand {
 
   private void awaitSettled(String name, List<String> target) throws CommandFailure {
     long begunNanos = System.nanoTime();
-    AtomicReference<String> fed = new AtomicReference<>("");
-    try (Screen screen = new Screen(out(), Launcher.hasTerminal())) {
-      screen.begin(() -> progress(name, String.valueOf(fed.get()), System.nanoTime() - begunNanos));
-      GroupView group = api().group(name);
-      while (!group.stage().equals("settled") || !group.voters().equals(target)) {
-        fed.set(fed(group));
-        LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        group = api().group(name);
-      }
-      screen.end("done: the members are " + members(group));
+    try (Printer out = new Printer(spec)) {
+      Polling.follow(
+          api(),
+          out,
+          () -> {
+            GroupView group = api().group(name);
+            return group.isSettled() && group.voters().equals(target)
+                ? Optional.empty()
+                : Optional.of(progress(name, fed(group), System.nanoTime() - begunNanos));
+          });
+      out.done("the members are " + String.join(", ", target));
     }
   }
 
   /** Returns how far each new member is. Only the leader knows; another node names it. */
   private static String fed(GroupView group) {
-    if (group.leader() != null && !group.leader().equals(group.node())) {
-      return " (" + group.leader() + " leads, and can tell how far)";
+    Optional<String> other = group.leader().filter(leader -> !leader.equals(group.node()));
+    if (other.isPresent()) {
+      return " (" + other.get() + " leads, and can tell how far)";
     }
-    return new TreeMap<>(group.fed())
-        .entrySet().stream()
-            .map(it -> " " + it.getKey() + Screen.bar(it.getValue(), 100))
-            .collect(Collectors.joining());
+    return group.fed().entrySet().stream()
+        .map(it -> " " + it.getKey() + Screen.bar(it.getValue(), 100))
+        .collect(Collectors.joining());
   }
 
   private static String progress(String name, String fed, long nanos) {
@@ -302,15 +315,22 @@ final class GroupCommand {
         .formatted(name, fed, seconds, hint);
   }
 
-  private List<GroupView> named(String name) throws CommandFailure {
+  private List<GroupView> named(@Nullable String name) throws CommandFailure {
     return name == null ? api().groups() : List.of(api().group(name));
   }
 
-  private NodeClient api() {
-    return new NodeClient(at);
+  private static void put(NodeClient node, String group, String change) throws CommandFailure {
+    node.send(Request.put("/groups/" + Request.encoded(group) + "/" + change));
   }
 
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
+  private NodeClient api() throws CommandFailure {
+    if (client == null) {
+      client = connection.client();
+    }
+    return client;
+  }
+
+  private void say(String line) {
+    spec.commandLine().getOut().println(Text.printable(line));
   }
 }

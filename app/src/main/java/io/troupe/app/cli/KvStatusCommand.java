@@ -3,28 +3,35 @@ package io.troupe.app.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.store.StatusCommand;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code ./troupe status}. */
+/**
+ * {@code ./troupe status}: shows the key-value store. Given a management port, it is the operator's
+ * command of that name.
+ */
 @Command(
     name = "status",
     mixinStandardHelpOptions = true,
-    description = "Show each node's role, term, leader and commit index.",
+    description = {
+      "Show each node's role in the key-value store; with --at or --watch, the shards and"
+          + " problems.",
+    },
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./troupe status",
       "  ./troupe status --json --url http://127.0.0.1:8082",
+      "  ./troupe status --at 127.0.0.1:8081",
       "",
       "Returns 0 if at least one node answered, 3 if none did."
     })
-final class StatusCommand implements Callable<Integer> {
+final class KvStatusCommand extends StatusCommand {
   private static final String ROW = "%-28s %-10s %-10s %6s  %-10s %12s%n";
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -42,13 +49,13 @@ final class StatusCommand implements Callable<Integer> {
       })
   private List<String> urls = new ArrayList<>();
 
-  @Option(names = "--json", description = "Print what each node says, as JSON, one after another.")
-  private boolean json;
-
   @Override
   public Integer call() throws CommandFailure {
+    if (namesManagement() && !spec.commandLine().getParseResult().hasMatchedOption("--url")) {
+      return super.call();
+    }
     PrintWriter out = spec.commandLine().getOut();
-    if (!json) {
+    if (!isJson()) {
       out.printf(ROW, "URL", "NODE", "ROLE", "TERM", "LEADER", "COMMITTED");
     }
     int answered = 0;
@@ -60,6 +67,9 @@ final class StatusCommand implements Callable<Integer> {
           ExitCode.UNAVAILABLE,
           "no node answers. Start one with ./troupe node conf/node-1.conf, or give its --url.");
     }
+    if (!isJson()) {
+      spec.commandLine().getErr().println("Shards and problems: ./troupe shards status");
+    }
     return ExitCode.OK;
   }
 
@@ -67,7 +77,7 @@ final class StatusCommand implements Callable<Integer> {
     KvClient client = new KvClient(url);
     try {
       JsonNode status = client.json("status");
-      if (json) {
+      if (isJson()) {
         out.println(KvClient.pretty(status));
       } else {
         out.printf(
@@ -81,7 +91,7 @@ final class StatusCommand implements Callable<Integer> {
       }
       return 1;
     } catch (CommandFailure e) {
-      if (json) {
+      if (isJson()) {
         spec.commandLine().getErr().println("troupe: " + e.getMessage());
       } else {
         out.printf("%-28s %s%n", url, "does not answer");

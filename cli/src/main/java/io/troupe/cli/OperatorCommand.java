@@ -1,0 +1,95 @@
+package io.troupe.cli;
+
+import io.troupe.cli.client.Program;
+import io.troupe.cli.console.CommandLines;
+import io.troupe.cli.data.BackupCommand;
+import io.troupe.cli.data.CopyCommand;
+import io.troupe.cli.data.EntityCommand;
+import io.troupe.cli.data.EraseCommand;
+import io.troupe.cli.data.ExportCommand;
+import io.troupe.cli.data.ImportCommand;
+import io.troupe.cli.data.JobsCommand;
+import io.troupe.cli.data.RestoreCommand;
+import io.troupe.cli.group.GroupCommand;
+import io.troupe.cli.store.AdmitCommand;
+import io.troupe.cli.store.CanStopCommand;
+import io.troupe.cli.store.DrainCommand;
+import io.troupe.cli.store.RecoverCommand;
+import io.troupe.cli.store.ReplaceCommand;
+import io.troupe.cli.store.StatusCommand;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code troupe}: the root of the operator's commands. */
+@Command(
+    name = "troupe",
+    mixinStandardHelpOptions = true,
+    version = OperatorCommand.VERSION,
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Operate an application that has troupe-management, through its management port.",
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:done; or the answer is yes",
+      "1:refused, and nothing was changed; the answer is no; or the ids that are listed were left"
+          + " out",
+      "2:the command line is wrong, or --yes is missing",
+      "3:no node answers; nothing was done",
+      "4:unknown: a change may be done, now or later, or not. It is safe to repeat",
+      "5:the command failed"
+    },
+    footerHeading = "%nStart here:%n",
+    footer = {
+      "  troupe status --at node-1:7626",
+      "  export TROUPE_AT=node-1:7626,node-2:7626 TROUPE_TOKEN_FILE=/etc/bank/token",
+      "  troupe can-stop node-2 --wait",
+      "  troupe help drain"
+    })
+public final class OperatorCommand implements Program {
+  public static final String VERSION = "troupe 0.1.0-SNAPSHOT";
+
+  /** The commands, in the order of the help. */
+  public static final List<Class<?>> COMMANDS =
+      List.of(
+          StatusCommand.class,
+          CanStopCommand.class,
+          DrainCommand.class,
+          AdmitCommand.class,
+          ReplaceCommand.class,
+          RecoverCommand.class,
+          EntityCommand.class,
+          GroupCommand.class,
+          BackupCommand.class,
+          RestoreCommand.class,
+          ExportCommand.class,
+          ImportCommand.class,
+          CopyCommand.class,
+          EraseCommand.class,
+          JobsCommand.class);
+
+  private final Map<String, String> environment;
+
+  public OperatorCommand(Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return environment;
+  }
+
+  /** Returns this command with all its subcommands. */
+  public CommandLine commandLine() {
+    CommandLine root = new CommandLine(this);
+    COMMANDS.forEach(root::addSubcommand);
+    // An id may begin with @, and must not be taken for a file of arguments.
+    return root.setExpandAtFiles(false);
+  }
+
+  /** Runs a command line, and returns its exit code. All text goes to the given writers. */
+  public int run(PrintWriter out, PrintWriter err, String... arguments) {
+    return CommandLines.run(commandLine(), out, err, arguments);
+  }
+}

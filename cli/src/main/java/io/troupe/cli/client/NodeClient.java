@@ -1,0 +1,112 @@
+package io.troupe.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Asks one of several nodes: the one that answered last, or else the next that does. A change goes
+ * to another node only if it has certainly not reached the first. Not thread-safe.
+ */
+public final class NodeClient {
+  private final Exchange exchange;
+  private final List<NodeAddress> addresses;
+  private final Function<Request, Optional<Request>> substitute;
+  private final Duration retryFor;
+  private int current;
+  private boolean wasBusy;
+
+  NodeClient(
+      Exchange exchange,
+      List<NodeAddress> addresses,
+      Function<Request, Optional<Request>> substitute,
+      Duration retryFor) {
+    this.exchange = exchange;
+    this.addresses = addresses;
+    this.substitute = substitute;
+    this.retryFor = retryFor;
+  }
+
+  /** Returns the node that answered last. */
+  public NodeAddress address() {
+    return addresses.get(current);
+  }
+
+  /** Returns a client that asks only the node that answered last. */
+  public NodeClient pinned() {
+    return only(address());
+  }
+
+  /** Returns a client for each node. */
+  public List<NodeClient> each() {
+    return addresses.stream().map(this::only).toList();
+  }
+
+  private NodeClient only(NodeAddress node) {
+    return new NodeClient(exchange, List.of(node), substitute, retryFor);
+  }
+
+  /** Returns how long work is followed without an answer. */
+  Duration retryFor() {
+    return retryFor;
+  }
+
+  /** Returns whether the last request, which has failed so, may succeed later. */
+  public boolean isTemporary(CommandFailure failure) {
+    return failure.exitCode() == ExitCode.UNAVAILABLE || wasBusy;
+  }
+
+  public StatusView status() throws CommandFailure {
+    return new StatusView(send(Request.get("/status")));
+  }
+
+  public List<GroupView> groups() throws CommandFailure {
+    return Json.list(send(Request.get("/groups")), GroupView::of);
+  }
+
+  public GroupView group(String name) throws CommandFailure {
+    return GroupView.of(send(Request.get("/groups/" + Request.encoded(name))));
+  }
+
+  /** Returns the body of an answer that means "done", and fails otherwise. */
+  public JsonNode send(Request request) throws CommandFailure {
+    return answerTo(request).orFail(request);
+  }
+
+  /** Returns the first answer, whatever its status. */
+  public Answer answerTo(Request request) throws CommandFailure {
+    wasBusy = false;
+    List<String> reasons = new ArrayList<>();
+    for (int tried = 0; tried < addresses.size(); tried++) {
+      try {
+        Answer answer = ask(address(), request);
+        wasBusy = answer.isBusy();
+        return answer;
+      } catch (CommandFailure e) {
+        if (e.exitCode() != ExitCode.UNAVAILABLE) {
+          throw e;
+        }
+        reasons.add(String.valueOf(e.getMessage()));
+        current = (current + 1) % addresses.size();
+      }
+    }
+    String others = reasons.size() == 1 ? "" : " (nor does any other of " + addresses + " answer)";
+    throw new CommandFailure(ExitCode.UNAVAILABLE, reasons.get(0) + others);
+  }
+
+  private Answer ask(NodeAddress node, Request request) throws CommandFailure {
+    Optional<Request> first = substitute.apply(request);
+    if (first.isPresent()) {
+      Answer answer = exchange.send(node, first.get());
+      if (!answer.isForeign()) {
+        return answer;
+      }
+    }
+    return exchange.send(node, request);
+  }
+}

@@ -1,0 +1,61 @@
+package io.troupe.cli.console;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Runs command lines, so that each error ends as one line and an {@link ExitCode}. */
+public final class CommandLines {
+  private static final int HELP_WIDTH = 100;
+
+  private CommandLines() {}
+
+  /** Runs a command line, and returns its exit code. {@code help X} means {@code X --help}. */
+  public static int run(CommandLine root, PrintWriter out, PrintWriter err, String... arguments) {
+    List<String> words = new ArrayList<>(List.of(arguments));
+    if (!words.isEmpty() && words.get(0).equals("help")) {
+      words.remove(0);
+      words.add("--help");
+    }
+    return root.setOut(out)
+        .setErr(err)
+        .setUsageHelpWidth(HELP_WIDTH)
+        .setParameterExceptionHandler((wrong, all) -> explainUsage(wrong))
+        .setExecutionExceptionHandler((failure, command, parsed) -> explain(failure, command))
+        .execute(words.toArray(String[]::new));
+  }
+
+  private static int explainUsage(ParameterException wrong) {
+    CommandLine command = wrong.getCommandLine();
+    String name = command.getCommandSpec().qualifiedName();
+    String message = String.valueOf(wrong.getMessage());
+    if (message.startsWith("Missing required subcommand")) {
+      command.usage(command.getErr());
+      return ExitCode.USAGE;
+    }
+    String advice = "See " + name + " --help";
+    if (wrong instanceof UnmatchedArgumentException unmatched
+        && !unmatched.getSuggestions().isEmpty()) {
+      advice = "Did you mean %s %s?".formatted(name, unmatched.getSuggestions().get(0));
+    }
+    return explain(CommandFailure.usage(message + ". " + advice), command);
+  }
+
+  private static int explain(Exception failure, CommandLine command) {
+    PrintWriter err = command.getErr();
+    if (failure instanceof CommandFailure expected) {
+      err.println("troupe: " + Text.printable(String.valueOf(expected.getMessage())));
+      return expected.exitCode();
+    }
+    // The exit code 1, which picocli would choose, promises that nothing was changed.
+    StringWriter trace = new StringWriter();
+    failure.printStackTrace(new PrintWriter(trace));
+    err.println("troupe: this is a bug of the command; please report it");
+    trace.toString().lines().forEach(line -> err.println(Text.printable(line.replace('\t', ' '))));
+    return ExitCode.FAILED;
+  }
+}

@@ -1,0 +1,66 @@
+package io.troupe.cli.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.cli.client.Json;
+import io.troupe.cli.console.Printer;
+import java.time.Instant;
+import java.util.List;
+
+/** Prints what is stored of an entity, one line for each event. */
+final class EntityText {
+  private EntityText() {}
+
+  static void print(JsonNode entity, Printer out) {
+    List<String> next = Json.texts(entity.path("movingTo"));
+    out.line(
+        "%s: shard %d on %s%s; %s leads"
+            .formatted(
+                entity.path("persistenceId").asText(),
+                entity.path("shard").asInt(),
+                String.join(", ", Json.texts(entity.path("nodes"))),
+                next.isEmpty() ? "" : ", moving to " + String.join(", ", next),
+                Json.text(entity.path("leader")).orElse("no known node")));
+    long last = entity.path("lastSequenceNr").asLong();
+    JsonNode events = entity.path("events");
+    if (last > 0) {
+      out.line("events: %d shown; the last sequence number is %d".formatted(events.size(), last));
+    }
+    for (JsonNode event : events) {
+      List<String> tags = Json.texts(event.path("tags"));
+      out.line(stored(event) + (tags.isEmpty() ? "" : "  tags " + tags));
+    }
+    if (entity.hasNonNull("next")) {
+      out.line("more with --from " + entity.path("next").asLong());
+    }
+    if (entity.hasNonNull("snapshot")) {
+      out.line("newest snapshot:");
+      out.line(stored(entity.path("snapshot")));
+    }
+    if (entity.hasNonNull("state")) {
+      JsonNode state = entity.path("state");
+      out.line("state, at revision " + state.path("revision").asLong() + ":");
+      out.line("  " + value(state.path("payload")));
+    }
+  }
+
+  private static String stored(JsonNode item) {
+    JsonNode time = item.path("timestamp");
+    return "%6d  %-24s  %s"
+        .formatted(
+            item.path("sequenceNr").asLong(),
+            time.isNumber() ? Instant.ofEpochMilli(time.asLong()) : time.asText("-"),
+            value(item.path("payload")));
+  }
+
+  private static String value(JsonNode payload) {
+    if (payload.hasNonNull("text")) {
+      return payload.path("text").asText() + (payload.path("truncated").asBoolean() ? " ..." : "");
+    }
+    return "(%d bytes of serializer %d, manifest '%s': %s)"
+        .formatted(
+            payload.path("bytes").asLong(),
+            payload.path("serializerId").asInt(),
+            payload.path("manifest").asText(""),
+            payload.path("problem").asText("no value"));
+  }
+}

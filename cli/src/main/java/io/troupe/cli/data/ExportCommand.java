@@ -1,0 +1,47 @@
+package io.troupe.cli.data;
+
+import io.troupe.cli.client.Request;
+import io.troupe.cli.console.CommandFailure;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe export FILE}. */
+@Command(
+    name = "export",
+    mixinStandardHelpOptions = true,
+    description = {"Write all data, or that of a type or an entity, as JSON Lines."})
+public final class ExportCommand extends JobCommand {
+  @Parameters(
+      paramLabel = "FILE",
+      description = "A new file: an absolute path on the node that is asked.")
+  private String target = "";
+
+  @Option(names = "--type", paramLabel = "TYPE", description = "Only entities of this type.")
+  private @Nullable String type;
+
+  @Option(names = "--entity", paramLabel = "ID", description = "Only this entity of that type.")
+  private @Nullable String id;
+
+  @Override
+  Request request() throws CommandFailure {
+    Map<String, Object> body = new HashMap<>(Map.of("target", Arguments.onNode(target)));
+    if (type != null) {
+      body.put("type", Arguments.decoded(type));
+    }
+    if (id != null && type == null) {
+      throw CommandFailure.usage("--entity needs the entity's type: add --type");
+    } else if (id != null) {
+      body.put("id", Arguments.decoded(id));
+    }
+    return Request.post("/export", body);
+  }
+
+  @Override
+  String summary() {
+    return "exported to " + target;
+  }
+}

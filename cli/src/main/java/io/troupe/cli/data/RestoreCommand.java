@@ -1,0 +1,67 @@
+package io.troupe.cli.data;
+
+import io.troupe.cli.client.Request;
+import io.troupe.cli.console.CommandFailure;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe restore SOURCE}. */
+@Command(
+    name = "restore",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Load a backup into a new, empty cluster.",
+      "",
+      "Without options, the newest one. A cluster that has data refuses."
+    })
+public final class RestoreCommand extends JobCommand {
+  @Parameters(paramLabel = "SOURCE", description = Arguments.ON_NODE)
+  private String source = "";
+
+  @Option(
+      names = "--backup",
+      paramLabel = "ID",
+      description = "One that `troupe backup list SOURCE` shows.")
+  private @Nullable String backup;
+
+  @Option(
+      names = "--before",
+      paramLabel = "TIME",
+      description = "The last one before this time, such as 2030-01-31T14:05:00Z.")
+  private @Nullable String before;
+
+  @Override
+  Request request() throws CommandFailure {
+    Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
+    if (backup != null && before != null) {
+      throw CommandFailure.usage("give --backup or --before, not both");
+    } else if (backup != null) {
+      body.put("backup", backup);
+    } else if (before != null) {
+      body.put("before", instant(before).toString());
+    }
+    return Request.post("/restore", body);
+  }
+
+  @Override
+  String summary() {
+    return "restored from " + source;
+  }
+
+  private static Instant instant(String text) throws CommandFailure {
+    try {
+      return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+    } catch (DateTimeParseException e) {
+      throw CommandFailure.usage(
+          "--before '%s' is no time with a zone: write 2030-01-31T14:05:00Z or 2030-01-31T15:05+01:00"
+              .formatted(text));
+    }
+  }
+}
