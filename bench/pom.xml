@@ -63,6 +63,12 @@
     </dependency>
 
     <dependency>
+      <!-- The cost of metrics. -->
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+    </dependency>
+
+    <dependency>
       <!-- Processes that are killed. -->
       <groupId>io.troupe</groupId>
       <artifactId>troupe-testkit</artifactId>

@@ -4,6 +4,7 @@ import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
 import io.troupe.protocols.NodeId;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -26,6 +27,12 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    * that relies on the answer, as {@link #confirmLeader}.
    */
   CompletionStage<LeaderConfirmation> claimLease(long term);
+
+  /**
+   * Returns for each other member how many committed entries it has not acknowledged; none unless
+   * this node leads. Asks no other node, and does not wake a group at rest.
+   */
+  CompletionStage<Map<NodeId, Long>> lag();
 
   /**
    * Lets {@code user} finish before this node hands leadership over. Afterwards watchers hear who

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -56,6 +57,13 @@ public interface ReplicaHost {
 
   /** Opens this node's journal now, which may take seconds. Otherwise the first replica does. */
   void openJournal();
+
+  /**
+   * Tells {@code listener}, in place of an earlier one, how many nanoseconds each sync of this
+   * node's embedded journal took. It runs on the journal's thread, and must neither block nor
+   * throw.
+   */
+  void onSync(LongConsumer listener);
 
   /** Returns this node's clock, randomness and links to others, which a simulation replaces. */
   Surroundings surroundings();

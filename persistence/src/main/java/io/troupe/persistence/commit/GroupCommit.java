@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.apache.pekko.dispatch.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +60,7 @@ public final class GroupCommit {
 
   private int lastWrites;
   private long lastNanos;
+  private LongConsumer onSync = nanos -> {};
   private volatile JournalException.@Nullable Unavailable failure;
   private boolean closing;
 
@@ -79,6 +81,11 @@ public final class GroupCommit {
     this.name = settings.directory().toString();
     this.writer = new Thread(this::commitBatches, "troupe-journal-" + settings.directory());
     writer.setDaemon(true);
+  }
+
+  /** Sets who is told how many nanoseconds each batch took. Call it before {@link #start}. */
+  public void onSync(LongConsumer listener) {
+    onSync = listener;
   }
 
   public void start() {
@@ -197,6 +204,7 @@ public final class GroupCommit {
         log.append(batch.changes, batch.entries, batch.logBytes);
         event.commit();
         lastNanos = System.nanoTime() - beganNanos;
+        onSync.accept(lastNanos);
         makeRoomFor(batch);
         batch.done.success(true);
       } catch (Throwable e) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -86,15 +87,29 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   /**
+   * Opens the journal as {@link #open(Config, String)} does, and times its syncs.
+   *
+   * @param onSync is told how many nanoseconds it took to write and sync each batch, unless the
+   *     journal was open already. It runs on the journal's thread, and must neither block nor throw
+   */
+  public static Opened open(Config config, String path, LongConsumer onSync) throws IOException {
+    JournalSettings settings = settingsAt(config, path);
+    return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync))::release;
+  }
+
+  /**
    * Opens the journal at {@code path} of the actor system's configuration, or joins it if it is
    * open.
    */
   static Leases.Lease<JournalSettings, EventStore> acquire(Config config, String path)
       throws IOException {
-    Config fallback = config.getConfig("pekko.persistence.journal-plugin-fallback");
-    JournalSettings settings =
-        JournalSettings.of(config.getConfig(path).withFallback(fallback), path);
+    JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, EventStore::open);
+  }
+
+  private static JournalSettings settingsAt(Config config, String path) {
+    Config fallback = config.getConfig("pekko.persistence.journal-plugin-fallback");
+    return JournalSettings.of(config.getConfig(path).withFallback(fallback), path);
   }
 
   /** Keeps a replay that an actor has given up from reaching the actor's next incarnation. */

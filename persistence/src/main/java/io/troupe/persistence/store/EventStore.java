@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import scala.concurrent.ExecutionContext;
@@ -55,10 +56,16 @@ public final class EventStore implements Leases.Shared {
    * @throws JournalException.Damaged if something is missing or altered
    */
   public static EventStore open(JournalSettings settings) throws IOException {
+    return open(settings, nanos -> {});
+  }
+
+  /** Does the same, and tells {@code onSync} how many nanoseconds each batch took. */
+  public static EventStore open(JournalSettings settings, LongConsumer onSync) throws IOException {
     JournalFromFormat3.run(settings);
     StoreDirectory directory = StoreDirectory.open(settings);
     try {
       EventStore store = new EventStore(directory);
+      store.commits.onSync(onSync);
       store.commits.start();
       store.purge.start();
       return store;

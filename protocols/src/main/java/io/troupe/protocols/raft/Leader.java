@@ -20,6 +20,7 @@ import io.troupe.protocols.raft.Refusal.TransferInProgress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Orders the commands of its term and replicates them (§5.3). Writes to its own disk in parallel
@@ -318,6 +319,12 @@ final class Leader implements RaftRole {
   /** Returns whether {@code target} answers and has everything that is committed. */
   boolean couldHandOver(NodeId target, long nowNanos) {
     return transfer.isPossible(target, nowNanos);
+  }
+
+  Map<NodeId, Long> lag() {
+    return context.membership.peers().stream()
+        .flatMap(id -> replication.find(id).stream())
+        .collect(Collectors.toMap(peer -> peer.id, peer -> peer.lag(context.commitIndex())));
   }
 
   /** Returns who should lead because the own disk stays behind its quorum. */

@@ -12,6 +12,9 @@ final class Peer {
   /** Answers to earlier rounds are from a time when this was no member, or another disk (R7). */
   private final long firstRound;
 
+  /** The end of the leader's log when it took the follower in. */
+  private final long joinedIndex;
+
   private long incarnation;
   private long log;
   private boolean counts = true;
@@ -44,6 +47,7 @@ final class Peer {
   Peer(NodeId id, long firstRound, long next, long nowNanos) {
     this.id = id;
     this.firstRound = firstRound;
+    this.joinedIndex = next - 1;
     this.heardNanos = nowNanos;
     this.countedNanos = nowNanos;
     this.sentNanos = nowNanos;
@@ -61,6 +65,14 @@ final class Peer {
   /** Returns the last index that the follower has, or had in an earlier life. */
   long heldIndex() {
     return Math.max(matchIndex, acknowledged);
+  }
+
+  /**
+   * Returns how many committed entries the follower has not acknowledged. If it has acknowledged
+   * none, only those count that came after it was taken in: it may well have all others.
+   */
+  long lag(long commitIndex) {
+    return Math.max(0, commitIndex - (heldIndex() > 0 ? heldIndex() : joinedIndex));
   }
 
   /** Returns the latest round that the follower answered. */

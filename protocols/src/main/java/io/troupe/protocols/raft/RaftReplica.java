@@ -201,6 +201,14 @@ public final class RaftReplica {
     return role instanceof Follower follower && follower.isBehind();
   }
 
+  /**
+   * Returns for each other member how many committed entries it has not acknowledged, if this
+   * replica leads. For a member that has not answered in this term, those since the term began.
+   */
+  public Map<NodeId, Long> lag() {
+    return role instanceof Leader leader ? leader.lag() : Map.of();
+  }
+
   /** Returns whether this replica leads and {@code target} could lead without a pause. */
   public boolean couldHandOver(NodeId target, long nowNanos) {
     return role instanceof Leader leader

@@ -24,6 +24,7 @@ import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import io.troupe.protocols.raft.RaftMessage.AppendRejected;
 import io.troupe.protocols.raft.Refusal.NotLeader;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,31 @@ class LeaderRulesTest {
     List<Output> outputs = leader.receive(C, new AppendRejected(5, 0, 4, at(3, 2)));
 
     assertThat(outputs).containsExactly(send(C, append(5, at(2, 1), 0, frame(3, 4))));
+  }
+
+  @Test
+  void the_lag_of_a_follower_is_what_is_committed_and_it_has_not_acknowledged() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    leader.accept(C, 1);
+    leader.propose(7, "x");
+    leader.propose(8, "y");
+    leader.propose(9, "not committed");
+    leader.sync();
+
+    leader.accept(B, 3);
+
+    assertThat(leader.replica.lag()).isEqualTo(Map.of(B, 0L, C, 2L));
+    assertThat(ReplicaFixture.follower().replica.lag()).isEmpty();
+  }
+
+  @Test
+  void a_follower_that_has_not_answered_a_new_leader_lags_only_by_the_entries_of_its_term() {
+    ReplicaFixture leader = ReplicaFixture.leader(log(1, 1, 1));
+    leader.sync();
+
+    leader.accept(B, 4);
+
+    assertThat(leader.replica.lag()).isEqualTo(Map.of(B, 0L, C, 1L));
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -115,6 +116,11 @@ public final class Node implements ReplicaHost {
   @Override
   public void openJournal() {
     running().journal().plugin();
+  }
+
+  @Override
+  public void onSync(LongConsumer listener) {
+    running().journal().onSync(listener);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.leveldb.LeveldbJournal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ final class NodeJournal implements AutoCloseable {
   private final DataDirectory directory;
   private LeveldbJournal.@Nullable Opened embedded;
   private boolean checked;
+  private volatile LongConsumer onSync = nanos -> {};
 
   NodeJournal(TroupeSettings settings, DataDirectory directory) {
     this.settings = settings;
@@ -78,6 +80,11 @@ final class NodeJournal implements AutoCloseable {
     return new JournalPlugin(id, ConfigFactory.empty());
   }
 
+  /** Sets who is told how long each sync of the embedded journal took. */
+  void onSync(LongConsumer listener) {
+    onSync = listener;
+  }
+
   /** Ends the use of the embedded journal. The actors that use it have ended. */
   @Override
   public synchronized void close() {
@@ -96,7 +103,9 @@ final class NodeJournal implements AutoCloseable {
     try {
       new JournalPluginRecord(directory).requireEmbedded();
       identity.check();
-      embedded = LeveldbJournal.open(journal.withFallback(settings.config()), OWN_JOURNAL);
+      embedded =
+          LeveldbJournal.open(
+              journal.withFallback(settings.config()), OWN_JOURNAL, nanos -> onSync.accept(nanos));
       identity.remember();
       if (!settings.config().getBoolean(EMBEDDED_JOURNAL + ".fsync")) {
         LOG.warn(

@@ -5,6 +5,7 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
@@ -101,6 +102,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   private final org.apache.pekko.actor.ActorContext classic;
   private final RandomGenerator random;
   private final RegionQueries queries;
+  private final Measurements.OfType measured;
   private final Backlog backlog;
   private final Route.Setup routes;
   private final HeldMessages early;
@@ -121,9 +123,10 @@ final class RegionActor extends AbstractBehavior<Object> {
     this.classic = Adapter.toClassic(context);
     this.queries = new RegionQueries(context.getSystem(), setup.store(), setup.type());
     this.extractor = Extractor.typed(setup.type());
+    this.measured = setup.store().measurements().ofType(setup.type());
     this.backlog =
         new Backlog(
-            DroppedMessages.of(setup.type(), context),
+            DroppedMessages.of(setup.type(), context, measured),
             setup.settings().maxHeldMessages(),
             setup.settings().maxHeldTime(),
             setup.store().clock());
@@ -367,6 +370,7 @@ final class RegionActor extends AbstractBehavior<Object> {
           }
         });
     backlog.report();
+    measured.setHeld(backlog.size());
     if (flushed != null && !flushed.isDone()) {
       destinations.values().forEach(destination -> destination.route.checkHost());
     }

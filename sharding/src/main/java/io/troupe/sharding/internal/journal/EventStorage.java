@@ -65,7 +65,12 @@ public final class EventStorage {
     CompletionStage<List<Optional<Exception>>> all = null;
     for (List<AtomicWrite> run : runsOfOneId(writes)) {
       String id = run.get(0).persistenceId();
-      var written = pending.after(id, () -> write(id, run, adapter));
+      CompletionStage<List<Optional<Exception>>> written =
+          plugins.measured(
+              id,
+              eventsIn(run, List.of()),
+              () -> pending.after(id, () -> write(id, run, adapter)),
+              rejections -> eventsIn(run, rejections));
       all =
           all == null
               ? written
@@ -73,6 +78,15 @@ public final class EventStorage {
                   written, (before, now) -> Stream.concat(before.stream(), now.stream()).toList());
     }
     return all == null ? CompletableFuture.completedStage(List.of()) : all;
+  }
+
+  /** Counts the events of the writes that were not rejected. */
+  private static int eventsIn(List<AtomicWrite> writes, List<Optional<Exception>> rejections) {
+    int events = 0;
+    for (int i = 0; i < writes.size(); i++) {
+      events += i < rejections.size() && rejections.get(i).isPresent() ? 0 : writes.get(i).size();
+    }
+    return events;
   }
 
   private static List<List<AtomicWrite>> runsOfOneId(Iterable<AtomicWrite> writes) {

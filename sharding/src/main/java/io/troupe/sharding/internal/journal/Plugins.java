@@ -4,6 +4,7 @@ import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -114,6 +116,36 @@ public final class Plugins implements Extension {
   public CompletionStage<Done> write(String persistenceId, Command.Builder command) {
     Command built = command.build();
     return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
+  }
+
+  /**
+   * Makes a write, and measures it if anybody listens.
+   *
+   * @param events the number of events that it shall store
+   * @param stored returns the number that it has stored
+   */
+  <T> CompletionStage<T> measured(
+      String persistenceId,
+      int events,
+      Supplier<CompletionStage<T>> write,
+      ToIntFunction<T> stored) {
+    if (!store.measurements().hasListeners()) {
+      return write.get();
+    }
+    long startNanos = store.clock().getAsLong();
+    CompletionStage<T> written = write.get();
+    written.whenComplete(
+        (result, failure) -> {
+          Measurements.OfType type = store.measurements().ofPersistenceId(persistenceId);
+          int count = failure == null ? stored.applyAsInt(result) : 0;
+          if (count > 0) {
+            type.persisted(count, store.clock().getAsLong() - startNanos);
+          }
+          if (count < events) {
+            type.persistFailed();
+          }
+        });
+    return written;
   }
 
   /** Reads a page, and decodes it where users' code runs. */

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
@@ -148,10 +149,10 @@ public final class StateStorage {
   private CompletionStage<Done> write(ChangeState.Builder change) {
     String id = change.getPersistenceId();
     Optional<HostTerm> entity = owners.of(id);
+    Supplier<CompletionStage<Done>> write =
+        () -> plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity));
     return changes.beside(
-        id,
-        pending.nowOrAfter(
-            id, () -> plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity))));
+        id, plugins.measured(id, 1, () -> pending.nowOrAfter(id, write), done -> 1));
   }
 
   private static CompletionStage<Done> write(

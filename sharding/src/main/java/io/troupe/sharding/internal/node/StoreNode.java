@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -64,6 +65,7 @@ public final class StoreNode implements Extension {
   private final Maintenance maintenance;
   private final HostedEntities hosted = new HostedEntities();
   private final ProblemSources problems = new ProblemSources();
+  private final Measurements measurements = new Measurements();
   private final long host;
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
@@ -286,6 +288,11 @@ public final class StoreNode implements Extension {
   /** Returns the entities that run here because this node leads their shard. */
   public HostedEntities hosted() {
     return hosted;
+  }
+
+  /** Returns what takes this node's measurements. */
+  public Measurements measurements() {
+    return measurements;
   }
 
   /** The extension's id. */

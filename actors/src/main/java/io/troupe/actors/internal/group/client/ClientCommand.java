@@ -6,6 +6,7 @@ import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
@@ -15,6 +16,7 @@ public sealed interface ClientCommand extends ReplicaCommand
     permits Request,
         ClientCommand.LocalRead,
         ClientCommand.GetStatus,
+        ClientCommand.GetLag,
         ClientCommand.Retire,
         ClientCommand.ConfirmLeader,
         ClientCommand.GoOnAlone,
@@ -32,6 +34,13 @@ public sealed interface ClientCommand extends ReplicaCommand
     @Override
     public void giveUp(String why) {
       result.completeExceptionally(new IllegalStateException(why));
+    }
+  }
+
+  record GetLag(CompletableFuture<Map<NodeId, Long>> result) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      result.complete(Map.of());
     }
   }
 

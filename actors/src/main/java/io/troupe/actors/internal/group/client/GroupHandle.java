@@ -20,6 +20,7 @@ import io.troupe.protocols.raft.Members;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -111,6 +112,13 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   public CompletionStage<GroupStatus> status() {
     CompletableFuture<GroupStatus> result = new CompletableFuture<>();
     callers.tell(new ClientCommand.GetStatus(result));
+    return result;
+  }
+
+  @Override
+  public CompletionStage<Map<NodeId, Long>> lag() {
+    CompletableFuture<Map<NodeId, Long>> result = new CompletableFuture<>();
+    callers.tell(new ClientCommand.GetLag(result));
     return result;
   }
 

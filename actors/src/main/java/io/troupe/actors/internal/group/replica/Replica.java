@@ -169,6 +169,8 @@ final class Replica {
       data.machine().query(List.of(new MachineCommand.Question(read.query(), read.replyTo())));
     } else if (command instanceof ClientCommand.GetStatus get) {
       get.result().complete(status());
+    } else if (command instanceof ClientCommand.GetLag get) {
+      get.result().complete(raft.lag());
     } else if (command instanceof ClientCommand.GoOnAlone alone) {
       membersChange.begin(alone);
     } else if (command instanceof ClientCommand.HandOver asked) {

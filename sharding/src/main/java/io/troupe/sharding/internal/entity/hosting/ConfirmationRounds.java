@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Holds each message until a quorum has confirmed, since the message came, that this node still
@@ -19,27 +20,36 @@ final class ConfirmationRounds {
   private final HostTasks tasks;
   private final EntityLease lease;
   private final int maxMessages;
+  private final LongSupplier clock;
   private final Function<List<ToHost>, CompletionStage<LeaderConfirmation>> confirm;
-  private final Consumer<List<ToHost>> deliver;
+  private final ObjLongConsumer<List<ToHost>> deliver;
 
   /** The messages of the round that is under way; empty if there is none. */
   private List<ToHost> current = new ArrayList<>();
 
   private List<ToHost> next = new ArrayList<>();
 
+  /** The times at which the first messages of these two rounds came. */
+  private long currentSinceNanos;
+
+  private long nextSinceNanos;
+
   /**
    * @param confirm asks a quorum, for these messages
-   * @param deliver takes the messages of a round that has succeeded
+   * @param deliver takes the messages of a round that has succeeded, and how many nanoseconds the
+   *     first has waited
    */
   ConfirmationRounds(
       HostTasks tasks,
       EntityLease lease,
       int maxMessages,
+      LongSupplier clock,
       Function<List<ToHost>, CompletionStage<LeaderConfirmation>> confirm,
-      Consumer<List<ToHost>> deliver) {
+      ObjLongConsumer<List<ToHost>> deliver) {
     this.tasks = tasks;
     this.lease = lease;
     this.maxMessages = maxMessages;
+    this.clock = clock;
     this.confirm = confirm;
     this.deliver = deliver;
   }
@@ -48,6 +58,9 @@ final class ConfirmationRounds {
   boolean add(ToHost message) {
     if (current.size() + next.size() >= maxMessages) {
       return false;
+    }
+    if (next.isEmpty()) {
+      nextSinceNanos = clock.getAsLong();
     }
     next.add(message);
     if (current.isEmpty()) {
@@ -58,6 +71,7 @@ final class ConfirmationRounds {
 
   private void beginRound() {
     current = next;
+    currentSinceNanos = nextSinceNanos;
     next = new ArrayList<>();
     if (!current.isEmpty()) {
       ask();
@@ -71,7 +85,7 @@ final class ConfirmationRounds {
   /** If this node does not lead any more, the region hears that and has the host leave. */
   private void onAnswer(Optional<LeaderConfirmation> answer) {
     if (lease.extend(answer.orElse(LeaderConfirmation.NO))) {
-      deliver.accept(current);
+      deliver.accept(current, clock.getAsLong() - currentSinceNanos);
       beginRound();
     } else {
       tasks.retry(this::ask);

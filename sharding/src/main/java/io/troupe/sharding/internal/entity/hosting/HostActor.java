@@ -6,6 +6,7 @@ import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.entity.hosting.EntityActors.Ending;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
@@ -96,6 +97,7 @@ final class HostActor {
   private final EntityStarts starts;
   private final RememberedEntities remembered;
   private final DroppedMessages dropped;
+  private final Measurements.OfType measured;
   private final BlockedThreads threads;
 
   private HostActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
@@ -114,12 +116,18 @@ final class HostActor {
             settings.maxBuffered());
     this.rounds =
         new ConfirmationRounds(
-            tasks, setup.lease(), settings.maxUnconfirmed(), this::confirm, this::deliver);
+            tasks,
+            setup.lease(),
+            settings.maxUnconfirmed(),
+            setup.store().clock(),
+            this::confirm,
+            this::deliver);
     this.starts =
         new EntityStarts(
             tasks, () -> confirmLeader().thenApply(setup.lease()::extend), entities::start);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
-    this.dropped = DroppedMessages.of(setup.type().name(), context);
+    this.measured = setup.store().measurements().ofType(setup.type().name());
+    this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
     this.threads = BlockedThreads.get(context.getSystem());
   }
 
@@ -182,14 +190,18 @@ final class HostActor {
     return setup.shard().group().confirmLeader(setup.term());
   }
 
-  private void deliver(List<ToHost> messages) {
+  private void deliver(List<ToHost> messages, long waitedNanos) {
+    int delivered = 0;
     for (ToHost message : messages) {
       if (setup.lease().hasEnded()) {
         drop(message, "this node lost their shard while it was delivering them");
-      } else if (!entities.deliver(message)) {
+      } else if (entities.deliver(message)) {
+        delivered++;
+      } else {
         drop(message, "the buffer for entities that are being passivated is full");
       }
     }
+    measured.delivered(delivered, waitedNanos);
     entities.passivateExcess();
   }
 
@@ -213,6 +225,7 @@ final class HostActor {
       setup.lease().warnOfUngatedEntity();
     }
     classic.watch(actor);
+    measured.addEntities(1);
     return actor;
   }
 
@@ -272,6 +285,7 @@ final class HostActor {
 
   private Ending forget(String entityId) {
     setup.store().hosted().stopped(setup.type().keyOf(entityId));
+    measured.addEntities(-1);
     return entities.terminated(entityId);
   }
 
@@ -323,6 +337,7 @@ final class HostActor {
 
   private void onPostStop() {
     dropped.report();
+    measured.addEntities(-entities.ids().size());
     entities.ids().forEach(id -> setup.store().hosted().stopped(setup.type().keyOf(id)));
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.sharding.AskRefusedException;
+import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class Asks implements LimitedEntityRef.Limit {
   private final boolean mayRefuse;
   private final LongSupplier clock;
   private final StoreNode store;
+  private final Measurements.OfType measured;
   private final String refusal;
 
   /** By the number of binary digits of the timeout. */
@@ -36,6 +38,7 @@ public final class Asks implements LimitedEntityRef.Limit {
     this.mayRefuse = mayRefuse;
     this.clock = store.clock();
     this.store = store;
+    this.measured = store.measurements().ofType(type);
     this.refusal =
         "the ask was not sent: entities of type "
             + type
@@ -48,7 +51,7 @@ public final class Asks implements LimitedEntityRef.Limit {
   @Override
   public <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
     if (!mayRefuse || timeoutNanos <= 0) {
-      return ask.get();
+      return store.measurements().hasListeners() ? timed(clock.getAsLong(), ask.get()) : ask.get();
     }
     long startNanos = clock.getAsLong();
     AskLimit limit =
@@ -56,6 +59,7 @@ public final class Asks implements LimitedEntityRef.Limit {
             Long.numberOfLeadingZeros(timeoutNanos),
             digits -> new AskLimit(startNanos, this::busyPeriod, this::log));
     if (!limit.admit(startNanos, timeoutNanos)) {
+      measured.askRefused();
       return Future$.MODULE$.failed(new AskRefusedException(refusal));
     }
     Future<T> answer;
@@ -71,6 +75,20 @@ public final class Asks implements LimitedEntityRef.Limit {
             limit.answered(clock.getAsLong() - startNanos);
           } else {
             limit.timedOut();
+          }
+          return BoxedUnit.UNIT;
+        },
+        ExecutionContext.parasitic$.MODULE$);
+    return store.measurements().hasListeners() ? timed(startNanos, answer) : answer;
+  }
+
+  private <T> Future<T> timed(long startNanos, Future<T> answer) {
+    answer.onComplete(
+        result -> {
+          if (result.isSuccess()) {
+            measured.askAnswered(clock.getAsLong() - startNanos);
+          } else {
+            measured.askTimedOut();
           }
           return BoxedUnit.UNIT;
         },

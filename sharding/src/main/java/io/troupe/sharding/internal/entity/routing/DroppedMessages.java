@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
+import io.troupe.sharding.internal.common.Measurements;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -35,12 +36,14 @@ public final class DroppedMessages {
   }
 
   /** Returns one that sends {@link Dropped} to dead letters, as Cluster Sharding does. */
-  public static DroppedMessages of(String type, ActorContext<?> owner) {
+  public static DroppedMessages of(
+      String type, ActorContext<?> owner, Measurements.OfType measured) {
     ActorRef deadLetters = Adapter.toClassic(owner.getSystem()).deadLetters();
     ActorRef self = Adapter.toClassic(owner.getSelf());
     return new DroppedMessages(
         type,
         (message, reason) -> {
+          measured.dropped();
           ActorRef sender = Objects.requireNonNullElse(message.sender(), deadLetters);
           Object envelope = new ShardingEnvelope<>(message.entityId(), message.content());
           deadLetters.tell(new Dropped(envelope, reason, sender, self), self);

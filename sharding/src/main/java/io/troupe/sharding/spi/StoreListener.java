@@ -1,0 +1,45 @@
+package io.troupe.sharding.spi;
+
+/**
+ * Hears what the store and the entities of one node do, to make metrics of it. It never hears an
+ * entity's id.
+ *
+ * <p>Methods are called by many threads at once, among them those of consensus, and must not block.
+ * A listener that throws is removed. Times are in nanoseconds. A {@code type} is the name of an
+ * entity type that was started on this node, or {@link #OTHER_TYPE}.
+ */
+public interface StoreListener {
+  /** The type of a persistence id that does not begin with the name of an entity type and "|". */
+  String OTHER_TYPE = "(other)";
+
+  /** A write of events, or of one durable state, is on the disks of a majority. */
+  default void persisted(String type, int events, long nanos) {}
+
+  /** A write has failed, or some of its events were rejected. */
+  default void persistFailed(String type) {}
+
+  /**
+   * Messages were given to entities on this node, after a majority had confirmed its leadership.
+   *
+   * @param waitedNanos by the oldest of them, since it came to its shard's leader
+   */
+  default void delivered(String type, int messages, long waitedNanos) {}
+
+  /** A message was dropped on its way to an entity. */
+  default void dropped(String type) {}
+
+  /** An ask that was made on this node, through an {@code EntityRef}, has its answer. */
+  default void askAnswered(String type, long nanos) {}
+
+  /** An ask was sent, and had no answer in time. */
+  default void askTimedOut(String type) {}
+
+  /** An ask was not sent, because of an overload. */
+  default void askRefused(String type) {}
+
+  /** This node has become the leader of a shard, after a failure or a hand-over. */
+  default void elected() {}
+
+  /** The journal has written and synced a batch. */
+  default void synced(long nanos) {}
+}

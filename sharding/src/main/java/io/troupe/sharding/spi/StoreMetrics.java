@@ -1,0 +1,145 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Placement;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+
+/**
+ * The source of a node's metrics: events go to a {@link StoreListener}, and levels are {@linkplain
+ * #read read}. While nobody listens or reads, it sends no message and sets no timer. Thread-safe.
+ */
+public final class StoreMetrics implements Extension {
+  private static final ExtensionId<StoreMetrics> ID =
+      new ExtensionId<>() {
+        @Override
+        public StoreMetrics createExtension(ActorSystem<?> system) {
+          return new StoreMetrics(system);
+        }
+      };
+
+  private final StoreNode store;
+  private final ReplicaHost host;
+  private final Measurements measurements;
+
+  /** The last answers of the shards that this node leads. */
+  private final Map<Integer, Map<NodeId, Long>> lagByShard = new ConcurrentHashMap<>();
+
+  private final Set<Integer> askedForLag = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> askedForLeader = ConcurrentHashMap.newKeySet();
+
+  private StoreMetrics(ActorSystem<?> system) {
+    this.store = StoreNode.get(system);
+    this.host = ReplicaHost.get(system);
+    this.measurements = store.measurements();
+    host.onSync(measurements::synced);
+    store.shards().thenAccept(shards -> shards.all().forEach(this::countElections));
+  }
+
+  /**
+   * Returns the extension of {@code system}, and starts the store on this node if need be.
+   *
+   * @throws io.troupe.actors.TroupeConfigurationException if a setting is missing or wrong
+   */
+  public static StoreMetrics get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  private void countElections(Shard shard) {
+    AtomicLong lastTerm = new AtomicLong();
+    shard
+        .group()
+        .watchLeader(
+            now -> {
+              if (now.isOf(store.self()) && lastTerm.getAndSet(now.term()) != now.term()) {
+                measurements.elected();
+              }
+            });
+  }
+
+  /** Tells a listener what happens from now on. */
+  public void addListener(StoreListener listener) {
+    measurements.addListener(listener);
+  }
+
+  /** Tells a listener no more. */
+  public void removeListener(StoreListener listener) {
+    measurements.removeListener(listener);
+  }
+
+  /** Returns this node's data directory. */
+  public Path dataDirectory() {
+    return host.directory("shards").toAbsolutePath().resolveSibling("");
+  }
+
+  /**
+   * Returns this node's levels at once, and asks no other node. Replicas report their lag in the
+   * background, so it may be as old as the last call.
+   */
+  public StoreReading read() {
+    Map<Integer, NodeId> leaders = new HashMap<>();
+    Map<NodeId, Long> lag = new HashMap<>();
+    for (Shard shard : shards()) {
+      Optional<NodeId> leader = shard.leader();
+      leader.ifPresent(node -> leaders.put(shard.number(), node));
+      if (leader.equals(Optional.of(store.self()))) {
+        lagOf(shard).forEach((node, entries) -> lag.merge(node, entries, Long::sum));
+      } else {
+        lagByShard.remove(shard.number());
+      }
+    }
+    Optional<Placement> placement = store.placement();
+    Set<NodeId> unreachable =
+        placement.stream()
+            .flatMap(now -> now.nodes().stream())
+            .filter(node -> !host.isReachable(node))
+            .collect(Collectors.toSet());
+    return new StoreReading(
+        placement, leaders, unreachable, lag, measurements.entities(), measurements.heldMessages());
+  }
+
+  private Map<NodeId, Long> lagOf(Shard shard) {
+    int number = shard.number();
+    if (askedForLag.add(number)) {
+      shard
+          .group()
+          .lag()
+          .whenComplete(
+              (lag, failure) -> {
+                lagByShard.put(number, lag == null ? Map.of() : lag);
+                askedForLag.remove(number);
+              });
+    }
+    return lagByShard.getOrDefault(number, Map.of());
+  }
+
+  /**
+   * Asks the shards that have no replica here who leads them, so that a later {@link #read} knows.
+   * That is one read of each such shard, unless the last one is still under way.
+   */
+  public void findLeaders() {
+    for (Shard shard : shards()) {
+      if (!shard.isHere() && askedForLeader.add(shard.number())) {
+        shard.findLeader().whenComplete((reply, failure) -> askedForLeader.remove(shard.number()));
+      }
+    }
+  }
+
+  private List<Shard> shards() {
+    return store.shardsNow().map(StoreNode.Shards::all).orElse(List.of());
+  }
+}
