@@ -50,7 +50,7 @@ class LostDataTest {
       cluster.stop("node-3");
       delete(cluster.directory("node-3"));
       LoggingTestKit.error("group ledger: this node has lost the log that it had")
-          .withMessageContains("make node node-3 a new member")
+          .withMessageContains("run `troupe replace node-3`")
           .withCheckExcess(false)
           .expect(
               cluster.system("node-1"),
