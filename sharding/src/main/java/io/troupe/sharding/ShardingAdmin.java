@@ -7,9 +7,13 @@ import io.troupe.sharding.internal.admin.Operations;
 import io.troupe.sharding.internal.export.Exports;
 import io.troupe.sharding.internal.export.Scope;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.restore.BackupChoice;
+import io.troupe.sharding.internal.restore.Restores;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,10 +42,12 @@ public final class ShardingAdmin implements Extension {
 
   private final StoreNode store;
   private final Operations operations;
+  private final Restores restores;
   private final Exports exports;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
+    this.restores = new Restores(system, store);
     this.operations = new Operations(system, store);
     this.exports = new Exports(system);
   }
@@ -112,6 +118,44 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
     return operations.admit(Objects.requireNonNull(node));
+  }
+
+  /**
+   * Restores the newest backup of a target into this cluster, which must be empty, and whose nodes
+   * must all have {@code troupe.sharding.await-restore = on}. Its nodes and its number of shards
+   * may differ from those of the old cluster. The backup is verified before anything is written,
+   * and the application gets the store only when all is loaded. Events and states keep their
+   * offsets.
+   *
+   * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
+   * backup that it began. Refused if the target has backups of several clusters.
+   *
+   * @param source such as {@code file:///var/backups}; only this node reads it
+   * @return the backup that was restored
+   */
+  public CompletionStage<AdminResult<Backup>> restore(URI source, Consumer<Progress> progress) {
+    return restore(source, BackupChoice.newest(), progress);
+  }
+
+  /**
+   * Restores as {@link #restore(URI, Consumer)} does, but to a certain backup or increment.
+   *
+   * @param id a {@link Backup#id}
+   */
+  public CompletionStage<AdminResult<Backup>> restore(
+      URI source, String id, Consumer<Progress> progress) {
+    return restore(source, BackupChoice.withId(Objects.requireNonNull(id)), progress);
+  }
+
+  /** Restores as {@link #restore(URI, Consumer)} does, but to the last backup before a time. */
+  public CompletionStage<AdminResult<Backup>> restore(
+      URI source, Instant before, Consumer<Progress> progress) {
+    return restore(source, BackupChoice.lastBefore(Objects.requireNonNull(before)), progress);
+  }
+
+  private CompletionStage<AdminResult<Backup>> restore(
+      URI source, BackupChoice choice, Consumer<Progress> progress) {
+    return restores.start(Objects.requireNonNull(source), choice, Objects.requireNonNull(progress));
   }
 
   /**

@@ -47,7 +47,7 @@ public final class ShardedStore implements Extension {
 
   /** Returns the way to drain and admit nodes, once it is known which node has which shard. */
   public CompletionStage<RingNode> ring() {
-    return node.shards().thenApply(known -> new RingNode(admin));
+    return node.placedShards().thenApply(known -> new RingNode(admin));
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */

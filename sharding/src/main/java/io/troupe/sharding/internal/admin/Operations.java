@@ -37,7 +37,9 @@ public final class Operations {
   }
 
   public CompletionStage<ShardingStatus> status() {
-    return store.shards().thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
+    return store
+        .placedShards()
+        .thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
   }
 
   public HealthAnswer readiness() {

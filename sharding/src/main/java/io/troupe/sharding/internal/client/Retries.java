@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.client;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +82,12 @@ final class Retries {
 
     private void onOutcome(Outcome<Reply> outcome) {
       if (outcome instanceof Outcome.Committed<Reply> committed) {
-        result.complete(committed.reply());
+        Refused refused = committed.reply().getRefused();
+        if (refused.getReason() == Refused.Reason.RESTORING) {
+          repeat(refused.getMessage());
+        } else {
+          result.complete(committed.reply());
+        }
       } else if (outcome instanceof Outcome.Unknown<Reply> unknown) {
         repeat(unknown.message());
       } else if (outcome instanceof Outcome.Rejected<Reply> rejected) {

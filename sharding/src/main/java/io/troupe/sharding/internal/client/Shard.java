@@ -9,6 +9,9 @@ import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.machine.ReplicaLink;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -310,6 +313,19 @@ public final class Shard {
   /** Returns an offset that no write exceeds that was acknowledged before this call. */
   public CompletionStage<Long> passedOffset() {
     return read(NO_EVENTS).thenApply(Page::getCompleteTo);
+  }
+
+  /** Returns how far a restore of this shard is. */
+  public CompletionStage<LoadStatus> loadStatus() {
+    Query query = Query.newBuilder().setLoadStatus(ReadLoadStatus.getDefaultInstance()).build();
+    return awaitLevel2()
+        .thenCompose(reached -> retries.untilAnswered(() -> group.read(query)))
+        .thenApply(Reply::getLoadStatus);
+  }
+
+  /** Has a step of a restore carried out if it fits, and returns the status after it. */
+  public CompletionStage<LoadStatus> load(Load step) {
+    return write(Command.newBuilder().setLoad(step).build()).thenApply(Reply::getLoadStatus);
   }
 
   /** Has all later writes get offsets beyond this one. */

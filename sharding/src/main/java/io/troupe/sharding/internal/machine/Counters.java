@@ -62,6 +62,17 @@ final class Counters {
     return shift;
   }
 
+  /** Has offsets be so many ticks ahead of the clock from now on. See {@link RestoredOffsets}. */
+  void shiftBy(long ticksAhead) {
+    shift = ticksAhead;
+    overlay.putLongs(keys.clockShift(), shift);
+  }
+
+  /** Returns the ticks of a clock, which is in microseconds since 1970. They may be negative. */
+  static long ticksAt(long clock) {
+    return Math.min(clock, LATEST) - EPOCH;
+  }
+
   /** Stores the numbers. Call it before the changes that need them are written. */
   void store() {
     if (inEntry == 0) {
@@ -94,7 +105,7 @@ final class Counters {
    * @param clock of whoever wrote the event, in microseconds since 1970
    */
   long nextOffset(long clock) {
-    ticks = Math.max(ticks + 1, Math.min(clock, LATEST) - EPOCH + shift);
+    ticks = Math.max(ticks + 1, ticksAt(clock) + shift);
     return ticks * shards + keys.shard();
   }
 

@@ -216,13 +216,18 @@ final class Events {
     }
     long to = Math.min(delete.getTo(), stream.getNewest());
     if (to > stream.getDeletedTo()) {
-      byte[] purged = keys.purged(stream.getNumber());
-      if (overlay.get(purged).isEmpty()) {
-        overlay.putLongs(purged, stream.getDeletedTo());
-      }
+      leaveToPurge(stream);
       put(delete.getPersistenceId(), stream.toBuilder().setDeletedTo(to));
     }
     return Replies.DONE;
+  }
+
+  /** Has {@link Purge} look at a stream. Call it before more of its events are deleted. */
+  void leaveToPurge(StreamRecord stream) {
+    byte[] purged = keys.purged(stream.getNumber());
+    if (overlay.get(purged).isEmpty()) {
+      overlay.putLongs(purged, stream.getDeletedTo());
+    }
   }
 
   private void put(String persistenceId, StreamRecord.Builder stream) {

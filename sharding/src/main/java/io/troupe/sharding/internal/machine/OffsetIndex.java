@@ -19,6 +19,9 @@ import java.util.function.Function;
  * <p>After a clock was ahead, offsets grow by one tick for each event, and 32,768 events fall into
  * one entry. So an entry takes only its first {@value #MAX_IN_ENTRY} events; the others go to
  * overflow entries of {@value #TICKS_OF_OVERFLOW} ticks, whose keys have one more byte.
+ *
+ * <p>Restored events come in any order. Each gets an entry of its own, whose key is that of its
+ * overflow entry and its offset. No later event falls into their 33 ms.
  */
 final class OffsetIndex {
   static final int TICKS_OF_ENTRY = 1 << 15;
@@ -80,11 +83,17 @@ final class OffsetIndex {
     }
   }
 
+  /** Adds an event from a backup, without reading anything. */
+  void addRestored(byte[] index, Position position) {
+    overlay.put(restoredKey(index, position.offset), position.bytes());
+  }
+
   /** Deletes the positions with these offsets from an index. */
   void delete(byte[] index, Set<Long> offsets) {
     Set<Long> left = new HashSet<>(offsets);
     keysOf(left, offset -> key(index, offset)).forEach(key -> deleteFrom(key, left));
     keysOf(left, offset -> overflowKey(index, offset)).forEach(key -> deleteFrom(key, left));
+    keysOf(left, offset -> restoredKey(index, offset)).forEach(key -> deleteFrom(key, left));
   }
 
   private static Set<byte[]> keysOf(Set<Long> offsets, Function<Long, byte[]> key) {
@@ -125,7 +134,7 @@ final class OffsetIndex {
           }
         };
     database.get(key(index, from)).ifPresent(collect);
-    byte[] last = overflowKey(index, to);
+    byte[] last = restoredKey(index, to);
     database.scan(
         overflowKey(index, from),
         (key, value) -> {
@@ -140,6 +149,10 @@ final class OffsetIndex {
 
   private byte[] key(byte[] index, long offset) {
     return ShardKeys.numbered(index, offset / offsetsOfEntry);
+  }
+
+  private byte[] restoredKey(byte[] index, long offset) {
+    return ShardKeys.numbered(overflowKey(index, offset), offset);
   }
 
   private byte[] overflowKey(byte[] index, long offset) {

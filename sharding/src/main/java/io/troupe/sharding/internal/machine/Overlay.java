@@ -99,6 +99,26 @@ final class Overlay {
     return first != null && ShardKeys.hasPrefix(first, prefix);
   }
 
+  /** Returns whether any key begins with a prefix. */
+  boolean hasAny(byte[] prefix) {
+    for (Map.Entry<byte[], Optional<ByteBuffer>> change : changed.tailMap(prefix).entrySet()) {
+      if (!ShardKeys.hasPrefix(change.getKey(), prefix)) {
+        break;
+      } else if (change.getValue().isPresent()) {
+        return true;
+      }
+    }
+    boolean[] isFound = {false};
+    database.scan(
+        prefix,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          isFound[0] = belongs && !changed.containsKey(key);
+          return belongs && !isFound[0];
+        });
+    return isFound[0];
+  }
+
   /** Returns about how many bytes of memory the changes take. */
   long bytes() {
     return bytes;

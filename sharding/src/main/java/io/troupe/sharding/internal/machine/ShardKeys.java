@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * The keys of one shard in the node's database. All begin with the shard's number, then a letter
@@ -25,6 +26,19 @@ public record ShardKeys(int shard) {
   /** The last number given to a persistence id, and the last offset that was passed. */
   byte[] counters() {
     return of('c', 0).array();
+  }
+
+  /** A LoadStatus; there is none unless a restore has begun. */
+  byte[] loadStatus() {
+    return ofText('l', "s");
+  }
+
+  /**
+   * Returns the prefixes of which a shard that was never used has no key: of streams, states,
+   * snapshots, remembered entities and cuts.
+   */
+  Stream<byte[]> kindsOfData() {
+    return Stream.of('s', 'd', 'p', 'r', 'b').map(kind -> of(kind, 0).array());
   }
 
   /** The number of {@link Counters#shift}. */

@@ -35,6 +35,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Uploads uploads;
   private final FreedSpace space;
   private final Purge purge;
+  private final Loading loading;
   private final ShardReader reader;
   private final Durability durability;
   private final Transfer transfer;
@@ -76,6 +77,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
     this.purge = new Purge(keys, database, overlay, events, offsetIndex, space);
+    this.loading =
+        new Loading(
+            keys,
+            overlay,
+            counters,
+            digest,
+            recent,
+            new LoadedRecords(
+                keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge));
     this.reader =
         new ShardReader(
             keys, database, overlay, this::write, events, counters, offsetIndex, stateIndex);
@@ -94,6 +104,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     counters.read();
     recent.stop();
     announcedOffset = 0;
+    loading.read();
     sessions.read();
     digest.read();
     space.read();
@@ -127,7 +138,11 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   }
 
   private Reply carryOut(Command command, long index) {
+    if (loading.defers(command)) { // before a session notes it, so that it can be sent again
+      return loading.refusal();
+    }
     return switch (command.getBodyCase()) {
+      case LOAD -> loading.apply(command.getLoad());
       case CLAIM -> events.claim(command.getClaim());
       case APPEND -> events.append(command.getAppend());
       case DELETE_EVENTS -> {
@@ -162,11 +177,16 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private Reply apply(Request request, long index) {
     digest.begin();
     Command command = request.getCommand();
-    return sessions.answer(
-        request,
-        index,
-        () -> carryOut(command, index),
-        () -> command.hasClaim() ? events.repeatedClaim(command.getClaim()) : Replies.DONE);
+    return sessions.answer(request, index, () -> carryOut(command, index), () -> repeated(command));
+  }
+
+  /** Answers a command that was carried out before. */
+  private Reply repeated(Command command) {
+    return switch (command.getBodyCase()) {
+      case CLAIM -> events.repeatedClaim(command.getClaim());
+      case LOAD -> loading.status();
+      default -> Replies.DONE;
+    };
   }
 
   private Reply apply(Part part, long index) {
@@ -180,7 +200,11 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public Reply query(Query query) {
-    if (query.hasChanges()) {
+    if (loading.defers(query)) {
+      return loading.refusal();
+    } else if (query.hasLoadStatus()) {
+      return loading.status();
+    } else if (query.hasChanges()) {
       return Reply.newBuilder().setChanges(recent.after(query.getChanges().getAfter())).build();
     } else if (!query.hasFreeSpace()) {
       return reader.answer(query, link.largeItems());

@@ -69,6 +69,8 @@ public final class StoreNode implements Extension {
   private final long host;
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
+  private final CompletableFuture<Shards> openShards = new CompletableFuture<>();
+  private final RestoreGate restoreGate;
 
   private volatile @Nullable RingClient ringClient;
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
@@ -85,6 +87,8 @@ public final class StoreNode implements Extension {
     this.host = random.nextLong();
     this.lastRequest = new AtomicLong(random.nextLong());
     this.settings = StoreSettings.read(system.settings().config());
+    this.restoreGate = new RestoreGate(system.settings().config());
+    problems.add("the restore", restoreGate::problems);
     this.self = LocalNode.join(system);
     ExecutionContextExecutor executor = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);
     this.shared =
@@ -144,12 +148,25 @@ public final class StoreNode implements Extension {
     return self.holds();
   }
 
-  /** Returns the shards, once it is known which node has which. */
+  /**
+   * Returns the shards for reading and writing data: once it is known which node has which, and
+   * this node waits for no restore.
+   */
   public CompletionStage<Shards> shards() {
+    return openShards;
+  }
+
+  /** Returns the shards for operators, once it is known which node has which. */
+  public CompletionStage<Shards> placedShards() {
     return shards;
   }
 
-  /** Returns the shards, or empty as long as that is not known. */
+  /** Returns what keeps {@link #shards} from the application until a backup is restored. */
+  public RestoreGate restoreGate() {
+    return restoreGate;
+  }
+
+  /** Returns the {@link #placedShards}, or empty as long as they are not known. */
   public Optional<Shards> shardsNow() {
     return Optional.ofNullable(shards.getNow(null));
   }
@@ -230,7 +247,9 @@ public final class StoreNode implements Extension {
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     maintenance.start(system, ring, groups.shards(), groups.links());
-    shards.complete(new Shards(first.table().keys(), groups.shards()));
+    Shards placed = new Shards(first.table().keys(), groups.shards());
+    shards.complete(placed);
+    restoreGate.await(groups.shards()).thenRun(() -> openShards.complete(placed));
     return system.systemActorOf(
         PlacementActor.create(
             new PlacementActor.Setup(
