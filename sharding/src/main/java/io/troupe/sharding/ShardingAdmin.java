@@ -193,6 +193,24 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Takes a backup while the cluster runs. It holds every event, snapshot, durable state and
+   * remembered entity that was acknowledged before this call, and is one moment for all shards: if
+   * it holds a write, it holds all that were acknowledged before that one was made. It exists only
+   * once it is complete. Refused while another backup runs, and if the target cannot be written.
+   *
+   * @param target a directory on this node, such as {@code file:///var/backups}, or the URI of
+   *     another kind of target
+   * @param full whether to begin a new chain. If not, the backup is an increment to this cluster's
+   *     newest one in the target; it is full if there is none, or if the shards no longer know what
+   *     has changed since
+   */
+  public CompletionStage<AdminResult<Backup>> backup(
+      URI target, boolean full, Consumer<Progress> progress) {
+    return operations.backup(
+        Objects.requireNonNull(target), full, Objects.requireNonNull(progress));
+  }
+
+  /**
    * Writes all events, snapshots, durable states and remembered entities, as they are at one
    * moment, into a file of JSON Lines on this node. The file exists only once it is complete.
    * Refused if it exists already. A node runs one export, import or copy at a time.

@@ -5,16 +5,20 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.placement.HealthCheck;
 import io.troupe.sharding.ring.Placement;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -84,6 +88,11 @@ public final class Operations {
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
     return whenPlaced(
         shards -> new MajorityRecovery(store, shards, attempts, survivors).run(isReachable));
+  }
+
+  public CompletionStage<AdminResult<Backup>> backup(
+      URI target, boolean full, Consumer<Progress> progress) {
+    return whenPlaced(shards -> store.backups().take(target, full, progress));
   }
 
   private <T> CompletionStage<AdminResult<T>> whenPlaced(

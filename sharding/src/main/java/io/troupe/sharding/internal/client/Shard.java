@@ -84,6 +84,7 @@ public final class Shard {
   private final Retries retries;
   private final RequestNumbers requests;
   private final LargeWrites largeWrites;
+  private final HeldWrites heldWrites;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private volatile boolean isHere;
@@ -111,6 +112,7 @@ public final class Shard {
             shared.executor());
     this.requests = new RequestNumbers(shared.host());
     this.largeWrites = new LargeWrites(this::send, shared.uploadBytes(), shared.executor());
+    this.heldWrites = new HeldWrites(group, this::schedule);
     group.watchLeader(now -> leader = now.leader().orElse(null));
   }
 
@@ -216,7 +218,7 @@ public final class Shard {
   }
 
   private CompletionStage<Reply> send(Command command) {
-    return shared.activity().count(retries.untilAnswered(() -> group.write(command)));
+    return shared.activity().count(retries.untilAnswered(() -> heldWrites.write(command)));
   }
 
   /**

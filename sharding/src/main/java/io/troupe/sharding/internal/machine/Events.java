@@ -32,6 +32,7 @@ final class Events {
   private final OffsetIndex offsetIndex;
   private final Digest digest;
   private final RecentChanges recent;
+  private final ChangeIndex changes;
 
   Events(
       ShardKeys keys,
@@ -39,7 +40,9 @@ final class Events {
       Counters counters,
       OffsetIndex offsetIndex,
       Digest digest,
-      RecentChanges recent) {
+      RecentChanges recent,
+      ChangeIndex changes) {
+    this.changes = changes;
     this.recent = recent;
     this.digest = digest;
     this.keys = keys;
@@ -121,7 +124,7 @@ final class Events {
           ? Replies.DONE
           : Replies.refused(Refused.Reason.NOT_NEXT, refusal.get());
     }
-    StreamRecord.Builder next = stream.toBuilder();
+    StreamRecord.Builder next = changing(id, stream);
     if (stream.getNumber() == 0) { // claimed at most
       next.setNumber(counters.nextStream());
       overlay.put(keys.name(next.getNumber()), id.getBytes(UTF_8));
@@ -217,7 +220,8 @@ final class Events {
     long to = Math.min(delete.getTo(), stream.getNewest());
     if (to > stream.getDeletedTo()) {
       leaveToPurge(stream);
-      put(delete.getPersistenceId(), stream.toBuilder().setDeletedTo(to));
+      String id = delete.getPersistenceId();
+      put(id, changing(id, stream).setDeletedTo(to));
     }
     return Replies.DONE;
   }
@@ -228,6 +232,14 @@ final class Events {
     if (overlay.get(purged).isEmpty()) {
       overlay.putLongs(purged, stream.getDeletedTo());
     }
+  }
+
+  /** Notes that events are added or deleted. Once in a generation is enough. */
+  private StreamRecord.Builder changing(String persistenceId, StreamRecord stream) {
+    if (stream.getChangedIn() != changes.generation()) {
+      changes.historyChanged(persistenceId, stream.getNewest());
+    }
+    return stream.toBuilder().setChangedIn(changes.generation());
   }
 
   private void put(String persistenceId, StreamRecord.Builder stream) {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.machine;
 
-import io.troupe.sharding.internal.proto.store.Query;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import troupe.shaded.protobuf.MessageLite;
 
 /**
  * The items that are being read in pieces from this node's shards, so that each is read from the
@@ -18,7 +18,7 @@ public final class LargeItems {
   /** The time between two calls of {@link #dropUnused}. */
   public static final Duration MAX_IDLE = Duration.ofSeconds(10);
 
-  private record Key(int shard, Query ofItem) {}
+  private record Key(int shard, MessageLite ofItem) {}
 
   private final Map<Key, ByteBuffer> values = new HashMap<>();
   private final Set<Key> used = new HashSet<>();
@@ -31,14 +31,16 @@ public final class LargeItems {
     this.freeBytes = maxBytes;
   }
 
-  synchronized Optional<ByteBuffer> get(int shard, Query ofItem) {
+  /** Returns an item by the request for it, if it is kept. */
+  public synchronized Optional<ByteBuffer> get(int shard, MessageLite ofItem) {
     Key key = new Key(shard, ofItem);
     Optional<ByteBuffer> value = Optional.ofNullable(values.get(key));
     value.ifPresent(found -> used.add(key));
     return value.map(ByteBuffer::duplicate);
   }
 
-  synchronized void keep(int shard, Query ofItem, ByteBuffer value) {
+  /** Keeps an item, if there is room. */
+  public synchronized void keep(int shard, MessageLite ofItem, ByteBuffer value) {
     Key key = new Key(shard, ofItem);
     if (value.remaining() <= freeBytes && values.putIfAbsent(key, value.duplicate()) == null) {
       freeBytes -= value.remaining();
@@ -46,7 +48,8 @@ public final class LargeItems {
     }
   }
 
-  synchronized void drop(int shard, Query ofItem) {
+  /** The last piece of an item was read. */
+  public synchronized void drop(int shard, MessageLite ofItem) {
     drop(new Key(shard, ofItem));
   }
 

@@ -165,6 +165,11 @@ final class Overlay {
     return Optional.ofNullable(first[0]).filter(key -> ShardKeys.hasPrefix(key, prefix));
   }
 
+  /** Returns all entries as they are now, without writing any. Close it. */
+  StateDatabase.Frozen freeze() {
+    return new FrozenOverlay(database.freeze(), changed);
+  }
+
   /** Writes all changes at once. */
   void write() {
     Changes changes = new Changes();

@@ -8,8 +8,10 @@ import io.troupe.sharding.internal.proto.store.Reply;
 final class Remembered {
   private final ShardKeys keys;
   private final Overlay overlay;
+  private final ChangeIndex changes;
 
-  Remembered(ShardKeys keys, Overlay overlay) {
+  Remembered(ShardKeys keys, Overlay overlay, ChangeIndex changes) {
+    this.changes = changes;
     this.keys = keys;
     this.overlay = overlay;
   }
@@ -31,6 +33,7 @@ final class Remembered {
       } else {
         overlay.putLongs(key);
       }
+      changes.rememberedChanged(change.getType(), entityId);
     }
     return Replies.DONE;
   }

@@ -19,6 +19,7 @@ public final class ReplicaLink {
       boolean hasSpaceToFree, boolean hasChanged, long checkpointIndex, long checkpointDigest) {}
 
   private final LargeItems largeItems;
+  private final FrozenCuts cuts = new FrozenCuts();
   private volatile Status status = new Status(false, false, 0, 0);
   private volatile @Nullable Consumer<ChangedTopics> watcher;
 
@@ -48,6 +49,11 @@ public final class ReplicaLink {
 
   LargeItems largeItems() {
     return largeItems;
+  }
+
+  /** Returns the states that the replica has frozen for cuts. */
+  public FrozenCuts cuts() {
+    return cuts;
   }
 
   void publish(Status now) {

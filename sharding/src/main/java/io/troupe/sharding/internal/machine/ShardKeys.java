@@ -121,7 +121,10 @@ public record ShardKeys(int shard) {
     return sized('p', persistenceId, 0).array();
   }
 
-  /** Tells that there is a snapshot: no bytes, so that many can be looked through. */
+  /**
+   * Tells that there is a snapshot, so that many can be looked through: the generation in which it
+   * was saved, or no bytes.
+   */
   byte[] snapshot(String persistenceId, long sequenceNr, long timestamp) {
     return sized('p', persistenceId, 2 * Long.BYTES).putLong(sequenceNr).putLong(timestamp).array();
   }
@@ -138,7 +141,7 @@ public record ShardKeys(int shard) {
     return ofText('d', persistenceId);
   }
 
-  /** Returns the persistence id that a {@link #state} key stands for. */
+  /** Returns the persistence id that a {@link #state} or {@link #stream} key stands for. */
   static String idInState(byte[] key) {
     return new String(key, PREFIX_BYTES, key.length - PREFIX_BYTES, UTF_8);
   }
@@ -176,6 +179,66 @@ public record ShardKeys(int shard) {
   String entityIn(byte[] key, String type) {
     int from = remembered(type, "").length;
     return new String(key, from, key.length - from, UTF_8);
+  }
+
+  /** Returns the prefix of the keys of {@link #stream}. */
+  byte[] allStreams() {
+    return of('s', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #content}. */
+  byte[] allContents() {
+    return of('q', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #remembered}. */
+  byte[] allRemembered() {
+    return of('r', 0).array();
+  }
+
+  /** Returns the persistence id of a snapshot's key, or the type of a remembered entity's. */
+  static String sizedTextIn(byte[] key) {
+    int length = ByteBuffer.wrap(key).getInt(PREFIX_BYTES);
+    return new String(key, PREFIX_BYTES + Integer.BYTES, length, UTF_8);
+  }
+
+  /** The CutStep that holds the shard's writes; there is none if they are not held. */
+  byte[] hold() {
+    return of('b', 1).put((byte) 0).array();
+  }
+
+  /** The current generation of the {@link ChangeIndex}; there is none before the first. */
+  byte[] generation() {
+    return of('b', 1).put((byte) 1).array();
+  }
+
+  /** The cut that began a generation, and the offset that the shard had passed then. */
+  byte[] base(long generation) {
+    return of('b', 1 + Long.BYTES).put((byte) 2).putLong(generation).array();
+  }
+
+  /** A ChangeRecord without its subject, by the hash of an id. */
+  byte[] lastChange(byte[] hash) {
+    return of('w', 1 + hash.length).put((byte) 0).put(hash).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #change}. */
+  byte[] allChanges() {
+    return of('w', 1).put((byte) 1).array();
+  }
+
+  /** The whole ChangeRecord, by its generation. */
+  byte[] change(long generation, byte[] hash) {
+    return of('w', 1 + Long.BYTES + hash.length)
+        .put((byte) 1)
+        .putLong(generation)
+        .put(hash)
+        .array();
+  }
+
+  /** Returns the hash in a {@link #change} key. */
+  static byte[] hashIn(byte[] key) {
+    return Arrays.copyOfRange(key, PREFIX_BYTES + 1 + Long.BYTES, key.length);
   }
 
   /** The Uploads that are not complete. */

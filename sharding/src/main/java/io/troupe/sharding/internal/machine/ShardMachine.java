@@ -28,6 +28,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Overlay overlay;
   private final Counters counters;
   private final RecentChanges recent;
+  private final ChangeIndex changes;
+  private final Holds holds;
   private final Events events;
   private final Snapshots snapshots;
   private final States states;
@@ -70,10 +72,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.sessions = new Sessions(keys, overlay);
     this.recent = new RecentChanges(counters, shards);
     StateIndex stateIndex = new StateIndex(keys, overlay, database);
-    this.events = new Events(keys, overlay, counters, offsetIndex, digest, recent);
-    this.snapshots = new Snapshots(keys, overlay, events, digest);
-    this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent);
-    this.remembered = new Remembered(keys, overlay);
+    this.changes = new ChangeIndex(keys, overlay);
+    this.holds = new Holds(keys, overlay, counters, changes, link.cuts());
+    this.events = new Events(keys, overlay, counters, offsetIndex, digest, recent, changes);
+    this.snapshots = new Snapshots(keys, overlay, events, digest, changes);
+    this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent, changes);
+    this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
     this.purge = new Purge(keys, database, overlay, events, offsetIndex, space);
@@ -108,6 +112,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     sessions.read();
     digest.read();
     space.read();
+    changes.read();
+    holds.read();
     applied = storedIndex();
     written = applied;
     purge.wake();
@@ -129,7 +135,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public Reply apply(Command command, long index) {
-    Reply reply = carryOut(command, index);
+    Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
     if (!inner.hasCheckpoint() && !inner.hasDigestReport()) { // or a shard would never rest
       digest.decided(reply);
@@ -158,6 +164,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         yield Replies.DONE;
       }
       case REMEMBER -> remembered.change(command.getRemember());
+      case CUT_STEP -> holds.apply(command.getCutStep());
       case PART -> apply(command.getPart(), index);
       case REQUEST -> apply(command.getRequest(), index);
       case CHECKPOINT -> {
@@ -206,6 +213,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       return loading.status();
     } else if (query.hasChanges()) {
       return Reply.newBuilder().setChanges(recent.after(query.getChanges().getAfter())).build();
+    } else if (query.hasHold()) {
+      return holds.status();
     } else if (!query.hasFreeSpace()) {
       return reader.answer(query, link.largeItems());
     }
@@ -256,6 +265,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public void destroy() {
+    link.cuts().endAll();
     overlay.forget();
     durability.begin();
     transfer.deleteAll();

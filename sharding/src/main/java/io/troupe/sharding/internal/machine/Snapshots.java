@@ -6,6 +6,10 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** The snapshots of a shard's persistence ids, by sequence number and time. */
 final class Snapshots {
@@ -13,15 +17,20 @@ final class Snapshots {
   private final Overlay overlay;
   private final Events events;
   private final Digest digest;
+  private final ChangeIndex changes;
 
-  Snapshots(ShardKeys keys, Overlay overlay, Events events, Digest digest) {
+  Snapshots(ShardKeys keys, Overlay overlay, Events events, Digest digest, ChangeIndex changes) {
+    this.changes = changes;
     this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
     this.events = events;
   }
 
-  /** A snapshot replaces those of the same sequence number. */
+  /**
+   * A snapshot replaces those of the same sequence number. At level 1 they stay, as in release
+   * 58752d80, and readers get the one with the latest timestamp.
+   */
   Reply save(SaveSnapshot save) {
     String id = save.getPersistenceId();
     if (Events.isTakenOver(save.getHost(), events.stream(id))) {
@@ -29,11 +38,18 @@ final class Snapshots {
     }
     Snapshot snapshot = save.getSnapshot();
     long number = snapshot.getSequenceNr();
-    delete(id, Criteria.newBuilder().setMinSequenceNr(number).setMaxSequenceNr(number));
+    Criteria.Builder replaced =
+        Criteria.newBuilder().setMinSequenceNr(number).setMaxSequenceNr(number);
+    delete(id, replaced.setMaxTimestamp(digest.isKept() ? Long.MAX_VALUE : 0));
     byte[] key = keys.snapshot(id, number, snapshot.getTimestamp());
     byte[] value = snapshot.toByteArray();
     digest.add(value);
-    overlay.putLongs(key);
+    if (changes.generation() == 0) {
+      overlay.putLongs(key);
+    } else {
+      overlay.putLongs(key, changes.generation());
+    }
+    changes.snapshotsChanged(id);
     overlay.put(ShardKeys.content(key), value);
     return Replies.DONE;
   }
@@ -43,20 +59,33 @@ final class Snapshots {
     if (Events.isTakenOver(delete.getHost(), events.stream(id))) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     }
-    delete(id, delete.getCriteria().toBuilder());
+    if (delete(id, delete.getCriteria().toBuilder())) {
+      changes.snapshotsChanged(id);
+    }
     return Replies.DONE;
   }
 
-  private void delete(String persistenceId, Criteria.Builder criteria) {
+  /** Returns whether there was any to delete. */
+  private boolean delete(String persistenceId, Criteria.Builder criteria) {
     Criteria which = criteria.build();
+    Set<Long> deleted = new HashSet<>();
+    List<byte[]> kept = new ArrayList<>();
     for (byte[] key : overlay.startingWith(keys.snapshots(persistenceId)).keySet()) {
       if (matches(key, which)) {
         digest.add(key);
         overlay.get(ShardKeys.content(key)).ifPresent(value -> overlay.freed(value.remaining()));
         overlay.delete(key);
         overlay.delete(ShardKeys.content(key));
+        deleted.add(ShardKeys.lastLongButOne(key));
+      } else {
+        kept.add(key);
       }
     }
+    // One that level 1 has left may take the place of a deleted one, and is new to a backup.
+    kept.stream()
+        .filter(key -> changes.generation() > 0 && deleted.contains(ShardKeys.lastLongButOne(key)))
+        .forEach(key -> overlay.putLongs(key, changes.generation()));
+    return !deleted.isEmpty();
   }
 
   /** Returns whether the snapshot under a key fulfils the criteria. */

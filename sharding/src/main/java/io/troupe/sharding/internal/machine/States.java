@@ -23,6 +23,7 @@ final class States {
   private final Counters counters;
   private final StateIndex index;
   private final RecentChanges recent;
+  private final ChangeIndex changes;
 
   States(
       ShardKeys keys,
@@ -31,7 +32,9 @@ final class States {
       Digest digest,
       Counters counters,
       StateIndex index,
-      RecentChanges recent) {
+      RecentChanges recent,
+      ChangeIndex changes) {
+    this.changes = changes;
     this.keys = keys;
     this.overlay = overlay;
     this.events = events;
@@ -94,6 +97,7 @@ final class States {
     byte[] value = record.build().toByteArray();
     digest.add(value);
     overlay.put(keys.state(id), value);
+    changes.stateChanged(id);
   }
 
   /**

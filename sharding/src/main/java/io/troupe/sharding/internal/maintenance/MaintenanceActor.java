@@ -98,6 +98,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     if (ticks % LargeItems.MAX_IDLE.dividedBy(INTERVAL) == 0) {
       setup.largeItems().dropUnused();
     }
+    setup.links().forEach(link -> link.cuts().age(INTERVAL));
     setup.shards().forEach(this::compareDigests);
     return isPurging ? this : onPurge(new PurgeRound(0, false));
   }

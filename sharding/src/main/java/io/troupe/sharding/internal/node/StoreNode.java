@@ -6,6 +6,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
+import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.HostedEntities;
@@ -63,6 +64,7 @@ public final class StoreNode implements Extension {
   private final Shard.Shared shared;
   private final LargeItems largeItems;
   private final Maintenance maintenance;
+  private final NodeBackups backups;
   private final HostedEntities hosted = new HostedEntities();
   private final ProblemSources problems = new ProblemSources();
   private final Measurements measurements = new Measurements();
@@ -104,6 +106,7 @@ public final class StoreNode implements Extension {
             replicaHost.scheduler(),
             executor);
     this.largeItems = new LargeItems(settings.maxUploadBytes());
+    this.backups = new NodeBackups(system, largeItems, this::newRequest);
     this.database =
         new ShardDatabase(
             surroundings,
@@ -113,6 +116,7 @@ public final class StoreNode implements Extension {
             this::refillTurn);
     problems.add("the database", database::problems);
     this.maintenance = new Maintenance(shared, database, largeItems, this::placement);
+    problems.add("the backups", backups::problems);
     Adapter.toClassic(system).registerOnTermination(database::close);
     Departure.register(system, replicaHost, this::placement);
     LocalNode.whenFoundersAreKnown(system, self, this::startRing);
@@ -121,6 +125,7 @@ public final class StoreNode implements Extension {
   private void startRing(LocalNode.Joined joined) {
     RingClient ring = new RingClient(system, joined);
     ringClient = ring;
+    backups.start(ring, shards().thenApply(Shards::all));
     ring.watch(now -> onPlacement(ring, now));
   }
 
@@ -231,6 +236,7 @@ public final class StoreNode implements Extension {
 
   private void onPlacement(RingClient ring, Placement now) {
     newest.set(now);
+    backups.onRingState(ring, now.isCurrent());
     database.setReplicated(now.isReplicated());
     if (placementActor == null) {
       placementActor = startShards(ring, now);
@@ -267,6 +273,11 @@ public final class StoreNode implements Extension {
   /** At level 1 no turn comes: an older leader would not fill this node, nor could it roll back. */
   private RefillTurn refillTurn() {
     return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
+  }
+
+  /** Returns this node's part in backups, and its way to read all shards at one moment. */
+  public NodeBackups backups() {
+    return backups;
   }
 
   /** Returns the counter of this node's writes to shards. */

@@ -37,6 +37,8 @@ public final class RingClient {
   /** The state machine may report a state before the coordinator, which needs the group, exists. */
   private final DeferredConsumer<RingCoordinatorActor.Event> coordinator = new DeferredConsumer<>();
 
+  private volatile RingState newest = RingState.getDefaultInstance();
+
   /**
    * Starts this node's replica of the ring group, or calls the group. Call {@link #watch} next.
    *
@@ -85,6 +87,7 @@ public final class RingClient {
     BiConsumer<RingState, Boolean> onState =
         (state, isCurrent) -> {
           file.write(state);
+          newest = state;
           onPlacement.accept(RingRecords.placement(state, isCurrent));
         };
     ActorRef<RingCoordinatorActor.Event> actor =
@@ -146,10 +149,17 @@ public final class RingClient {
   }
 
   private CompletionStage<Placement> write(RingCommand command) {
-    return replica
-        .group()
-        .write(command)
-        .thenApply(outcome -> RingRecords.placement(stateIn(outcome), true));
+    return writeState(command).thenApply(state -> RingRecords.placement(state, true));
+  }
+
+  /** Returns the state after a command; fails with a {@link MembersChangeException} without it. */
+  public CompletionStage<RingState> writeState(RingCommand command) {
+    return replica.group().write(command).thenApply(RingClient::stateIn);
+  }
+
+  /** Returns the state from which the newest placement was made. */
+  public RingState newestState() {
+    return newest;
   }
 
   /** A read changes nothing, whatever its outcome. */

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
+import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.DigestReport;
@@ -154,6 +155,15 @@ final class Commands {
                 .addAllEntityIds(List.of(entityIds))
                 .setForget(isForgotten))
         .build();
+  }
+
+  /** A hold is one at which an increment can begin. */
+  static Command cutStep(CutStep.Kind kind, long cut) {
+    CutStep.Builder step = CutStep.newBuilder().setKind(kind).setCut(cut);
+    if (kind == CutStep.Kind.HOLD) {
+      step.setIsBase(true).setWaitMillis(50);
+    }
+    return Command.newBuilder().setCutStep(step).build();
   }
 
   static Command passOffset(long offset) {

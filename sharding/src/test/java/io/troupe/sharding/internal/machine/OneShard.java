@@ -109,6 +109,10 @@ final class OneShard implements AutoCloseable {
     return compactions.sum();
   }
 
+  FrozenCuts cuts() {
+    return link.cuts();
+  }
+
   ReplicaLink.Status status() {
     return link.status();
   }

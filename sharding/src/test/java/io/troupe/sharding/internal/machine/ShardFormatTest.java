@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.machine.Commands.Writer;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +115,32 @@ class ShardFormatTest {
             request(1, 1, 1, Commands.tagged(putState("a|new", 1, 2, "state"), "blue")),
             request(1, 2, 2, Commands.indexStates()),
             request(1, 3, 3, deleteState("a|new", 2, 3))));
+  }
+
+  @Test
+  void so_does_it_with_cuts_and_the_index_of_changes() throws IOException {
+    List<Command> commands =
+        List.of(
+            FIRST.append("a|1", 1, 1),
+            Commands.cutStep(CutStep.Kind.HOLD, 11),
+            FIRST.append("a|1", 2, 2),
+            Commands.cutStep(CutStep.Kind.RELEASE, 11),
+            FIRST.append("a|1", 2, 2),
+            saveSnapshot("a|1", 2, 22, "two"),
+            Commands.cutStep(CutStep.Kind.KEEP, 11),
+            Commands.cutStep(CutStep.Kind.END, 11),
+            Commands.cutStep(CutStep.Kind.HOLD, 12),
+            Commands.cutStep(CutStep.Kind.BREAK, 12),
+            Commands.cutStep(CutStep.Kind.RELEASE, 12),
+            putState("a|1", 1, 1, "state"),
+            remember("a", false, "1"),
+            Commands.cutStep(CutStep.Kind.HOLD, 13));
+
+    requireGolden(
+        "shard-level-2-cuts.txt",
+        IntStream.range(0, commands.size())
+            .mapToObj(i -> request(1, i + 1, i + 1, commands.get(i)))
+            .toList());
   }
 
   /** Nodes send each other these hashes. */

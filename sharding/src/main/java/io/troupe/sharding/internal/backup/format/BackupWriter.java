@@ -97,6 +97,11 @@ public final class BackupWriter {
     return complete;
   }
 
+  /** Returns whether the backup may exist, also if {@link #complete} has failed. */
+  public synchronized boolean mayBeComplete() {
+    return stage == Stage.COMPLETING;
+  }
+
   /**
    * Deletes the pieces, unless the backup may be complete. What cannot be deleted now is left to
    * {@link Retention}.
