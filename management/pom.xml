@@ -80,4 +80,90 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!--
+      Builds and tests examples/bank with the oldest supported versions, against artifacts that it
+      installs below target. -Dlater.jdk names the JDK of the last run; the default is the build's.
+    -->
+    <profile>
+      <id>versions</id>
+      <properties>
+        <later.jdk>${java.home}</later.jdk>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <version>3.9.1</version>
+            <configuration>
+              <projectsDirectory>${project.basedir}/../examples</projectsDirectory>
+              <pomIncludes>
+                <pomInclude>bank/pom.xml</pomInclude>
+              </pomIncludes>
+              <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <streamLogs>true</streamLogs>
+              <timeoutInSeconds>600</timeoutInSeconds>
+            </configuration>
+            <executions>
+              <execution>
+                <id>install</id>
+                <goals>
+                  <goal>install</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>oldest-pekko</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/it/oldest-pekko</cloneProjectsTo>
+                  <properties>
+                    <pekko.version>1.1.5</pekko.version>
+                    <!-- Queries, and so EventCopy, need Pekko 1.2. -->
+                    <test>*Test,!CopyEventsTest</test>
+                  </properties>
+                </configuration>
+              </execution>
+              <execution>
+                <id>oldest-pekko-with-queries</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/it/queries</cloneProjectsTo>
+                  <properties>
+                    <pekko.version>1.2.1</pekko.version>
+                    <test>CopyEventsTest</test>
+                  </properties>
+                </configuration>
+              </execution>
+              <execution>
+                <id>scala-3</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <projectsDirectory>src/it</projectsDirectory>
+                  <pomIncludes>
+                    <pomInclude>scala-3/pom.xml</pomInclude>
+                  </pomIncludes>
+                  <cloneProjectsTo>${project.build.directory}/it/scala-3</cloneProjectsTo>
+                  <javaHome>${later.jdk}</javaHome>
+                  <properties>
+                    <bank>${project.basedir}/../examples/bank</bank>
+                  </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

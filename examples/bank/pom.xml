@@ -35,6 +35,12 @@
       <artifactId>troupe-sharding</artifactId>
       <version>${troupe.version}</version>
     </dependency>
+    <!-- Routes, probes, metrics and a dashboard on port 7626; the operator's command asks there. -->
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <version>${troupe.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_2.13</artifactId>

@@ -58,6 +58,25 @@ class OutcomesTest {
   }
 
   @Test
+  void a_node_that_is_starting_is_passed_over() {
+    node.on("/status", 503, "{'detail':'starting'}");
+    try (ScriptedServer other = new ScriptedServer().on("/status", 200, "{'shards':7}")) {
+      assertThat(Ran.at(node.address() + "," + other.address(), "status").done())
+          .contains("7 shards, as http://" + other.address());
+    }
+  }
+
+  @Test
+  void the_place_of_an_entity_is_shown_though_its_shard_does_not_answer() {
+    node.on("/entity", 200, "{'persistenceId':'A|a','shard':4,'nodes':['n1'],'leader':null}");
+
+    Ran ran = run("entity A a");
+
+    assertThat(ran.failed(1)).contains("does not answer");
+    assertThat(ran.out()).contains("A|a: shard 4 on n1; no known node leads");
+  }
+
+  @Test
   void a_change_whose_answer_is_lost_goes_to_no_other_node() {
     node.on("/erase", ScriptedServer.HANG_UP, "");
     try (ScriptedServer other = new ScriptedServer()) {

@@ -26,7 +26,7 @@ public record Answer(NodeAddress from, int status, JsonNode body) {
       return body;
     }
     String detail = body.path("detail").asText("");
-    if (status >= 500 && request.isChange() && !isRefusal()) {
+    if (status >= 500 && request.isChange() && !isNotNow()) {
       throw new CommandFailure(
           ExitCode.UNKNOWN,
           detail.isEmpty()
@@ -45,8 +45,8 @@ public record Answer(NodeAddress from, int status, JsonNode body) {
     throw new CommandFailure(ExitCode.NO, detail);
   }
 
-  /** A 503 of a proxy says nothing about the node behind it. */
-  private boolean isRefusal() {
+  /** Returns whether the node has done nothing, as while it starts. A proxy's 503 is not that. */
+  boolean isNotNow() {
     return status == 503 && body.has("detail");
   }
 

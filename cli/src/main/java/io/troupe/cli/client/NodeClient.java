@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Asks one of several nodes: the one that answered last, or else the next that does. A change goes
- * to another node only if it has certainly not reached the first. Not thread-safe.
+ * to another node only if the first has certainly not begun it. Not thread-safe.
  */
 public final class NodeClient {
   private final Exchange exchange;
@@ -78,22 +78,30 @@ public final class NodeClient {
     return answerTo(request).orFail(request);
   }
 
-  /** Returns the first answer, whatever its status. */
+  /** Returns the first answer, whatever its status. "Not now" counts only if there is no other. */
   public Answer answerTo(Request request) throws CommandFailure {
     wasBusy = false;
     List<String> reasons = new ArrayList<>();
+    Answer notNow = null;
     for (int tried = 0; tried < addresses.size(); tried++) {
       try {
         Answer answer = ask(address(), request);
-        wasBusy = answer.isBusy();
-        return answer;
+        if (!answer.isNotNow()) {
+          wasBusy = answer.isBusy();
+          return answer;
+        }
+        notNow = answer;
       } catch (CommandFailure e) {
         if (e.exitCode() != ExitCode.UNAVAILABLE) {
           throw e;
         }
         reasons.add(String.valueOf(e.getMessage()));
-        current = (current + 1) % addresses.size();
       }
+      current = (current + 1) % addresses.size();
+    }
+    if (notNow != null) {
+      wasBusy = true;
+      return notNow;
     }
     String others = reasons.size() == 1 ? "" : " (nor does any other of " + addresses + " answer)";
     throw new CommandFailure(ExitCode.UNAVAILABLE, reasons.get(0) + others);

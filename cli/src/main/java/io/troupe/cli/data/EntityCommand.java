@@ -81,6 +81,10 @@ public final class EntityCommand implements Callable<Integer> {
         .send(Request.get("/entity?" + query))
         .properties()
         .forEach(it -> entity.set(it.getKey(), it.getValue()));
+    if (!entity.hasNonNull("lastSequenceNr")) {
+      print(entity);
+      throw new CommandFailure(ExitCode.NO, "its shard does not answer: see `troupe status`");
+    }
     long last = entity.path("lastSequenceNr").asLong();
     readEvents(client, query, from != null ? from : Math.max(1, last - limit + 1), entity);
     JsonNode snapshots = client.send(Request.get("/entity/snapshots?limit=1&" + query));
@@ -88,14 +92,7 @@ public final class EntityCommand implements Callable<Integer> {
     Request state = Request.get("/entity/state?" + query);
     Answer answer = client.answerTo(state);
     entity.set("state", answer.status() == 404 ? null : answer.orFail(state));
-
-    try (Printer out = new Printer(spec)) {
-      if (isJson) {
-        out.json(entity);
-      } else {
-        EntityText.print(entity, out);
-      }
-    }
+    print(entity);
     if (last == 0 && !entity.hasNonNull("snapshot") && !entity.hasNonNull("state")) {
       throw new CommandFailure(
           ExitCode.NO,
@@ -103,6 +100,16 @@ public final class EntityCommand implements Callable<Integer> {
               .formatted(entity.path("persistenceId").asText()));
     }
     return ExitCode.OK;
+  }
+
+  private void print(JsonNode entity) {
+    try (Printer out = new Printer(spec)) {
+      if (isJson) {
+        out.json(entity);
+      } else {
+        EntityText.print(entity, out);
+      }
+    }
   }
 
   private String query() throws CommandFailure {

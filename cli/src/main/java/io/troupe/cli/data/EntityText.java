@@ -3,7 +3,6 @@ package io.troupe.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.client.Json;
 import io.troupe.cli.console.Printer;
-import java.time.Instant;
 import java.util.List;
 
 /** Prints what is stored of an entity, one line for each event. */
@@ -44,11 +43,10 @@ final class EntityText {
   }
 
   private static String stored(JsonNode item) {
-    JsonNode time = item.path("timestamp");
     return "%6d  %-24s  %s"
         .formatted(
             item.path("sequenceNr").asLong(),
-            time.isNumber() ? Instant.ofEpochMilli(time.asLong()) : time.asText("-"),
+            item.path("timestamp").asText(),
             value(item.path("payload")));
   }
 
