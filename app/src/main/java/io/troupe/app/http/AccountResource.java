@@ -2,6 +2,8 @@ package io.troupe.app.http;
 
 import io.troupe.app.bank.Bank;
 import io.troupe.app.bank.Receipt;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;

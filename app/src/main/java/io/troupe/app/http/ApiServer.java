@@ -1,36 +1,37 @@
 package io.troupe.app.http;
 
 import io.troupe.actors.Group;
-import io.troupe.actors.Troupe;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.app.bank.Bank;
 import io.troupe.app.kv.KvCommand;
 import io.troupe.app.kv.KvQuery;
 import io.troupe.app.kv.KvReply;
-import io.troupe.protocols.NodeId;
-import io.troupe.sharding.ShardingAdmin;
+import io.troupe.management.spi.ApplicationServer;
+import io.troupe.management.spi.HttpLimits;
+import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
-import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.japi.function.Function;
-import scala.concurrent.duration.Duration;
 
-/** Serves the accounts and the key-value store, at every node the same. */
+/**
+ * Serves the accounts and the key-value store, at every node the same, behind the guard of the
+ * management port.
+ */
 public final class ApiServer {
   /** Clients are told so long to ask elsewhere before the port is closed. */
   private static final int LAST_ANSWERS_MILLIS = 300;
+
+  private static final int MAX_CONNECTIONS = 1024;
 
   private ApiServer() {}
 
@@ -40,22 +41,25 @@ public final class ApiServer {
    *
    * @param members the Pekko Cluster as this node sees it, for {@code /status}
    */
-  public static CompletionStage<ServerBinding> bind(
+  public static CompletionStage<InetSocketAddress> bind(
       ActorSystem<?> system,
       HttpSettings settings,
       Group<KvCommand, KvQuery, KvReply> group,
       Bank bank,
       Supplier<List<MemberView>> members) {
-    Troupe troupe = Troupe.get(system);
+    InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
+    if (address.isUnresolved()) {
+      throw new TroupeConfigurationException(
+          "%s.host = %s is unknown: use an address of this machine, such as 127.0.0.1"
+              .formatted(HttpSettings.PATH, settings.host()));
+    }
+    ApplicationServer server = new ApplicationServer(system);
     HttpRouter router =
         new HttpRouter(
-            system,
-            settings,
             new KeyResource(group),
             new NodeResource(group, members),
             new AccountResource(bank),
-            new GroupResource(troupe::groups, node -> isMet(troupe, node)),
-            new ShardResource(ShardingAdmin.get(system)));
+            new ManagementPaths(server));
     AtomicBoolean isStopping = new AtomicBoolean();
     CoordinatedShutdown.get(system)
         .addTask(
@@ -72,11 +76,15 @@ public final class ApiServer {
             router
                 .handle(request)
                 .thenApply(response -> isStopping.get() ? last(response) : response);
-    return Http.get(system)
-        .newServerAt(settings.host(), settings.port())
-        .withSettings(serverSettings(system))
-        .bind(answer)
-        .thenApply(binding -> binding.addToCoordinatedShutdown(settings.shutdownTimeout(), system));
+    HttpLimits limits =
+        new HttpLimits(
+            HttpSettings.PATH,
+            MAX_CONNECTIONS,
+            server.managementLimits().idleTimeout(),
+            settings.maxBodyBytes(),
+            settings.bodyTimeout(),
+            server.managementLimits().requestTimeout());
+    return server.bind(address, limits, settings.shutdownTimeout(), HttpRouter::accessOf, answer);
   }
 
   /**
@@ -85,27 +93,5 @@ public final class ApiServer {
    */
   private static HttpResponse last(HttpResponse response) {
     return response.addHeader(Connection.create("close"));
-  }
-
-  private static boolean isMet(Troupe troupe, NodeId node) {
-    return troupe.self().filter(node::equals).isPresent() || troupe.addressOf(node).isPresent();
-  }
-
-  /**
-   * Pekko HTTP's own request timeout is off: it answers 503, which here means that nothing
-   * happened, and the group bounds every request anyway.
-   */
-  private static ServerSettings serverSettings(ActorSystem<?> system) {
-    ServerSettings defaults = ServerSettings.create(system.classicSystem());
-    return defaults
-        .withServerHeader(Optional.empty())
-        .withTransparentHeadRequests(true)
-        .withParsingErrorHandler(ParsingErrors.class.getName())
-        .withTimeouts(defaults.getTimeouts().withRequestTimeout(Duration.Inf()))
-        .withParserSettings(
-            defaults
-                .getParserSettings()
-                .withModeledHeaderParsing(false)
-                .withIllegalHeaderWarnings(false));
   }
 }

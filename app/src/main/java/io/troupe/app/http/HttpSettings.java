@@ -20,7 +20,6 @@ import java.util.TreeSet;
 public record HttpSettings(
     String host, int port, int maxBodyBytes, Duration bodyTimeout, Duration shutdownTimeout) {
   public static final String PATH = "troupe.app.http";
-  static final String MAX_BODY_KEY = PATH + ".max-body-bytes";
 
   private static final Set<String> KEYS =
       new TreeSet<>(Set.of("host", "port", "max-body-bytes", "body-timeout", "shutdown-timeout"));

@@ -13,6 +13,7 @@ import io.troupe.app.kv.KvReply.Found;
 import io.troupe.app.kv.KvReply.NotFound;
 import io.troupe.app.kv.KvReply.Removed;
 import io.troupe.app.kv.KvReply.Stored;
+import io.troupe.management.spi.Problem;
 import io.troupe.protocols.Bytes;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -51,7 +52,7 @@ final class KeyResource {
     if (!(reply instanceof Found found)) {
       return preconditions.ifMatch().isPresent()
           ? conditionFailed(0)
-          : Problem.noSuchKey(key.value()).toResponse();
+          : noSuchKey(key.value()).toResponse();
     }
     if (!preconditions.isMetBy(found.version())) {
       return conditionFailed(found.version());
@@ -101,7 +102,7 @@ final class KeyResource {
     } else if (reply instanceof Removed) {
       return HttpResponse.create().withStatus(204);
     } else if (reply instanceof NotFound) {
-      return Problem.noSuchKey(key.value()).toResponse();
+      return noSuchKey(key.value()).toResponse();
     } else if (reply instanceof ConditionFailed failed) {
       return conditionFailed(failed.version());
     }
@@ -110,8 +111,8 @@ final class KeyResource {
 
   private static HttpResponse conditionFailed(long version) {
     return version == 0
-        ? Problem.conditionFailed(OptionalLong.empty()).toResponse()
-        : Problem.conditionFailed(OptionalLong.of(version))
+        ? conditionFailed(OptionalLong.empty()).toResponse()
+        : conditionFailed(OptionalLong.of(version))
             .toResponse()
             .addHeader(RawHeader.create("ETag", ETags.of(version)));
   }
@@ -120,5 +121,20 @@ final class KeyResource {
     return HttpResponse.create()
         .withStatus(status)
         .addHeader(RawHeader.create("ETag", ETags.of(version)));
+  }
+
+  private static Problem noSuchKey(String key) {
+    return new Problem(404, "No such key", "The key \"" + key + "\" has no value.");
+  }
+
+  private static Problem conditionFailed(OptionalLong version) {
+    String present =
+        version.isPresent()
+            ? "the key's value has the ETag " + ETags.of(version.getAsLong())
+            : "the key has no value";
+    return new Problem(
+        412,
+        "Condition failed",
+        "Nothing was written: " + present + ". Read it again, and decide again.");
   }
 }

@@ -5,6 +5,8 @@ import io.troupe.app.kv.KvQuery;
 import io.troupe.app.kv.KvQuery.DigestOfAll;
 import io.troupe.app.kv.KvReply;
 import io.troupe.app.kv.KvReply.Digest;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -24,7 +26,7 @@ final class NodeResource {
     return group
         .status()
         .thenApply(status -> Json.ok(StatusView.of(status, members.get())))
-        .exceptionally(Problem::notRunning);
+        .exceptionally(Problem::groupNotRunning);
   }
 
   CompletionStage<HttpResponse> digest() {

@@ -2,6 +2,7 @@ package io.troupe.app.http;
 
 import io.troupe.actors.Outcome;
 import io.troupe.actors.Outcome.Rejected;
+import io.troupe.management.spi.Problem;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;

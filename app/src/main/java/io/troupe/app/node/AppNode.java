@@ -13,6 +13,7 @@ import io.troupe.app.kv.KvCodec;
 import io.troupe.app.kv.KvCommand;
 import io.troupe.app.kv.KvQuery;
 import io.troupe.app.kv.KvReply;
+import io.troupe.management.TroupeManagement;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.http.javadsl.ServerBinding;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +64,7 @@ public final class AppNode implements AutoCloseable {
     try {
       HttpSettings http = HttpSettings.from(config);
       Troupe.check(SYSTEM_NAME, config);
+      TroupeManagement.check(config);
       system = ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, config);
       return start(system, http);
     } catch (RuntimeException | ExecutionException | TimeoutException e) {
@@ -89,11 +90,11 @@ public final class AppNode implements AutoCloseable {
                     KvCodec.replies()));
     Bank bank = Bank.start(system, system.settings().config().getString("troupe.node-id"));
     Cluster cluster = Cluster.get(system);
-    ServerBinding binding =
+    InetSocketAddress address =
         ApiServer.bind(system, http, group, bank, () -> MemberView.of(cluster.state()))
             .toCompletableFuture()
             .get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    AppNode node = new AppNode(system, binding.localAddress());
+    AppNode node = new AppNode(system, address);
     group
         .failure()
         .whenComplete(

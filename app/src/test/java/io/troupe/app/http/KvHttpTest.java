@@ -22,9 +22,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -236,6 +239,58 @@ class KvHttpTest {
     String answer = raw("GET /kv/%zz HTTP/1.1\r\nHost: x\r\n\r\n");
 
     assertThat(answer).startsWith("HTTP/1.1 400").contains("application/problem+json");
+  }
+
+  @Test
+  void a_body_of_a_gibibyte_is_refused_before_it_is_sent() throws Exception {
+    String answer =
+        raw("PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1073741824\r\n\r\n");
+
+    assertThat(answer).startsWith("HTTP/1.1 413").contains("troupe.app.http.max-body-bytes");
+  }
+
+  @Test
+  void a_foreign_host_and_a_foreign_origin_are_refused() throws Exception {
+    assertThat(raw("GET /status HTTP/1.1\r\nHost: evil.example\r\nConnection: close\r\n\r\n"))
+        .startsWith("HTTP/1.1 403")
+        .contains("allowed-hosts");
+    assertProblem(put("/kv/x", "x", "Origin", "http://evil.example"), 403, "other origins");
+  }
+
+  /** What a proxy passes on counts as from beyond loopback. */
+  @ParameterizedTest
+  @CsvSource({
+    "PUT, /shards/drain/node-1, 403",
+    "PUT, /groups/kv/leader, 403",
+    "POST, /troupe/nodes/node-1/drain, 403",
+    "PUT, /kv/first, 403",
+    "GET, /kv/first, 403",
+    "GET, /accounts/anna/history, 403",
+    "GET, /status, 200",
+    "GET, /shards, 200",
+    "GET, /groups/kv, 200"
+  })
+  void other_machines_get_neither_changes_nor_data(String method, String path, int status)
+      throws Exception {
+    assertThat(send(method, path, "X-Forwarded-For", "192.0.2.7").statusCode()).isEqualTo(status);
+  }
+
+  @Test
+  @Tag("soak")
+  void idle_connections_do_not_keep_a_client_out() throws Exception {
+    List<Socket> idle = new ArrayList<>();
+    try {
+      while (idle.size() < 1_100) {
+        idle.add(new Socket(url.getHost(), url.getPort()));
+      }
+
+      assertThat(raw("GET /status HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
+          .startsWith("HTTP/1.1 200");
+    } finally {
+      for (Socket socket : idle) {
+        socket.close();
+      }
+    }
   }
 
   @Test

@@ -22,6 +22,7 @@ public final class OneNode {
                 troupe.groups.kv.voters = [node-1]
                 troupe.sharding { founding-nodes = [node-1], shards = 3 }
                 troupe.app.http { port = 0, max-body-bytes = %d }
+                troupe.management.server = off
                 pekko.actor.provider = cluster
                 pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                 pekko.cluster.seed-nodes = ["pekko://troupe@127.0.0.1:%d"]

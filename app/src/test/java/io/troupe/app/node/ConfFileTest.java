@@ -31,6 +31,7 @@ class ConfFileTest {
       own.add(id);
       own.add(config.getString("troupe.data-dir"));
       own.add("http " + HttpSettings.from(config).port());
+      own.add("management " + config.getInt("pekko.management.http.port"));
       own.add("artery " + config.getInt("pekko.remote.artery.canonical.port"));
       shared.add(config.getStringList("troupe.groups.kv.voters"));
       shared.add(config.getStringList("pekko.cluster.seed-nodes"));
@@ -44,7 +45,7 @@ class ConfFileTest {
       assertThat(config.getBoolean("pekko.actor.allow-java-serialization")).isFalse();
     }
 
-    assertThat(own).hasSize(12);
+    assertThat(own).hasSize(15);
     assertThat(shared).hasSize(2);
   }
 

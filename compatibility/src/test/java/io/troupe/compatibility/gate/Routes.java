@@ -39,6 +39,7 @@ final class Routes implements AutoCloseable {
         troupe.groups.kv.voters = [node-1]
         troupe.sharding { founding-nodes = [node-1], shards = 3 }
         troupe.app.http.port = 0
+        pekko.management.http.port = 0
         pekko.loglevel = WARNING
         pekko.actor.provider = cluster
         pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }

@@ -67,6 +67,7 @@ record NodeConf(Endpoint endpoint, int httpPort, Path directory) {
             troupe.data-dir = "%s"
             troupe.groups.kv.voters = [%s]
             troupe.app.http.port = %d
+            pekko.management.http.port = 0
             %s
             pekko.cluster.seed-nodes = [%s]
             %s

@@ -4,7 +4,7 @@ package io.troupe.management.spi;
 public enum Access {
   /** Changes nothing and shows none of the users' data: no credentials are needed. */
   OPEN,
-  /** Shows users' data, such as ids or events. */
+  /** Needs credentials, but works on a read-only node: it shows users' data, for example. */
   DATA,
   /** Changes something, or reads or writes files. */
   CHANGE

@@ -1,7 +1,14 @@
 package io.troupe.management.internal.node;
 
+import io.troupe.management.internal.jobs.Jobs;
+import io.troupe.management.internal.routes.DataRoutes;
+import io.troupe.management.internal.routes.EntityRoutes;
+import io.troupe.management.internal.routes.GroupRoutes;
+import io.troupe.management.internal.routes.JobRoutes;
+import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.Router;
 import io.troupe.management.internal.routes.Store;
+import io.troupe.management.internal.security.Locations;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Lists the routes of a node. */
@@ -9,8 +16,14 @@ final class AllRoutes {
   private AllRoutes() {}
 
   /** Called once, while the ActorSystem loads its extensions: nothing here may start the store. */
-  static Router of(ActorSystem<?> system, Store store) {
+  static Router of(ActorSystem<?> system, Store store, Locations locations) {
     Router router = new Router();
+    Jobs jobs = new Jobs();
+    new NodeRoutes(system, store).addTo(router);
+    new GroupRoutes(system).addTo(router);
+    new JobRoutes(store, jobs).addTo(router);
+    new DataRoutes(store, jobs, locations).addTo(router);
+    new EntityRoutes(system, store).addTo(router);
     return router;
   }
 }

@@ -19,6 +19,12 @@ public record Call(HttpRequest request, Map<String, String> segments) {
     return Objects.requireNonNull(segments.get(name), name);
   }
 
+  /** Returns the part of the path before {@code /troupe}, such as Pekko Management's base path. */
+  public String prefix() {
+    String path = request.getUri().getPathString();
+    return path.substring(0, Math.max(0, path.lastIndexOf("/troupe/")));
+  }
+
   public Optional<String> parameter(String name) {
     try {
       return request.getUri().query().get(name);

@@ -1,6 +1,5 @@
-package io.troupe.app.http;
+package io.troupe.management.internal.routes;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -21,23 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param stage settled; learning, while new members get the state; joint, for a moment then
  */
 public record GroupView(
-    @JsonProperty("group") String group,
-    @JsonProperty("node") String node,
-    @JsonProperty("role") String role,
-    @JsonProperty("term") long term,
-    @JsonProperty("leader") @Nullable String leader,
-    @JsonProperty("commitIndex") long commitIndex,
-    @JsonProperty("lastIndex") long lastIndex,
-    @JsonProperty("voters") List<String> voters,
-    @JsonProperty("next") List<String> next,
-    @JsonProperty("fed") Map<String, Integer> fed,
-    @JsonProperty("stage") String stage) {
-
-  /** Returns why an even number of members is refused. */
-  static String ofEvenNumber(int members) {
-    return "%d members tolerate the loss of %d, no more than %d members do. Use an odd number, or add even=yes."
-        .formatted(members, (members - 1) / 2, members - 1);
-  }
+    String group,
+    String node,
+    String role,
+    long term,
+    @Nullable String leader,
+    long commitIndex,
+    long lastIndex,
+    List<String> voters,
+    List<String> next,
+    Map<String, Integer> fed,
+    String stage) {
 
   static GroupView of(GroupStatus status) {
     Members members = status.members();
@@ -56,7 +49,7 @@ public record GroupView(
         members.stage().name().toLowerCase(Locale.ROOT));
   }
 
-  private static List<String> names(List<NodeId> nodes) {
+  static List<String> names(List<NodeId> nodes) {
     return nodes.stream().map(NodeId::value).toList();
   }
 }

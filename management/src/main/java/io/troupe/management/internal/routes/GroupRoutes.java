@@ -1,37 +1,42 @@
-package io.troupe.app.http;
+package io.troupe.management.internal.routes;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.Troupe;
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.Query;
 
-/** {@code /groups}: the groups of this node, and who their members are. */
-final class GroupResource {
-  private final Supplier<List<Group<?, ?, ?>>> groups;
-  private final Predicate<NodeId> isMet;
+/** The groups of this node, and changes of their members and leaders. */
+public final class GroupRoutes {
+  private final ActorSystem<?> system;
 
-  /**
-   * @param isMet whether this node has met another one, or is it
-   */
-  GroupResource(Supplier<List<Group<?, ?, ?>>> groups, Predicate<NodeId> isMet) {
-    this.groups = groups;
-    this.isMet = isMet;
+  public GroupRoutes(ActorSystem<?> system) {
+    this.system = system;
+  }
+
+  public void addTo(Router router) {
+    router.get("/troupe/groups", Access.OPEN, call -> list());
+    router.get("/troupe/groups/{name}", Access.OPEN, call -> status(call.segment("name")));
+    router.put("/troupe/groups/{name}/members", call -> change(call.segment("name"), call));
+    router.put("/troupe/groups/{name}/leader", call -> transfer(call.segment("name"), call));
   }
 
   /** 200 with all groups that run here. */
-  CompletionStage<HttpResponse> list() {
+  private CompletionStage<HttpResponse> list() {
     List<CompletableFuture<Optional<GroupView>>> views =
-        groups.get().stream()
+        troupe().groups().stream()
             .map(group -> group.status().thenApply(GroupView::of))
             .map(view -> view.thenApply(Optional::of).exceptionally(stopped -> Optional.empty()))
             .map(CompletionStage::toCompletableFuture)
@@ -41,14 +46,14 @@ final class GroupResource {
   }
 
   /** 200 with what this node knows, or 404. */
-  CompletionStage<HttpResponse> status(String name) {
+  private CompletionStage<HttpResponse> status(String name) {
     return find(name)
         .map(
             group ->
                 group
                     .status()
                     .thenApply(status -> Json.ok(GroupView.of(status)))
-                    .exceptionally(Problem::notRunning))
+                    .exceptionally(Problem::groupNotRunning))
         .orElseGet(() -> unknown(name));
   }
 
@@ -58,31 +63,36 @@ final class GroupResource {
    * this node, if it shall go on without the others. 200 when the group is certain to carry it out,
    * 404, 409 with the reason if nothing is changed, or 504 if that is unknown.
    */
-  CompletionStage<HttpResponse> change(String name, Query query) {
-    Optional<String> voters = query.get("voters");
-    Optional<String> renewed = query.get("renewed");
-    Optional<String> alone = query.get("alone");
+  private CompletionStage<HttpResponse> change(String name, Call call) {
+    Optional<String> voters = call.parameter("voters");
+    Optional<String> renewed = call.parameter("renewed");
+    Optional<String> alone = call.parameter("alone");
     if (Stream.of(voters, renewed, alone).filter(Optional::isPresent).count() != 1) {
-      throw new IllegalArgumentException(
-          "Give exactly one of ?voters=node-1,node-2,node-3 or ?renewed=node-3 or ?alone=node-1.");
+      return Problem.badRequest(
+              "Give exactly one of ?voters=node-1,node-2,node-3 or ?renewed=node-3 or"
+                  + " ?alone=node-1.")
+          .toStage();
     }
     List<NodeId> named =
         Stream.of(voters.or(() -> renewed).or(() -> alone).get().split(",", -1))
-            .map(NodeId::new)
+            .map(Call::nodeId)
             .toList();
-    if (voters.isPresent() && named.size() % 2 == 0 && query.get("even").isEmpty()) {
-      return CompletableFuture.completedFuture(
-          new Problem(409, "Members not changed", GroupView.ofEvenNumber(named.size()))
-              .toResponse());
+    int size = named.size();
+    if (voters.isEmpty() && size > 1) {
+      return Problem.badRequest("?renewed and ?alone each name one node.").toStage();
+    } else if (size % 2 == 0 && !call.parameter("even").equals(Optional.of("yes"))) {
+      return notChanged(
+              "%d members tolerate the loss of %d, no more than %d members do. Use an odd number, or add even=yes."
+                  .formatted(size, (size - 1) / 2, size - 1))
+          .toStage();
     }
-    Optional<NodeId> stranger = named.stream().filter(isMet.negate()).findFirst();
+    Optional<NodeId> stranger = named.stream().filter(node -> !isMet(node)).findFirst();
     if (stranger.isPresent()) {
       String why =
           "This node has never met "
               + stranger.get()
               + ": check that it is running, and that this is its node-id.";
-      return CompletableFuture.completedFuture(
-          new Problem(409, "Members not changed", why).toResponse());
+      return notChanged(why).toStage();
     }
     return find(name)
         .map(
@@ -94,7 +104,7 @@ final class GroupResource {
                   ? group.renewMember(named.get(0))
                   : group.changeMembers(named);
             })
-        .map(changed -> changed.handle(GroupResource::response))
+        .map(changed -> changed.handle(GroupRoutes::response))
         .orElseGet(() -> unknown(name));
   }
 
@@ -118,16 +128,34 @@ final class GroupResource {
   }
 
   private static HttpResponse response(Members members, Throwable failure) {
-    return failure == null
-        ? Json.ok(members.toString())
-        : Problem.notChanged("Members not changed", failure);
+    return failure == null ? Json.ok(members.toString()) : problemOf(failure).toResponse();
+  }
+
+  /** Returns 409 if nothing is changed, and 504 if that is unknown. */
+  static Problem problemOf(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof MembersChangeException.Refused refused) {
+      return notChanged(String.valueOf(refused.getMessage()));
+    } else if (cause instanceof MembersChangeException unknown) {
+      return Problem.changeUnknown(String.valueOf(unknown.getMessage()));
+    }
+    throw new CompletionException(cause);
+  }
+
+  private static Problem notChanged(String why) {
+    return new Problem(409, "Members not changed", why);
   }
 
   /** 202 if this node leads and asks another to do so, 404, or 409 with what to do instead. */
-  CompletionStage<HttpResponse> transfer(String name, Query query) {
-    Optional<NodeId> target = query.get("to").map(NodeId::new);
+  private CompletionStage<HttpResponse> transfer(String name, Call call) {
+    Optional<NodeId> target = call.parameter("to").map(Call::nodeId);
     return find(name)
-        .map(group -> group.status().thenApply(status -> transfer(group, status, target)))
+        .map(
+            group ->
+                group
+                    .status()
+                    .thenApply(status -> transfer(group, status, target))
+                    .exceptionally(Problem::groupNotRunning))
         .orElseGet(() -> unknown(name));
   }
 
@@ -152,12 +180,20 @@ final class GroupResource {
     return HttpResponse.create().withStatus(202);
   }
 
+  private Troupe troupe() {
+    return Troupe.get(system);
+  }
+
+  private boolean isMet(NodeId node) {
+    return troupe().self().equals(Optional.of(node)) || troupe().addressOf(node).isPresent();
+  }
+
   private Optional<Group<?, ?, ?>> find(String name) {
-    return groups.get().stream().filter(group -> group.id().value().equals(name)).findFirst();
+    return troupe().groups().stream().filter(group -> group.id().value().equals(name)).findFirst();
   }
 
   private CompletionStage<HttpResponse> unknown(String name) {
-    List<String> known = groups.get().stream().map(group -> group.id().value()).toList();
+    List<String> known = troupe().groups().stream().map(group -> group.id().value()).toList();
     return CompletableFuture.completedFuture(
         new Problem(404, "No such group", "This node has " + known + ", and no group " + name + ".")
             .toResponse());

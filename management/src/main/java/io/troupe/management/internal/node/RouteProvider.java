@@ -1,0 +1,81 @@
+package io.troupe.management.internal.node;
+
+import io.troupe.management.internal.security.Endpoints;
+import io.troupe.management.internal.server.Exchanges;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
+import org.apache.pekko.http.javadsl.server.Directives;
+import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.management.javadsl.ManagementRouteProvider;
+import org.apache.pekko.management.javadsl.ManagementRouteProviderSettings;
+import org.apache.pekko.management.javadsl.PekkoManagement;
+import scala.concurrent.duration.Duration;
+
+/** Gives Troupe's routes to Pekko Management, which loads this class by name. */
+public final class RouteProvider implements ManagementRouteProvider {
+  private final ActorSystem<?> system;
+
+  public RouteProvider(ExtendedActorSystem system) {
+    this.system = Adapter.toTyped(system);
+  }
+
+  /** Pekko Management calls this before it binds its port, so Troupe's server can make way. */
+  @Override
+  public Route routes(ManagementRouteProviderSettings settings) {
+    ManagementNode node = ManagementNode.get(system);
+    node.port().onRoutesTaken();
+    Exchanges exchanges = new Exchanges(system, node.limits());
+    InetAddress bound = configuredAddress();
+    return Directives.extractUnmatchedPath(
+        path ->
+            node.serves(path)
+                ? Directives.extractRequest(
+                    request ->
+                        Directives.completeWithFuture(
+                            answer(node, exchanges, bound, request, path)))
+                : Directives.reject());
+  }
+
+  private static CompletionStage<HttpResponse> answer(
+      ManagementNode node,
+      Exchanges exchanges,
+      InetAddress bound,
+      HttpRequest request,
+      String path) {
+    // Pekko HTTP's own time limit answers 503, which would say that nothing was changed.
+    request
+        .getHeader(TimeoutAccess.class)
+        .ifPresent(header -> header.timeoutAccess().updateTimeout(Duration.Inf()));
+    Endpoints endpoints =
+        request.getAttribute(Endpoints.KEY).orElseGet(() -> new Endpoints(bound, peerOf(request)));
+    return exchanges.answer(request, whole -> node.answer(whole, path, endpoints));
+  }
+
+  /** A name that does not resolve counts as every address. */
+  private InetAddress configuredAddress() {
+    String host = PekkoManagement.get(system).settings().getHttpEffectiveBindHostname();
+    InetSocketAddress address = new InetSocketAddress(host, 0);
+    return (address.isUnresolved() ? new InetSocketAddress(0) : address).getAddress();
+  }
+
+  /**
+   * Pekko Management's server sets the old header. A client's header of that name has another
+   * class.
+   */
+  @SuppressWarnings("deprecation")
+  private static Optional<InetAddress> peerOf(HttpRequest request) {
+    return request
+        .getHeader(org.apache.pekko.http.javadsl.model.headers.RemoteAddress.class)
+        .map(header -> header.address())
+        .flatMap(RemoteAddress::getAddress);
+  }
+}

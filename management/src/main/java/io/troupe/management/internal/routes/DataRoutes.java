@@ -1,0 +1,138 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.management.internal.jobs.Jobs;
+import io.troupe.management.internal.security.Locations;
+import io.troupe.management.spi.Problem;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.ShardingAdmin;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Starts the jobs that move users' data into or out of the store. */
+public final class DataRoutes {
+  private final Store store;
+  private final Jobs jobs;
+  private final Locations locations;
+
+  record BackupView(String id, boolean full, String time, int shards, long records, long bytes) {
+    static BackupView of(Backup it) {
+      return new BackupView(
+          it.id(), it.isFull(), it.time().toString(), it.shards(), it.records(), it.bytes());
+    }
+  }
+
+  public DataRoutes(Store store, Jobs jobs, Locations locations) {
+    this.store = store;
+    this.jobs = jobs;
+    this.locations = locations;
+  }
+
+  public void addTo(Router router) {
+    router.post("/troupe/restore", this::restore);
+    router.post("/troupe/export", this::export);
+    router.post("/troupe/import", this::importFile);
+    router.post("/troupe/copy", this::copy);
+  }
+
+  private CompletionStage<HttpResponse> restore(Call call) {
+    Body body = Body.of(call, "source", "backup", "before");
+    URI source = locations.require(body.text("source"));
+    Optional<String> id = body.optionalText("backup");
+    Optional<Instant> before = body.time("before");
+    if (id.isPresent() && before.isPresent()) {
+      return Problem.badRequest("Give either \"backup\" or \"before\".").toStage();
+    }
+    ShardingAdmin admin = store.admin();
+    return startBackup(
+        call,
+        "restore",
+        source,
+        progress -> {
+          if (id.isPresent()) {
+            return admin.restore(source, id.get(), progress);
+          }
+          return before.isPresent()
+              ? admin.restore(source, before.get(), progress)
+              : admin.restore(source, progress);
+        });
+  }
+
+  private CompletionStage<HttpResponse> export(Call call) {
+    Body body = Body.of(call, "target", "type", "id");
+    Path file = file(body.text("target"));
+    Optional<String> type = body.optionalText("type");
+    Optional<String> id = body.optionalText("id");
+    if (id.isPresent() && type.isEmpty()) {
+      return Problem.badRequest("An \"id\" needs its \"type\".").toStage();
+    }
+    ShardingAdmin admin = store.admin();
+    return startCopy(
+        call,
+        "export",
+        file.toString(),
+        progress -> {
+          if (type.isEmpty()) {
+            return admin.export(file, progress);
+          }
+          return id.isEmpty()
+              ? admin.export(file, type.get(), progress)
+              : admin.export(file, type.get(), id.get(), progress);
+        });
+  }
+
+  private CompletionStage<HttpResponse> importFile(Call call) {
+    Path file = file(Body.of(call, "source").text("source"));
+    ShardingAdmin admin = store.admin();
+    return startCopy(call, "import", file.toString(), progress -> admin.importFrom(file, progress));
+  }
+
+  private CompletionStage<HttpResponse> copy(Call call) {
+    Body body = Body.of(call, "journal", "snapshotStore", "stateStore");
+    Optional<String> journal = body.optionalText("journal");
+    Optional<String> snapshots = body.optionalText("snapshotStore");
+    Optional<String> states = body.optionalText("stateStore");
+    ShardingAdmin admin = store.admin();
+    return startCopy(
+        call,
+        "copy",
+        Stream.of(journal, snapshots, states)
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining(",")),
+        progress -> admin.copyTo(journal, snapshots, states, progress));
+  }
+
+  private CompletionStage<HttpResponse> startBackup(
+      Call call,
+      String kind,
+      URI location,
+      Function<Consumer<Progress>, CompletionStage<AdminResult<Backup>>> work) {
+    return JobRoutes.begun(call, jobs.start(kind, location.toString(), work, BackupView::of));
+  }
+
+  private CompletionStage<HttpResponse> startCopy(
+      Call call,
+      String kind,
+      String subject,
+      Function<Consumer<Progress>, CompletionStage<AdminResult<Copied>>> work) {
+    return JobRoutes.begun(call, jobs.start(kind, subject, work, copied -> copied));
+  }
+
+  private Path file(String text) {
+    URI uri = locations.require(text);
+    if (!uri.getScheme().equals("file")) {
+      throw Problem.badRequest(text + " is not a file: give a path on the node.").raised();
+    }
+    return Path.of(uri);
+  }
+}

@@ -1,0 +1,185 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.spi.EntityReader;
+import io.troupe.sharding.spi.EntityReader.Stored;
+import io.troupe.sharding.spi.EntityReader.StoredPage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/** One entity's place, events, snapshots and durable state. */
+public final class EntityRoutes {
+  private static final int MAX_LIMIT = 1000;
+
+  /** Each may hold a value as large as {@code troupe.sharding.max-object-bytes}. */
+  private static final int MAX_READS = 8;
+
+  /** The place is shown even if the shard does not answer, which is when it is needed most. */
+  private static final long PLACE_WAIT_SECONDS = 5;
+
+  private final ActorSystem<?> system;
+  private final Store store;
+  private final Semaphore reads = new Semaphore(MAX_READS);
+
+  record PlaceView(
+      String persistenceId,
+      int shard,
+      List<String> nodes,
+      @Nullable String leader,
+      List<String> movingTo,
+      @Nullable Long lastSequenceNr) {}
+
+  record EntryView(long sequenceNr, String timestamp, List<String> tags, PayloadView payload) {}
+
+  record EventsView(List<EntryView> events, @Nullable Long next) {}
+
+  record SnapshotsView(List<EntryView> snapshots, @Nullable Long next) {}
+
+  record StateView(long revision, String timestamp, List<String> tags, PayloadView payload) {}
+
+  public EntityRoutes(ActorSystem<?> system, Store store) {
+    this.system = system;
+    this.store = store;
+  }
+
+  public void addTo(Router router) {
+    router.get("/troupe/entity", Access.DATA, this::place);
+    router.get("/troupe/entity/events", Access.DATA, this::events);
+    router.get("/troupe/entity/snapshots", Access.DATA, this::snapshots);
+    router.get("/troupe/entity/state", Access.DATA, this::state);
+  }
+
+  private CompletionStage<HttpResponse> place(Call call) {
+    EntityReader reader = reader(call);
+    return reader
+        .lastSequenceNr()
+        .toCompletableFuture()
+        .orTimeout(PLACE_WAIT_SECONDS, TimeUnit.SECONDS)
+        .handle(
+            (last, noAnswer) ->
+                Json.ok(
+                    new PlaceView(
+                        persistenceId(call),
+                        reader.shard(),
+                        GroupView.names(reader.nodes()),
+                        reader.leader().map(NodeId::value).orElse(null),
+                        GroupView.names(reader.movingTo()),
+                        last)));
+  }
+
+  private CompletionStage<HttpResponse> events(Call call) {
+    long from = call.number("from", 0, Long.MAX_VALUE, 1);
+    int limit = (int) call.number("limit", 1, MAX_LIMIT, 100);
+    return read(
+        call,
+        reader -> reader.events(from, limit),
+        page -> Json.ok(new EventsView(entries(page), next(page))));
+  }
+
+  private CompletionStage<HttpResponse> snapshots(Call call) {
+    long from = call.number("from", 0, Long.MAX_VALUE, Long.MAX_VALUE);
+    int limit = (int) call.number("limit", 1, MAX_LIMIT, 10);
+    return read(
+        call,
+        reader -> reader.snapshots(from, limit),
+        page -> Json.ok(new SnapshotsView(entries(page), next(page))));
+  }
+
+  private CompletionStage<HttpResponse> state(Call call) {
+    Problem none =
+        new Problem(404, "No durable state", persistenceId(call) + " has no durable state.");
+    return read(
+        call,
+        EntityReader::state,
+        state ->
+            state
+                .map(
+                    it ->
+                        Json.ok(
+                            new StateView(it.number(), time(it), it.tags(), PayloadView.of(it))))
+                .orElseGet(none::toResponse));
+  }
+
+  /** The view runs the application's serializers, so it gets none of Troupe's threads. */
+  private <T> CompletionStage<HttpResponse> read(
+      Call call, Function<EntityReader, CompletionStage<T>> read, Function<T, HttpResponse> view) {
+    EntityReader reader = reader(call);
+    if (!reads.tryAcquire()) {
+      return new Problem(429, "Too many reads", MAX_READS + " reads are under way: ask again.")
+          .toStage();
+    }
+    return CompletableFuture.completedStage(reader)
+        .thenCompose(read)
+        .handleAsync(
+            (value, failure) -> failure == null ? view.apply(value) : notRead(reader, failure),
+            system.dispatchers().lookup(DispatcherSelector.blocking()))
+        .whenComplete((response, failure) -> reads.release());
+  }
+
+  private static HttpResponse notRead(EntityReader reader, Throwable failure) {
+    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    return new Problem(
+            503,
+            "Not read",
+            "Shard %d could not be read; /troupe/health may say why: %s"
+                .formatted(reader.shard(), cause.getMessage()))
+        .toResponse();
+  }
+
+  private EntityReader reader(Call call) {
+    String id = persistenceId(call);
+    store.placed();
+    try {
+      return EntityReader.of(system, id)
+          .orElseThrow(
+              () ->
+                  new Problem(
+                          503,
+                          "Store not open",
+                          "The shards are starting, or wait for a restore: see /troupe/ready.")
+                      .raised());
+    } catch (IllegalArgumentException e) {
+      throw Problem.badRequest(String.valueOf(e.getMessage())).raised();
+    }
+  }
+
+  private static String persistenceId(Call call) {
+    Optional<String> whole = call.parameter("persistence-id").filter(it -> !it.isEmpty());
+    Optional<String> type = call.parameter("type").filter(it -> !it.isEmpty());
+    Optional<String> id = call.parameter("id").filter(it -> !it.isEmpty());
+    if (whole.isPresent() && type.isEmpty() && id.isEmpty()) {
+      return whole.get();
+    } else if (whole.isEmpty() && type.isPresent() && id.isPresent()) {
+      return type.get() + "|" + id.get();
+    }
+    throw Problem.badRequest("Give either ?type=TYPE&id=ID or ?persistence-id=ID, percent-encoded.")
+        .raised();
+  }
+
+  private static List<EntryView> entries(StoredPage page) {
+    return page.items().stream()
+        .map(it -> new EntryView(it.number(), time(it), it.tags(), PayloadView.of(it)))
+        .toList();
+  }
+
+  private static @Nullable Long next(StoredPage page) {
+    return page.next().isPresent() ? page.next().getAsLong() : null;
+  }
+
+  private static String time(Stored stored) {
+    return Instant.ofEpochMilli(stored.timestamp()).toString();
+  }
+}

@@ -1,0 +1,81 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.management.internal.jobs.JobView;
+import io.troupe.management.internal.jobs.Jobs;
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ShardingAdmin;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/** Shows jobs, and starts those that repair the store. */
+public final class JobRoutes {
+  private final Store store;
+  private final Jobs jobs;
+
+  public JobRoutes(Store store, Jobs jobs) {
+    this.store = store;
+    this.jobs = jobs;
+  }
+
+  public void addTo(Router router) {
+    router.get(
+        "/troupe/jobs", Access.DATA, call -> CompletableFuture.completedStage(Json.ok(jobs.all())));
+    router.get("/troupe/jobs/{id}", Access.DATA, call -> show(call.segment("id")));
+    router.post("/troupe/nodes/{node}/replace", this::replace);
+    router.post("/troupe/recover", this::recover);
+  }
+
+  /** Answers 202, with the job's path behind whatever prefix the request had. */
+  static CompletionStage<HttpResponse> begun(Call call, JobView job) {
+    String location = call.prefix() + "/troupe/jobs/" + job.id();
+    return CompletableFuture.completedStage(
+        Json.response(202, job).addHeader(RawHeader.create("Location", location)));
+  }
+
+  private CompletionStage<HttpResponse> show(String id) {
+    return CompletableFuture.completedStage(
+        jobs.find(id)
+            .map(Json::ok)
+            .orElseGet(
+                () ->
+                    new Problem(
+                            404,
+                            "No such job",
+                            "This node has no job %s. A node knows only its own latest jobs, and forgets them when it stops: the job may have been done, wholly or in part."
+                                .formatted(id))
+                        .toResponse()));
+  }
+
+  private CompletionStage<HttpResponse> replace(Call call) {
+    NodeId node = NodeRoutes.node(call);
+    ShardingAdmin admin = store.admin();
+    return begun(
+        call,
+        jobs.start("replace", node.value(), progress -> admin.replace(node), JobRoutes::groups));
+  }
+
+  private CompletionStage<HttpResponse> recover(Call call) {
+    List<String> names = Body.of(call, "survivors").texts("survivors");
+    List<NodeId> survivors = names.stream().map(Call::nodeId).toList();
+    ShardingAdmin admin = store.admin();
+    return begun(
+        call,
+        jobs.start(
+            "recover",
+            String.join(",", names),
+            progress -> admin.recover(survivors),
+            JobRoutes::groups));
+  }
+
+  private static Object groups(List<GroupId> groups) {
+    return Map.of("groups", groups.stream().map(GroupId::value).toList());
+  }
+}

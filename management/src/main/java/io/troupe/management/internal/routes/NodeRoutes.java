@@ -1,0 +1,91 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.actors.Troupe;
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ring.Placement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** The status and health of the store, and the changes that are decided at once. */
+public final class NodeRoutes {
+  private final ActorSystem<?> system;
+  private final Store store;
+
+  record HealthView(String node, boolean healthy, List<String> problems) {}
+
+  record AnswerView(String node, boolean yes, List<String> reasons) {}
+
+  public NodeRoutes(ActorSystem<?> system, Store store) {
+    this.system = system;
+    this.store = store;
+  }
+
+  public void addTo(Router router) {
+    router.get("/troupe/status", Access.OPEN, call -> status());
+    router.get("/troupe/health", Access.OPEN, call -> health());
+    router.get("/troupe/ready", Access.OPEN, call -> store.readiness().thenApply(this::ofSelf));
+    router.get("/troupe/alive", Access.OPEN, call -> store.liveness().thenApply(this::ofSelf));
+    // A yes reserves the stop, so a stranger could hold up every restart.
+    router.get("/troupe/can-stop", Access.DATA, call -> canStop(store.admin().self()));
+    router.get("/troupe/nodes/{node}/can-stop", Access.DATA, call -> canStop(node(call)));
+    router.post(
+        "/troupe/nodes/{node}/drain",
+        call -> store.admin().drain(node(call)).thenCompose(this::decided));
+    router.post(
+        "/troupe/nodes/{node}/admit",
+        call -> store.admin().admit(node(call)).thenCompose(this::decided));
+  }
+
+  static NodeId node(Call call) {
+    return Call.nodeId(call.segment("node"));
+  }
+
+  private CompletionStage<HttpResponse> status() {
+    return store
+        .placed()
+        .status()
+        .thenApply(status -> Json.ok(StatusView.of(status.placement(), status)));
+  }
+
+  private CompletionStage<HttpResponse> health() {
+    ShardingAdmin admin = store.admin();
+    List<String> problems =
+        admin.health().map(Health::problems).orElseGet(() -> admin.readiness().reasons());
+    return CompletableFuture.completedStage(
+        Json.ok(new HealthView(admin.self().value(), problems.isEmpty(), problems)));
+  }
+
+  private CompletionStage<HttpResponse> canStop(NodeId node) {
+    return store.admin().canStop(node).thenApply(answer -> response(node.value(), answer));
+  }
+
+  private HttpResponse ofSelf(HealthAnswer answer) {
+    return response(Troupe.get(system).self().map(NodeId::value).orElse(""), answer);
+  }
+
+  private static HttpResponse response(String node, HealthAnswer answer) {
+    return Json.response(
+        answer.isYes() ? 200 : 503, new AnswerView(node, answer.isYes(), answer.reasons()));
+  }
+
+  private CompletionStage<HttpResponse> decided(AdminResult<Placement> result) {
+    return result.match(
+        done ->
+            store
+                .admin()
+                .status()
+                .thenApply(status -> Json.ok(StatusView.of(done.value(), status))),
+        refused -> new Problem(409, "Nothing changed", refused.message()).toStage(),
+        unknown -> Problem.changeUnknown(unknown.message()).toStage());
+  }
+}

@@ -1,0 +1,80 @@
+package io.troupe.management.internal.routes;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.troupe.sharding.spi.EntityReader.Stored;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored value, as far as this node's serializers can read it.
+ *
+ * @param type the name of its class
+ * @param text its {@code toString}; its fields as JSON if the class has none of its own
+ * @param truncated whether the text is only the beginning
+ * @param problem why there is no text
+ */
+record PayloadView(
+    int serializerId,
+    String manifest,
+    int bytes,
+    @Nullable String type,
+    @Nullable String text,
+    boolean truncated,
+    @Nullable String problem) {
+  static final int MAX_CHARACTERS = 16 << 10;
+
+  private static final ObjectMapper FIELDS =
+      new ObjectMapper()
+          .setVisibility(PropertyAccessor.ALL, Visibility.NONE)
+          .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
+          .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          .registerModule(
+              new SimpleModule()
+                  .addSerializer(TemporalAccessor.class, ToStringSerializer.instance)
+                  .addSerializer(TemporalAmount.class, ToStringSerializer.instance)
+                  .addSerializer(Optional.class, ToStringSerializer.instance));
+
+  /** Runs the application's code. Whatever that throws is shown, and spoils no other value. */
+  static PayloadView of(Stored stored) {
+    String type = null;
+    String text = null;
+    String problem = null;
+    try {
+      Object value = stored.value().get();
+      type = value.getClass().getName();
+      text = textOf(value);
+    } catch (Exception | LinkageError | StackOverflowError e) {
+      problem = shortened(e.toString());
+    }
+    return new PayloadView(
+        stored.serializerId(),
+        stored.manifest(),
+        stored.bytes(),
+        type,
+        text == null ? null : shortened(text),
+        text != null && text.length() > MAX_CHARACTERS,
+        problem);
+  }
+
+  private static String textOf(Object value) throws JsonProcessingException, NoSuchMethodException {
+    return value.getClass().getMethod("toString").getDeclaringClass() == Object.class
+        ? FIELDS.writeValueAsString(value)
+        : value.toString();
+  }
+
+  private static String shortened(String text) {
+    if (text.length() <= MAX_CHARACTERS) {
+      return text;
+    }
+    boolean splitsPair = Character.isHighSurrogate(text.charAt(MAX_CHARACTERS - 1));
+    return text.substring(0, splitsPair ? MAX_CHARACTERS - 1 : MAX_CHARACTERS);
+  }
+}

@@ -1,0 +1,106 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.ring.Placement;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store as one node knows it.
+ *
+ * @param shards how many there are
+ * @param moving how many are on their way to other nodes
+ * @param current whether the ring group has answered this node since it started
+ * @param problems empty if all is well
+ * @param replicas those on this node
+ */
+public record StatusView(
+    String node,
+    int shards,
+    int moving,
+    boolean current,
+    List<String> ringVoters,
+    List<String> problems,
+    List<NodeView> nodes,
+    List<ShardView> table,
+    List<GroupView> replicas) {
+
+  /**
+   * One node.
+   *
+   * @param holds how many shards it holds or shall hold
+   * @param leads how many of them it leads
+   * @param drained whether it takes no shards
+   * @param reachable whether the node that answers hears it
+   */
+  public record NodeView(
+      String node,
+      int weight,
+      String rack,
+      int holds,
+      int leads,
+      boolean drained,
+      boolean reachable) {}
+
+  /**
+   * One shard.
+   *
+   * @param leader null while none is known
+   * @param movingTo the nodes that will hold it; empty unless it is moving
+   */
+  public record ShardView(
+      int shard, List<String> nodes, @Nullable String leader, List<String> movingTo) {}
+
+  /**
+   * Returns the view of a status.
+   *
+   * @param placement may be newer than that of the status
+   */
+  public static StatusView of(Placement placement, ShardingStatus status) {
+    int shards = placement.table().keys().shards();
+    return new StatusView(
+        status.self().value(),
+        shards,
+        placement.moves().size(),
+        placement.isCurrent(),
+        GroupView.names(placement.ringVoters()),
+        status.health().problems(),
+        Stream.concat(placement.nodes().stream(), placement.drained().stream())
+            .distinct()
+            .sorted()
+            .map(node -> node(node, placement, status))
+            .toList(),
+        IntStream.range(0, shards).mapToObj(shard -> shard(shard, placement, status)).toList(),
+        status.replicas().stream().map(GroupView::of).toList());
+  }
+
+  private static NodeView node(NodeId node, Placement placement, ShardingStatus status) {
+    RingMember member =
+        placement.members().stream()
+            .filter(it -> it.node().equals(node))
+            .findFirst()
+            .orElse(RingMember.of(node));
+    return new NodeView(
+        node.value(),
+        member.weight(),
+        member.rack().value(),
+        placement.heldBy(node),
+        Collections.frequency(status.leaders().values(), node),
+        placement.drained().contains(node),
+        !status.unreachable().contains(node));
+  }
+
+  private static ShardView shard(int shard, Placement placement, ShardingStatus status) {
+    return new ShardView(
+        shard,
+        GroupView.names(placement.nodesOf(shard)),
+        Optional.ofNullable(status.leaders().get(shard)).map(NodeId::value).orElse(null),
+        GroupView.names(placement.moves().getOrDefault(shard, List.of())));
+  }
+}

@@ -1,0 +1,112 @@
+package io.troupe.management.internal.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.management.internal.settings.Section;
+import io.troupe.management.spi.Problem;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a request comes from an operator. Thread-safe. */
+final class Credentials {
+  private static final List<String> PROXY_HEADERS =
+      List.of("Forwarded", "X-Forwarded-For", "X-Real-IP");
+
+  private final @Nullable Token token;
+  private final List<String> clientNames;
+  private final boolean trustsLoopback;
+
+  Credentials(Section section) {
+    this.token = Token.read(section).orElse(null);
+    this.clientNames = section.list("tls.client-names");
+    this.trustsLoopback = section.flag("trust-loopback");
+  }
+
+  boolean areConfigured() {
+    return token != null || !clientNames.isEmpty();
+  }
+
+  /** Returns why the caller is not accepted; empty if it is. */
+  Optional<Problem> refusal(HttpRequest request, Endpoints endpoints) {
+    if (hasCertificate(request) || hasToken(request) || isTrusted(request, endpoints)) {
+      return Optional.empty();
+    } else if (!areConfigured()) {
+      return Optional.of(
+          new Problem(
+              403,
+              "Closed",
+              "This route needs credentials here, and the node has none. Set"
+                  + " troupe.management.token-file or troupe.management.tls.client-names on it,"
+                  + " and send the token or the certificate."));
+    }
+    String fix =
+        token == null
+            ? "Present a client certificate whose common name is in"
+                + " troupe.management.tls.client-names."
+            : "Send this node's token (troupe.management.token or token-file) as"
+                + " \"Authorization: Bearer TOKEN\".";
+    return Optional.of(new Problem(401, "Credentials missing or wrong", fix));
+  }
+
+  /** A proxy on this machine may serve other machines. */
+  private boolean isTrusted(HttpRequest request, Endpoints endpoints) {
+    return trustsLoopback
+        && endpoints.isLocal()
+        && PROXY_HEADERS.stream().allMatch(name -> request.getHeader(name).isEmpty());
+  }
+
+  private boolean hasToken(HttpRequest request) {
+    return token != null
+        && request
+            .getHeader("Authorization")
+            .map(HttpHeader::value)
+            .flatMap(Credentials::secretIn)
+            .filter(token::matches)
+            .isPresent();
+  }
+
+  /** An application that has given Pekko Management a password uses the token as that. */
+  private static Optional<String> secretIn(String authorization) {
+    String[] parts = authorization.strip().split(" +", 2);
+    if (parts.length == 2 && parts[0].equalsIgnoreCase("Bearer")) {
+      return Optional.of(parts[1]);
+    } else if (parts.length == 2 && parts[0].equalsIgnoreCase("Basic")) {
+      try {
+        String pair = new String(Base64.getDecoder().decode(parts[1]), UTF_8);
+        return Optional.of(pair.substring(pair.indexOf(':') + 1));
+      } catch (IllegalArgumentException notBase64) {
+        return Optional.empty();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasCertificate(HttpRequest request) {
+    return !clientNames.isEmpty()
+        && request.getAttribute(AttributeKeys.sslSession).stream()
+            .flatMap(info -> commonNames(info.getSession()))
+            .anyMatch(clientNames::contains);
+  }
+
+  /** The handshake has verified the certificate, if there is one. */
+  private static Stream<String> commonNames(SSLSession session) {
+    try {
+      return new LdapName(session.getPeerPrincipal().getName())
+          .getRdns().stream()
+              .filter(part -> part.getType().equalsIgnoreCase("CN"))
+              .map(part -> part.getValue().toString());
+    } catch (SSLPeerUnverifiedException | InvalidNameException e) {
+      return Stream.empty();
+    }
+  }
+}

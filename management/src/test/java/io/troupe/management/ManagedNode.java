@@ -1,0 +1,150 @@
+package io.troupe.management;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** An application with {@code troupe-management} on a free port of loopback, and a client of it. */
+final class ManagedNode implements AutoCloseable {
+  static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** A store of one node, in a temporary directory. */
+  static final String STORE =
+      """
+      troupe.sharding.shards = 2
+      pekko.persistence.journal.plugin = troupe.sharding.journal
+      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
+      pekko.persistence.state.plugin = troupe.sharding.durable-state
+      """;
+
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final HttpClient CLIENT =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  final ActorTestKit kit;
+
+  record Answer(int status, String body, HttpHeaders headers) {
+    JsonNode json() {
+      try {
+        return MAPPER.readTree(body);
+      } catch (IOException e) {
+        throw new UncheckedIOException(status + " " + body, e);
+      }
+    }
+
+    void assertRefused(int expected, String detail) {
+      assertThat(status).as(body).isEqualTo(expected);
+      assertThat(json().path("outcome").asText()).isEqualTo("refused");
+      assertThat(json().path("detail").asText()).contains(detail);
+    }
+  }
+
+  ManagedNode(String settings) {
+    this(ConfigFactory.parseString(settings));
+  }
+
+  ManagedNode(Config settings) {
+    Config freePort = ConfigFactory.parseString("pekko.management.http.port = 0");
+    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(freePort)));
+  }
+
+  ActorSystem<Void> system() {
+    return kit.system();
+  }
+
+  int port() {
+    return TroupeManagement.get(system())
+        .address()
+        .toCompletableFuture()
+        .join()
+        .orElseThrow()
+        .getPort();
+  }
+
+  Answer get(String path, String... headers) {
+    return send(port(), "GET", path, "", headers);
+  }
+
+  Answer post(String path, String json) {
+    return send(port(), "POST", path, json, "Content-Type", "application/json");
+  }
+
+  /** Starts a job, and returns it when it has ended. */
+  JsonNode job(String path, String json) {
+    Answer begun = post(path, json);
+    assertThat(begun.status()).as(begun.body()).isEqualTo(202);
+    String location = begun.headers().firstValue("Location").orElseThrow();
+    return await(() -> get(location).json(), job -> !job.get("state").asText().equals("running"));
+  }
+
+  void awaitReady() {
+    await(() -> get("/ready"), answer -> answer.status() == 200);
+  }
+
+  <T> T await(Supplier<T> question, Predicate<T> isDone) {
+    return kit.createTestProbe()
+        .awaitAssert(
+            TIMEOUT,
+            Duration.ofMillis(50),
+            () -> {
+              T answer = question.get();
+              assertThat(answer).matches(isDone);
+              return answer;
+            });
+  }
+
+  /** Sends a text on a new connection, and returns all that comes until that ends. */
+  String raw(String request) throws IOException {
+    try (Socket socket = connect()) {
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  Socket connect() throws IOException {
+    Socket socket = new Socket("127.0.0.1", port());
+    socket.setSoTimeout((int) TIMEOUT.toMillis());
+    return socket;
+  }
+
+  static Answer send(int port, String method, String path, String body, String... headers) {
+    return send(CLIENT, "http://127.0.0.1:" + port + path, method, body, headers);
+  }
+
+  static Answer send(HttpClient client, String url, String method, String body, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url))
+            .timeout(TIMEOUT)
+            .method(method, BodyPublishers.ofString(body));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    HttpResponse<String> response =
+        client.sendAsync(request.build(), BodyHandlers.ofString()).join();
+    return new Answer(response.statusCode(), response.body(), response.headers());
+  }
+
+  @Override
+  public void close() {
+    kit.shutdownTestKit();
+  }
+}

@@ -1,0 +1,40 @@
+package io.troupe.management;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.TroupeConfigurationException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SettingsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          tokn = hunter2;                       tokn is not a known key
+          tls.keystore = x;                     tls.keystore is not a known key
+          server = maybe;                       server is invalid: use auto, on or off
+          token = hunter2;                      token is invalid: a token has 16 to
+          token = [hunter2];                    token is invalid: give a text
+          token = hunter2, token-file = x;      token-file is invalid: set either
+          token-file = no-such-file;            token-file is invalid: name a file
+          allowed-hosts = ["http://a.example"]; allowed-hosts is invalid: give names without
+          locations = ["s3:bucket"];            locations is invalid
+          tls.key-store = no-such-file;         tls.key-store is invalid: no-such-file is not a file
+          max-connections = 0;                  max-connections is invalid: use 8 to
+          idle-timeout = 60;                    idle-timeout is invalid: use 100 ms to 1 h, with a unit
+          max-body-bytes = 1 GiB;               max-body-bytes is invalid
+          """)
+  void a_wrong_setting_is_refused_with_its_key_and_without_a_secret(String wrong, String message) {
+    Config config =
+        ConfigFactory.load(ConfigFactory.parseString("troupe.management { " + wrong + " }"));
+
+    assertThatThrownBy(() -> TroupeManagement.check(config))
+        .isInstanceOf(TroupeConfigurationException.class)
+        .hasMessageContaining("troupe.management." + message)
+        .hasMessageNotContaining("hunter2");
+  }
+}

@@ -1,0 +1,211 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.journal.Names;
+import io.troupe.sharding.internal.journal.PayloadCodec;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Criteria;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.ReadState;
+import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.Parser;
+
+/**
+ * Reads what is stored under one persistence id, without starting or disturbing its entity. Reads
+ * are linearizable, and fail if the shard does not answer within {@code
+ * troupe.sharding.hold-timeout}. Results complete on internal threads. Thread-safe.
+ */
+public final class EntityReader {
+  /** A page of snapshots ends with the one that exceeds this. */
+  private static final long MAX_PAGE_BYTES = 4 << 20;
+
+  private final String id;
+  private final Shard shard;
+  private final StoreNode store;
+  private final PayloadCodec codec;
+
+  /**
+   * An event, a snapshot or a durable state.
+   *
+   * @param number its sequence number or revision
+   * @param timestamp in milliseconds since 1970
+   * @param bytes the size of the serialized value
+   * @param value runs the application's serializer, which may throw or take long
+   */
+  public record Stored(
+      long number,
+      long timestamp,
+      List<String> tags,
+      int serializerId,
+      String manifest,
+      int bytes,
+      Supplier<Object> value) {}
+
+  /**
+   * A page. It may have fewer items than were asked for, and still not be the last.
+   *
+   * @param next the number at which the next page begins; empty on the last
+   */
+  public record StoredPage(List<Stored> items, OptionalLong next) {}
+
+  private EntityReader(ActorSystem<?> system, StoreNode store, Shard shard, String id) {
+    this.id = id;
+    this.shard = shard;
+    this.store = store;
+    this.codec = new PayloadCodec(Adapter.toClassic(system));
+  }
+
+  /**
+   * Returns the reader of a persistence id; empty while this node does not know the shards, and
+   * until a restore is complete.
+   *
+   * @throws IllegalArgumentException if nothing can be stored under such an id
+   */
+  public static Optional<EntityReader> of(ActorSystem<?> system, String persistenceId) {
+    String id = Names.require("persistence id", persistenceId);
+    StoreNode store = StoreNode.get(system);
+    return Optional.ofNullable(store.shards().toCompletableFuture().getNow(null))
+        .map(shards -> new EntityReader(system, store, shards.of(id), id));
+  }
+
+  public int shard() {
+    return shard.number();
+  }
+
+  /** Returns the nodes that hold the shard. */
+  public List<NodeId> nodes() {
+    return shard.nodes();
+  }
+
+  /** Returns the nodes that will hold the shard; none unless it is moving. */
+  public List<NodeId> movingTo() {
+    return store.placement().map(now -> now.moves().get(shard.number())).orElse(List.of());
+  }
+
+  /** Returns the shard's leader, on which the entity runs, if this node knows it. */
+  public Optional<NodeId> leader() {
+    return shard.leader();
+  }
+
+  /** Returns the number of the newest event, deleted or not; 0 if there never was one. */
+  public CompletionStage<Long> lastSequenceNr() {
+    return shard.newest(id, 0).thenApply(reply -> reply.getDone().getNewest());
+  }
+
+  /** Returns up to {@code limit} events, as they are stored, from a sequence number on. */
+  public CompletionStage<StoredPage> events(long from, int limit) {
+    ReadEvents.Builder which =
+        ReadEvents.newBuilder().setPersistenceId(id).setFrom(from).setTo(Long.MAX_VALUE);
+    return shard
+        .read(Query.newBuilder().setEvents(which).build())
+        .thenApply(
+            page -> {
+              List<Stored> events =
+                  page.getItemsList().stream().limit(limit).map(this::event).toList();
+              boolean isLast = page.getIsEnd() && events.size() == page.getItemsCount();
+              return new StoredPage(
+                  events,
+                  isLast || events.isEmpty()
+                      ? OptionalLong.empty()
+                      : OptionalLong.of(events.get(events.size() - 1).number() + 1));
+            });
+  }
+
+  /** Returns up to {@code limit} snapshots, from a sequence number downwards. */
+  public CompletionStage<StoredPage> snapshots(long from, int limit) {
+    return snapshots(from, limit, new ArrayList<>());
+  }
+
+  /** Returns the durable state; empty if there is none, or it was deleted. */
+  public CompletionStage<Optional<Stored>> state() {
+    return shard
+        .read(Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)).build())
+        .thenApply(
+            page ->
+                first(page, StateRecord.parser()).filter(StateRecord::hasState).map(this::state));
+  }
+
+  private CompletionStage<StoredPage> snapshots(long from, int limit, List<Stored> found) {
+    Criteria.Builder criteria =
+        Criteria.newBuilder().setMaxSequenceNr(from).setMaxTimestamp(Long.MAX_VALUE);
+    ReadSnapshot.Builder which =
+        ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(criteria);
+    return shard
+        .read(Query.newBuilder().setSnapshot(which).build())
+        .thenCompose(
+            page -> {
+              Optional<Stored> next = first(page, Snapshot.parser()).map(this::snapshot);
+              boolean isFull =
+                  found.size() == limit
+                      || found.stream().mapToLong(Stored::bytes).sum() > MAX_PAGE_BYTES;
+              if (next.isPresent() && isFull) {
+                return pageOf(found, OptionalLong.of(next.get().number()));
+              }
+              next.ifPresent(found::add);
+              return next.isEmpty() || next.get().number() == 0
+                  ? pageOf(found, OptionalLong.empty())
+                  : snapshots(next.get().number() - 1, limit, found);
+            });
+  }
+
+  private static CompletionStage<StoredPage> pageOf(List<Stored> items, OptionalLong next) {
+    return CompletableFuture.completedStage(new StoredPage(List.copyOf(items), next));
+  }
+
+  private Stored event(Item item) {
+    Event event = parse(item, EventRecord.parser()).getEvent();
+    return stored(
+        event.getSequenceNr(), event.getTimestamp(), event.getTagsList(), event.getEvent());
+  }
+
+  private Stored snapshot(Snapshot it) {
+    return stored(it.getSequenceNr(), it.getTimestamp(), List.of(), it.getState());
+  }
+
+  private Stored state(StateRecord it) {
+    List<String> tags = it.getTag().isEmpty() ? List.of() : List.of(it.getTag());
+    return stored(it.getRevision(), it.getTimestamp(), tags, it.getState());
+  }
+
+  private Stored stored(long number, long timestamp, List<String> tags, Serialized value) {
+    return new Stored(
+        number,
+        timestamp,
+        List.copyOf(tags),
+        value.getSerializerId(),
+        value.getManifest(),
+        value.getPayload().size(),
+        () -> codec.deserialize(value));
+  }
+
+  private <T> Optional<T> first(Page page, Parser<T> parser) {
+    return page.getItemsList().stream().findFirst().map(item -> parse(item, parser));
+  }
+
+  private <T> T parse(Item item, Parser<T> parser) {
+    try {
+      return parser.parseFrom(item.getBytes());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("record " + item.getNumber() + " is not readable", e);
+    }
+  }
+}
