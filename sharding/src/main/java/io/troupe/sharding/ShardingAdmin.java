@@ -79,9 +79,14 @@ public final class ShardingAdmin implements Extension {
     return store.health();
   }
 
-  /** Returns at once whether this node should get requests. Asks no other node. */
+  /**
+   * Returns at once whether this node should get requests. After a start that is so when its
+   * replicas have caught up, the others reach it, and it has started their entity types; for the
+   * last two it waits 30 seconds at most. It is not ready while it stops, reaches no shard, or has
+   * replicas that do not count, as after the loss of its disk.
+   */
   public HealthAnswer readiness() {
-    return operations.readiness();
+    return store.monitor().readiness();
   }
 
   /**
@@ -89,15 +94,23 @@ public final class ShardingAdmin implements Extension {
    * makes it a no.
    */
   public HealthAnswer liveness() {
-    return operations.liveness();
+    return store.monitor().liveness();
   }
 
   /**
-   * Asks whether every group keeps a majority if {@code node} stops now. Changes nothing. The
-   * answer is no if that is not certain, and never an exception.
+   * Asks all nodes whether every group of {@code node} keeps a majority of replicas that count and
+   * have caught up, if it stops now. That covers the shards, the ring group, the moves that are
+   * planned, and the application's groups; not synods and registers.
+   *
+   * <p><b>A yes reserves the stop for 15 seconds</b>, or until the node has restarted. Meanwhile it
+   * counts as gone in questions about other nodes, so that two operators cannot both get a yes. Ask
+   * only if you mean to stop it; monitor with {@link #health}.
+   *
+   * @return completes within ten seconds, and never with an exception. It is a no whenever that is
+   *     not certain, as in a cluster that still has nodes of an older release
    */
   public CompletionStage<HealthAnswer> canStop(NodeId node) {
-    return operations.canStop(Objects.requireNonNull(node));
+    return store.monitor().canStop(Objects.requireNonNull(node), () -> store.ring().read());
   }
 
   /**
@@ -185,7 +198,7 @@ public final class ShardingAdmin implements Extension {
    *
    * @param survivors all nodes that are left, the one with the newest {@linkplain
    *     ShardingStatus#replicas replicas} first. Refused unless all of them run, and no other node
-   *     of the placement does
+   *     of the placement does. Refused, too, if another survivor was given a different list
    * @return the groups that had no majority and whose replica on this node was changed
    */
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {

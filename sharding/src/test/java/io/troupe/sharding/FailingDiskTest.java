@@ -51,7 +51,10 @@ class FailingDiskTest {
 
   private static long failing(StoredAccounts accounts) {
     return IntStream.range(0, StoredAccounts.NODES)
-        .filter(node -> accounts.problems(node).toString().contains("the disk of this node fails"))
+        .filter(
+            node ->
+                accounts.problems(node).stream()
+                    .anyMatch(it -> it.startsWith("the disk of this node fails")))
         .count();
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -48,4 +49,10 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    */
   @Override
   void offerLeadership(NodeId target);
+
+  /**
+   * Returns the facts of this node's replica; empty if none runs, or the group was destroyed. A
+   * replica answers only when it has read its log. Does not wake a group that is at rest.
+   */
+  CompletionStage<Optional<ReplicaReport>> report();
 }

@@ -107,6 +107,9 @@ public interface ReplicaHost {
   <C, Q, R> HostedGroup<C, Q, R> call(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> members);
 
+  /** Returns all groups that were started or called here, also the application's, by name. */
+  List<HostedGroup<?, ?, ?>> hostedGroups();
+
   /**
    * Returns whether this node has stored a replica of a group that was not {@linkplain
    * #deleteReplica deleted}. Other members may rely on it, so start it.

@@ -234,6 +234,11 @@ public final class RaftReplica {
     return context.commitIndex();
   }
 
+  /** Returns the index up to which this replica's log is on its disk. */
+  public long durableIndex() {
+    return context.durableLog.index();
+  }
+
   /**
    * Returns the first members that have not agreed to begin the group, as this replica asked them;
    * empty if the group has begun, or this replica does not ask.

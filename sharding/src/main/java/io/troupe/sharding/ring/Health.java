@@ -6,16 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The problems of the sharded store, as one node sees them. The node judges by the nodes that it
- * can reach, and by the state on its own disk.
+ * The problems of the sharded store. A node judges by the nodes that it can reach, and by what they
+ * reported of their replicas, up to five seconds ago. A replica that starts or catches up is a
+ * problem only if that has lasted for five seconds.
  *
  * @param away the unreachable nodes that are members or still hold shards
- * @param unavailable the shards that have no reachable majority
+ * @param unavailable the shards that have no reachable majority of replicas that count, or no
+ *     leader
  * @param degraded the shards that have a majority, but lack a replica
  * @param canMove whether the ring group has a majority, without which no shard begins to move
  * @param report where the racks and weights of the members prevent a good placement
  * @param refilled the nodes whose state was damaged, until they have all their shards again
- * @param here the problems of the state on this node's disk
+ * @param here the problems of the state on this node's disk, and others that only it can see
+ * @param ofNodes the problems that the reports of the nodes show, such as a lost disk
  */
 public record Health(
     List<NodeId> away,
@@ -24,7 +27,8 @@ public record Health(
     boolean canMove,
     PlacementReport report,
     List<NodeId> refilled,
-    List<String> here) {
+    List<String> here,
+    List<String> ofNodes) {
 
   public Health {
     away = List.copyOf(away);
@@ -32,6 +36,19 @@ public record Health(
     degraded = List.copyOf(degraded);
     refilled = List.copyOf(refilled);
     here = List.copyOf(here);
+    ofNodes = List.copyOf(ofNodes);
+  }
+
+  /** Creates the health of a store whose nodes report no problem. */
+  public Health(
+      List<NodeId> away,
+      List<Integer> unavailable,
+      List<Integer> degraded,
+      boolean canMove,
+      PlacementReport report,
+      List<NodeId> refilled,
+      List<String> here) {
+    this(away, unavailable, degraded, canMove, report, refilled, here, List.of());
   }
 
   /** Creates the health of a store whose disks are in order. */
@@ -56,12 +73,12 @@ public record Health(
     if (!away.isEmpty()) {
       problems.add("nodes that are away: " + away);
     }
+    problems.addAll(ofNodes);
     if (!unavailable.isEmpty()) {
       problems.add(
           "shards that have no majority and are not served: "
               + unavailable
-              + ". Start their nodes again. If the disks are lost, recover them with"
-              + " ShardingAdmin.recover");
+              + ". Start their nodes again. If the disks are lost, run `troupe recover`");
     }
     if (!degraded.isEmpty()) {
       problems.add("number of shards that are served but lack a replica: " + degraded.size());

@@ -25,6 +25,11 @@ public final class MutantRun {
     return violationOf(() -> StoreSimulation.run(StoreScenario.draw(Recipe.of(seed))));
   }
 
+  /** Returns what a run of operators who stop nodes finds, or an empty string. */
+  public static String violationOfStops(long seed) {
+    return violationOf(() -> StopSimulation.run(Recipe.of(seed)));
+  }
+
   /** Returns what a run of a group that moves finds, of the protocol alone; or an empty string. */
   public static String violationOfMembers(long seed) {
     RaftScenario scenario = RaftScenario.draw(seed);

@@ -121,6 +121,21 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfPlugins", 2, 30, "L2");
   }
 
+  static Stream<Arguments> inHealth() {
+    return Stream.of(
+        // A node whose disk was lost says that it counts.
+        arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 1),
+        // Two operators do not see each other.
+        arguments(new OmittedCall("StopCheck", "doubt", "isReserved"), 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inHealth")
+  void a_stop_that_is_wrongly_called_safe_is_found(OmittedCall bug, int firstSeed)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfStops", firstSeed, 30, "L9");
+  }
+
   static Stream<Arguments> inRoutes() {
     return Stream.of(
         arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 7),

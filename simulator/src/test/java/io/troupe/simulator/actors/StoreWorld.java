@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -26,6 +27,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   private final Function<EntityContext<String>, Behavior<String>> entities;
   private final Consumer<StoreWorld> test;
+  private Predicate<Parcel> isLost = parcel -> false;
 
   /**
    * @param nodes how many there are; the first three are the founders
@@ -68,6 +70,18 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   @Override
   void recover() {
     test.accept(this);
+  }
+
+  /** Shows each parcel to {@code which} from now on, and loses those that it accepts. */
+  void lose(Predicate<Parcel> which) {
+    isLost = which;
+  }
+
+  @Override
+  void post(NodeId from, NodeId to, Parcel parcel) {
+    if (!isLost.test(parcel)) {
+      super.post(from, to, parcel);
+    }
   }
 
   ActorNode.Life<ActorRef<ShardingEnvelope<String>>> life(int node) {

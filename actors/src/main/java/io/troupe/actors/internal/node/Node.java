@@ -231,6 +231,11 @@ public final class Node implements ReplicaHost {
     return List.copyOf(groups.all());
   }
 
+  @Override
+  public List<HostedGroup<?, ?, ?>> hostedGroups() {
+    return List.copyOf(groups.all());
+  }
+
   /** Stops a group on this node. */
   public CompletionStage<Done> close(GroupId group) {
     RunningNode node = running;

@@ -6,6 +6,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.health.SurvivorLists;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
@@ -36,6 +37,11 @@ record MajorityRecovery(
     if (objection.isPresent()) {
       return Results.refused(objection.get());
     }
+    SurvivorLists lists = store.monitor().survivorLists();
+    return lists.ifAgreed(survivors, () -> recoverAll(known));
+  }
+
+  private CompletionStage<AdminResult<List<GroupId>>> recoverAll(Placement known) {
     RingClient ring = store.ring();
     GroupRecovery ofRing =
         new GroupRecovery(ring.replica(), survivors, known.ringVoters(), List.of(), ring::read);

@@ -6,13 +6,11 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.placement.HealthCheck;
 import io.troupe.sharding.ring.Placement;
 import java.net.URI;
 import java.util.List;
@@ -44,31 +42,6 @@ public final class Operations {
     return store
         .placedShards()
         .thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
-  }
-
-  public HealthAnswer readiness() {
-    return HealthAnswer.unless(
-        store.placement().filter(Placement::isCurrent).isPresent()
-            ? List.of()
-            : List.of("this node has not heard from the group ring yet"));
-  }
-
-  public HealthAnswer liveness() {
-    return HealthAnswer.unless(List.of());
-  }
-
-  public CompletionStage<HealthAnswer> canStop(NodeId node) {
-    return CompletableFuture.completedStage(
-        HealthAnswer.unless(
-            store
-                .placement()
-                .map(
-                    now ->
-                        HealthCheck.of(
-                            now, isReachable.and(it -> !it.equals(node)), List.of(), List.of()))
-                .filter(without -> without.unavailable().isEmpty() && without.canMove())
-                .map(without -> List.<String>of())
-                .orElse(List.of("not all groups have a reachable majority without " + node))));
   }
 
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {

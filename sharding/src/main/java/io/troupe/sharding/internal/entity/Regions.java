@@ -68,6 +68,7 @@ public final class Regions implements Extension {
     this.system = system;
     this.settings = EntitySettings.read(system.settings().config());
     this.store = StoreNode.get(system);
+    store.monitor().watchEntityTypes(started.keySet());
     this.transport = new RegionTransport(system);
     this.differences = new Differences(system, store.mayHoldShards());
     this.state =

@@ -16,10 +16,10 @@ import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.database.ShardDatabase;
+import io.troupe.sharding.internal.health.HealthMonitor;
 import io.troupe.sharding.internal.machine.LargeItems;
 import io.troupe.sharding.internal.maintenance.Maintenance;
 import io.troupe.sharding.internal.placement.Departure;
-import io.troupe.sharding.internal.placement.HealthCheck;
 import io.troupe.sharding.internal.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.placement.PlacementActor;
 import io.troupe.sharding.internal.replica.LocalReplica;
@@ -68,6 +68,7 @@ public final class StoreNode implements Extension {
   private final HostedEntities hosted = new HostedEntities();
   private final ProblemSources problems = new ProblemSources();
   private final Measurements measurements = new Measurements();
+  private final HealthMonitor monitor;
   private final long host;
   private final AtomicLong lastRequest;
   private final CompletableFuture<Shards> shards = new CompletableFuture<>();
@@ -118,6 +119,17 @@ public final class StoreNode implements Extension {
     this.maintenance = new Maintenance(shared, database, largeItems, this::placement);
     problems.add("the backups", backups::problems);
     Adapter.toClassic(system).registerOnTermination(database::close);
+    this.monitor =
+        new HealthMonitor(
+            system,
+            new HealthMonitor.Setup(
+                host,
+                this::placement,
+                maintenance::isRefilling,
+                this::isDamaged,
+                restoreGate::problems,
+                problems));
+    monitor.start(system);
     Departure.register(system, replicaHost, this::placement);
     LocalNode.whenFoundersAreKnown(system, self, this::startRing);
   }
@@ -126,6 +138,7 @@ public final class StoreNode implements Extension {
     RingClient ring = new RingClient(system, joined);
     ringClient = ring;
     backups.start(ring, shards().thenApply(Shards::all));
+    monitor.watch(ring.replica().group());
     ring.watch(now -> onPlacement(ring, now));
   }
 
@@ -222,16 +235,21 @@ public final class StoreNode implements Extension {
 
   /** Returns what is degraded in a placement, as this node sees it. */
   public Health healthOf(Placement now) {
-    return HealthCheck.of(
-        now,
-        replicaHost::isReachable,
-        maintenance.isRefilling() ? List.of(self.node()) : List.of(),
-        problems.now());
+    return monitor.health(now);
+  }
+
+  /** Returns the part that answers the questions about health. */
+  public HealthMonitor monitor() {
+    return monitor;
   }
 
   /** Returns the registry by which other parts add problems to this node's health. */
   public ProblemSources problems() {
     return problems;
+  }
+
+  private boolean isDamaged() {
+    return maintenance.isRefilling() || !database.problems().isEmpty();
   }
 
   private void onPlacement(RingClient ring, Placement now) {
@@ -248,6 +266,7 @@ public final class StoreNode implements Extension {
   private ActorRef<PlacementActor.Event> startShards(RingClient ring, Placement first) {
     ShardGroups groups = ShardGroups.open(first, replicaHost, database, largeItems, shared);
     replicas = groups.replicas();
+    replicas.forEach(replica -> monitor.watch(replica.group()));
     system.systemActorOf(
         LeaderSpreadActor.create(self.node(), groups.shards(), surroundings),
         "troupe-leaders",

@@ -17,6 +17,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows the state of the ring group on each node, and writes the commands that {@link Founder},
@@ -25,6 +27,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * the group without knowing it.
  */
 final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.Event> {
+  private static final Logger LOG = LoggerFactory.getLogger(RingCoordinatorActor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The pause between two polls of a node that knows no table yet. */
@@ -49,6 +52,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private record Poll() implements Event {}
 
   private record Answered(Optional<RingState> state) implements Event {}
+
+  /** The result of a poll that began when this node knew {@code known}. */
+  private record Polled(RingState known, Optional<RingState> state) implements Event {}
 
   /**
    * The dependencies of a coordinator.
@@ -76,6 +82,12 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   /** Whether the ring group has answered since this node started. */
   private boolean isCurrent;
+
+  /**
+   * Whether the ring group may have been recovered since its whole state was last read. Its
+   * versions would repeat then, so an equal one proves nothing.
+   */
+  private boolean mayBeRecovered;
 
   private RingCoordinatorActor(
       ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
@@ -108,6 +120,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(Propose.class, propose -> propose(propose.objection()))
         .onMessage(Poll.class, poll -> poll())
+        .onMessage(Polled.class, this::onPolled)
         .onMessage(Answered.class, answered -> answered.state().map(this::onAnswer).orElse(this))
         .build();
   }
@@ -118,6 +131,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     } else if (next.getVersion() <= state.getVersion()) {
       return this;
     }
+    return adopt(next);
+  }
+
+  private Behavior<Event> adopt(RingState next) {
     RingState before = state;
     state = next;
     membership.changed(before, next);
@@ -131,6 +148,30 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     }
     plan();
     return this;
+  }
+
+  /** A linearizable read lacks what was known before it began only if a recovery has lost that. */
+  private Behavior<Event> onPolled(Polled polled) {
+    RingState answer = polled.state().orElse(null);
+    if (answer == null) {
+      mayBeRecovered = true;
+      return this;
+    } else if (!answer.hasTable()
+        || StoreIdentity.differs(state, answer)
+        || !polled.known().equals(state)) {
+      return onAnswer(answer);
+    }
+    mayBeRecovered = false;
+    if (answer.getVersion() > state.getVersion() || answer.equals(state)) {
+      return onAnswer(answer);
+    }
+    LOG.warn(
+        "The group ring was recovered without its latest changes: this node goes back from version"
+            + " {} of the placement to {}",
+        state.getVersion(),
+        answer.getVersion());
+    isCurrent = true;
+    return adopt(answer);
   }
 
   private Behavior<Event> onAnswer(RingState answer) {
@@ -165,6 +206,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
    */
   private Behavior<Event> onLeader(Leadership now) {
     leadership = now;
+    mayBeRecovered = true;
     if (!state.hasTable() && now.leader().isPresent()) {
       found();
       plan();
@@ -223,9 +265,13 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> poll() {
-    if (!leads() || !isCurrent) {
-      RingQuery query = RingQuery.newBuilder().setKnown(state.getVersion()).build();
-      setup.ring().read(query, getContext().getSelf(), outcome -> new Answered(reply(outcome)));
+    if (!leads() || !isCurrent || mayBeRecovered) {
+      RingState known = state;
+      RingQuery query =
+          RingQuery.newBuilder().setKnown(mayBeRecovered ? 0 : known.getVersion()).build();
+      setup
+          .ring()
+          .read(query, getContext().getSelf(), outcome -> new Polled(known, reply(outcome)));
     }
     timers.startSingleTimer(new Poll(), state.hasTable() ? INTERVAL : FIRST_POLLS);
     return this;

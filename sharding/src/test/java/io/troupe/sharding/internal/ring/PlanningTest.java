@@ -8,7 +8,7 @@ import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.protocols.ring.ShardTable;
-import io.troupe.sharding.internal.placement.HealthCheck;
+import io.troupe.sharding.internal.health.Reports;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Proposal;
@@ -231,8 +231,7 @@ class PlanningTest {
   }
 
   private Health health() {
-    return HealthCheck.of(
-        RingRecords.placement(state(), true), this::isReachable, List.of(), List.of());
+    return Reports.healthWithoutAny(RingRecords.placement(state(), true), this::isReachable);
   }
 
   @Test

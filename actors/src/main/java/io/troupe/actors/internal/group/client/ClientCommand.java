@@ -4,6 +4,7 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ public sealed interface ClientCommand extends ReplicaCommand
         ClientCommand.LocalRead,
         ClientCommand.GetStatus,
         ClientCommand.GetLag,
+        ClientCommand.GetReport,
         ClientCommand.Retire,
         ClientCommand.ConfirmLeader,
         ClientCommand.GoOnAlone,
@@ -41,6 +43,13 @@ public sealed interface ClientCommand extends ReplicaCommand
     @Override
     public void giveUp(String why) {
       result.complete(Map.of());
+    }
+  }
+
+  record GetReport(CompletableFuture<Optional<ReplicaReport>> result) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      result.complete(Optional.empty());
     }
   }
 

@@ -12,6 +12,7 @@ import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
@@ -119,6 +120,13 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   public CompletionStage<Map<NodeId, Long>> lag() {
     CompletableFuture<Map<NodeId, Long>> result = new CompletableFuture<>();
     callers.tell(new ClientCommand.GetLag(result));
+    return result;
+  }
+
+  @Override
+  public CompletionStage<Optional<ReplicaReport>> report() {
+    CompletableFuture<Optional<ReplicaReport>> result = new CompletableFuture<>();
+    callers.tell(new ClientCommand.GetReport(result));
     return result;
   }
 

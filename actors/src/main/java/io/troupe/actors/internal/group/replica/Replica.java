@@ -171,6 +171,8 @@ final class Replica {
       get.result().complete(status());
     } else if (command instanceof ClientCommand.GetLag get) {
       get.result().complete(raft.lag());
+    } else if (command instanceof ClientCommand.GetReport get) {
+      get.result().complete(ReplicaReports.of(context.self(), raft, data.machine().keepsUp()));
     } else if (command instanceof ClientCommand.GoOnAlone alone) {
       membersChange.begin(alone);
     } else if (command instanceof ClientCommand.HandOver asked) {

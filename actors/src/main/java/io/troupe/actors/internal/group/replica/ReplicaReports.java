@@ -1,0 +1,53 @@
+package io.troupe.actors.internal.group.replica;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.RaftReplica;
+import io.troupe.protocols.raft.RoleKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives a {@link ReplicaReport} from the protocol's state. */
+final class ReplicaReports {
+  private ReplicaReports() {}
+
+  /** Returns empty if the group was destroyed. */
+  static Optional<ReplicaReport> of(NodeId self, RaftReplica raft, boolean keepsUp) {
+    Members latest = raft.members();
+    if (latest.isDestroyed()) {
+      return Optional.empty();
+    }
+    // If the leader stops before a change is committed, the others may go by the members before.
+    Members committed = raft.role() == RoleKind.LEADER ? raft.committedMembers() : latest;
+    return Optional.of(
+        new ReplicaReport(
+            condition(self, raft),
+            raft.term(),
+            raft.leader(),
+            Math.min(raft.commitIndex(), raft.durableIndex()),
+            keepsUp,
+            Stream.concat(majorities(committed), majorities(latest)).distinct().toList(),
+            latest.next()));
+  }
+
+  private static Stream<List<NodeId>> majorities(Members members) {
+    return members.stage() == Members.Stage.JOINT
+        ? Stream.of(members.voters(), members.next())
+        : Stream.of(members.voters());
+  }
+
+  private static Condition condition(NodeId self, RaftReplica raft) {
+    long knownLog = raft.members().logOf(self);
+    if (raft.log().last().index() == 0) {
+      return Condition.EMPTY;
+    } else if (!raft.members().quorums().contains(self)) {
+      return Condition.NO_VOTER;
+    } else if (knownLog != 0 && knownLog != raft.header().log()) {
+      return Condition.LOST_LOG;
+    }
+    return raft.lacksState() ? Condition.LACKS_STATE : Condition.COUNTS;
+  }
+}

@@ -1,0 +1,114 @@
+package io.troupe.sharding.internal.health;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.health.HealthMessage.Question;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Keeps two survivors from recovering with different lists, by which each could take itself for the
+ * one that continues a group. A node shows its list in its reports before it reads those of the
+ * others, so of two that begin together at least one sees the other. Thread-safe.
+ */
+public final class SurvivorLists {
+  /** The list of a recovery that has changed anything is shown so long after its end. */
+  private static final Duration AFTERWARDS = Duration.ofMinutes(10);
+
+  private final NodeId self;
+  private final Surveyor surveyor;
+  private final LongSupplier clock;
+  private List<NodeId> running = List.of();
+  private int calls;
+  private List<NodeId> used = List.of();
+  private long usedNanos;
+
+  SurvivorLists(NodeId self, Surveyor surveyor, LongSupplier clock) {
+    this.self = self;
+    this.surveyor = surveyor;
+    this.clock = clock;
+  }
+
+  /** Returns the list that this node shows; mostly none. */
+  synchronized List<NodeId> shown() {
+    if (calls > 0) {
+      return running;
+    }
+    return clock.getAsLong() - usedNanos < AFTERWARDS.toNanos() ? used : List.of();
+  }
+
+  /** Runs a recovery, unless another list is in use or a survivor does not answer. */
+  public CompletionStage<AdminResult<List<GroupId>>> ifAgreed(
+      List<NodeId> survivors, Supplier<CompletionStage<AdminResult<List<GroupId>>>> recovery) {
+    if (!begin(survivors)) {
+      return refused(differs(self, shown()));
+    }
+    return objection(survivors)
+        .thenCompose(objection -> objection.map(SurvivorLists::refused).orElseGet(recovery))
+        .whenComplete((result, failure) -> end(failure != null || mayHaveChanged(result)));
+  }
+
+  private static boolean mayHaveChanged(AdminResult<List<GroupId>> result) {
+    return result.match(done -> !done.value().isEmpty(), refused -> false, unknown -> true);
+  }
+
+  private synchronized boolean begin(List<NodeId> survivors) {
+    if (calls > 0 && !running.equals(survivors)) {
+      return false;
+    }
+    calls++;
+    running = survivors;
+    return true;
+  }
+
+  private synchronized void end(boolean mayHaveChanged) {
+    calls--;
+    if (mayHaveChanged) {
+      used = running;
+      usedNanos = clock.getAsLong();
+    }
+  }
+
+  private CompletionStage<Optional<String>> objection(List<NodeId> survivors) {
+    if (!surveyor.asksOthers()) {
+      List<NodeId> sorted = survivors.stream().sorted().toList();
+      String why =
+          "at compatibility level 1 the survivors cannot compare their lists: name them as ";
+      return CompletableFuture.completedStage(
+          sorted.equals(survivors) ? Optional.empty() : Optional.of(why + sorted));
+    }
+    return surveyor
+        .ask(survivors, new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
+        .exceptionally(notAsked -> List.of())
+        .thenApply(reports -> objection(survivors, reports));
+  }
+
+  private static Optional<String> objection(List<NodeId> survivors, List<NodeReport> reports) {
+    List<NodeId> silent = new ArrayList<>(survivors);
+    for (NodeReport report : reports) {
+      silent.removeIf(report.node()::equals);
+      if (!report.survivors().isEmpty() && !report.survivors().equals(survivors)) {
+        return Optional.of(differs(report.node(), report.survivors()));
+      }
+    }
+    return silent.isEmpty()
+        ? Optional.empty()
+        : Optional.of("the survivors " + silent + " do not answer: ask again, or see their logs");
+  }
+
+  private static String differs(NodeId node, List<NodeId> its) {
+    return "node %s recovers with the survivors %s: give each the same list, in the same order"
+        .formatted(node, its);
+  }
+
+  private static CompletionStage<AdminResult<List<GroupId>>> refused(String why) {
+    return CompletableFuture.completedStage(new AdminResult.Refused<>(why));
+  }
+}

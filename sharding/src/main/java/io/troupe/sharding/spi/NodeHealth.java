@@ -1,0 +1,52 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.StoreNode;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * One node of the store, by the report that it gave up to five seconds ago.
+ *
+ * @param replicas how many it shall have, of shards and the ring group; without those that are
+ *     moving to it
+ * @param notCounting how many of these the groups cannot rely on: away, stopped, lost, being
+ *     filled, or seconds behind. At compatibility level 1 only a node's own replicas are seen
+ * @param lagEntries the most committed entries that one of its replicas lacks
+ * @param freeBytes of the file system of its data directory
+ * @param totalBytes the size of that; 0 if it is not known
+ * @param problems the lines of {@link io.troupe.sharding.ring.Health#ofNodes} about this node
+ */
+public record NodeHealth(
+    NodeId node,
+    State state,
+    int replicas,
+    int notCounting,
+    long lagEntries,
+    long freeBytes,
+    long totalBytes,
+    List<String> problems) {
+  /** The stage of a node's run. */
+  public enum State {
+    STARTING,
+    READY,
+    NOT_READY,
+    STOPPING,
+    /** It is not reachable. */
+    AWAY,
+    /** It is reachable, and has not reported: it may run an older release. */
+    UNKNOWN
+  }
+
+  public NodeHealth {
+    problems = List.copyOf(problems);
+  }
+
+  /**
+   * Returns all nodes that the placement names, drained ones too, sorted by id; none before it is
+   * known. Asks no other node. Starts the store on this node if need be.
+   */
+  public static List<NodeHealth> ofAll(ActorSystem<?> system) {
+    return StoreNode.get(system).monitor().nodes();
+  }
+}

@@ -1,0 +1,228 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.spi.NodeHealth;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.SimulatedNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+
+/** The answers of a store of real actors about its health, and its recovery. */
+class HealthTest {
+  private static final NodeId N1 = new NodeId("n1");
+  private static final NodeId N2 = new NodeId("n2");
+  private static final NodeId N3 = new NodeId("n3");
+  private static final NodeId N4 = new NodeId("n4");
+  private static final Duration A_WHILE = Duration.ofSeconds(8);
+
+  @Test
+  void a_wiped_node_is_named_and_keeps_the_others_from_stopping_until_it_is_replaced() {
+    run(
+        3,
+        "",
+        world -> {
+          crash(world, 2);
+          world.all().get(2).wipe();
+          world.all().get(2).restart();
+          world.pass(A_WHILE);
+
+          assertThat(health(world, 0).problems()).anyMatch(it -> it.contains("troupe replace n3"));
+          assertThat(canStop(world, N2).reasons()).anyMatch(it -> it.contains("troupe replace n3"));
+          assertThat(admin(world, 2).readiness().isYes()).isFalse();
+          assertThat(admin(world, 2).liveness().isYes()).isTrue();
+          assertThat(NodeHealth.ofAll(world.life(0).system()))
+              .map(NodeHealth::notCounting)
+              .containsExactly(0, 0, 3);
+
+          assertThat(get(world, admin(world, 0).replace(N3))).isInstanceOf(AdminResult.Done.class);
+          world.pass(A_WHILE);
+          assertThat(health(world, 0).problems()).isEmpty();
+          assertThat(admin(world, 2).readiness().isYes()).isTrue();
+          assertThat(canStop(world, N2).isYes()).isTrue();
+        });
+  }
+
+  @Test
+  void two_of_three_founders_are_alive_and_not_ready() {
+    run(
+        2,
+        "",
+        world -> {
+          assertThat(admin(world, 0).readiness().reasons().toString()).contains("not founded");
+          assertThat(admin(world, 0).liveness().isYes()).isTrue();
+          assertThat(canStop(world, N1).isYes()).isFalse();
+        });
+  }
+
+  @Test
+  void after_a_restart_the_next_node_waits_until_artery_reaches_the_last() {
+    run(
+        3,
+        "",
+        world -> {
+          assertThat(canStop(world, N3).isYes()).isTrue();
+          assertThat(canStop(world, N2).reasons().toString()).contains("n3 was told just now");
+          crash(world, 2);
+          world.lose(HealthTest::isAboutHealth);
+          world.all().get(2).restart();
+          world.pass(Duration.ofSeconds(4));
+
+          assertThat(health(world, 0).away()).isEmpty();
+          assertThat(admin(world, 2).readiness().reasons().toString()).contains("do not reach");
+          assertThat(canStop(world, N2).isYes()).isFalse();
+
+          world.lose(parcel -> false);
+          world.await("n3 is not ready", () -> admin(world, 2).readiness().isYes());
+          assertThat(canStop(world, N2).isYes()).isTrue();
+        });
+  }
+
+  @Test
+  void an_idle_node_asks_each_other_once_in_five_seconds() {
+    run(
+        3,
+        "",
+        world -> {
+          int[] messages = new int[1];
+          world.lose(parcel -> isAboutHealth(parcel) && ++messages[0] < 0);
+          world.pass(Duration.ofSeconds(20));
+
+          assertThat(messages[0]).isBetween(1, 3 * 2 * 2 * 4);
+        });
+  }
+
+  @Test
+  void beside_an_older_release_nobody_is_asked_and_no_stop_is_called_safe() {
+    run(
+        3,
+        "troupe.compatibility.max-level = 1",
+        world -> {
+          List<String> sent = new ArrayList<>();
+          world.lose(parcel -> isAboutHealth(parcel) && sent.add(parcel.kind()));
+          world.pass(A_WHILE);
+
+          assertThat(canStop(world, N2).reasons().toString()).contains("compatibility level 1");
+          assertThat(admin(world, 0).readiness().isYes()).isTrue();
+          assertThat(health(world, 0).problems()).isEmpty();
+          assertThat(sent).isEmpty();
+        });
+  }
+
+  @Test
+  void after_a_recovery_the_shards_are_served_and_lack_replicas() {
+    run(
+        3,
+        "",
+        world -> {
+          crash(world, 1, 2);
+          assertThat(health(world, 0).unavailable()).hasSize(2);
+          assertThat(admin(world, 0).readiness().isYes()).isFalse();
+
+          assertThat(get(world, admin(world, 0).recover(List.of(N1))))
+              .isInstanceOf(AdminResult.Done.class);
+          world.pass(Duration.ofSeconds(2));
+
+          assertThat(health(world, 0).unavailable()).isEmpty();
+          assertThat(health(world, 0).degraded()).hasSize(2);
+          assertThat(health(world, 0).canMove()).isTrue();
+          assertThat(admin(world, 0).readiness().isYes()).isTrue();
+          assertThat(canStop(world, N1).isYes()).isFalse();
+        });
+  }
+
+  @Test
+  void two_survivors_with_different_lists_do_not_both_continue_a_group() {
+    run(
+        5,
+        "",
+        world -> {
+          crash(world, 2, 3, 4);
+          var first = admin(world, 0).recover(List.of(N1, N2));
+          var second = admin(world, 1).recover(List.of(N2, N1));
+
+          assertThat(List.of(get(world, first), get(world, second)))
+              .filteredOn(AdminResult.Refused.class::isInstance)
+              .isNotEmpty()
+              .allMatch(it -> it.toString().contains("the same list"));
+          first = admin(world, 0).recover(List.of(N1, N2));
+          second = admin(world, 1).recover(List.of(N1, N2));
+          assertThat(List.of(get(world, first), get(world, second)))
+              .allMatch(AdminResult.Done.class::isInstance);
+        });
+  }
+
+  @Test
+  void a_node_that_knew_a_newer_placement_follows_the_recovered_ring() {
+    run(
+        4,
+        "",
+        world -> {
+          SimulatedNetwork.Block block =
+              new SimulatedNetwork.Block((from, to) -> from.equals(N1) || to.equals(N1));
+          world.network().cut(block);
+          world.pass(A_WHILE);
+          get(world, store(world, 3).ring().drain(N4));
+          world.pass(Duration.ofSeconds(2));
+          assertThat(store(world, 3).placement().orElseThrow().drained()).containsExactly(N4);
+          crash(world, 1, 2);
+          world.network().mend(block);
+          world.pass(A_WHILE);
+
+          admin(world, 0).recover(List.of(N1, N4));
+          world.pass(A_WHILE);
+
+          assertThat(store(world, 3).placement().orElseThrow().drained()).isEmpty();
+        });
+  }
+
+  private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
+    new StoreWorld(nodes, "ring", settings, place -> Behaviors.ignore(), test).run();
+  }
+
+  private static boolean isAboutHealth(Parcel parcel) {
+    return Set.of("Question", "Answer", "Release").contains(parcel.kind());
+  }
+
+  private static void crash(StoreWorld world, int... nodes) {
+    Arrays.stream(nodes).forEach(node -> world.all().get(node).crash(Loss.NOTHING));
+    world.pass(Duration.ofSeconds(3));
+  }
+
+  private static ShardingAdmin admin(StoreWorld world, int node) {
+    return ShardingAdmin.get(world.life(node).system());
+  }
+
+  private static StoreNode store(StoreWorld world, int node) {
+    return StoreNode.get(world.life(node).system());
+  }
+
+  private static Health health(StoreWorld world, int node) {
+    return admin(world, node).health().orElseThrow();
+  }
+
+  private static HealthAnswer canStop(StoreWorld world, NodeId node) {
+    return get(world, admin(world, 0).canStop(node));
+  }
+
+  private static <T> T get(StoreWorld world, CompletionStage<T> stage) {
+    CompletableFuture<T> result = stage.toCompletableFuture();
+    world.runAll();
+    world.await("there is no answer", result::isDone);
+    return result.join();
+  }
+}
