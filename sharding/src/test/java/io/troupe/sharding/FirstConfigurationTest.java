@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Clusters with seed nodes, the plugins, a directory, and Pekko's defaults for the rest. */
+/**
+ * Clusters with seed nodes, the downing provider, the plugins, a directory, and Pekko's defaults
+ * for the rest.
+ */
 @Isolated("a pause of the JVM is rightly warned of")
 class FirstConfigurationTest {
   private final List<ActorTestKit> kits = new ArrayList<>();
@@ -117,6 +120,7 @@ class FirstConfigurationTest {
         pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
         pekko.cluster { seed-nodes = %s, jmx.enabled = off }
         pekko.cluster { gossip-interval = 100ms, leader-actions-interval = 100ms }
+        pekko.cluster.downing-provider-class = io.troupe.sharding.spi.TroupeDowningProvider
         pekko.persistence.journal.plugin = troupe.sharding.journal
         pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
         troupe { data-dir = "%s", sharding.shards = 3 }

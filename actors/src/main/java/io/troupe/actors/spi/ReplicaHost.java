@@ -9,6 +9,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -81,6 +82,11 @@ public interface ReplicaHost {
 
   /** Returns the Pekko address at which a node was last met, if it is known. */
   Optional<String> addressOf(NodeId peer);
+
+  /**
+   * Returns the Pekko addresses of the other nodes that {@linkplain #isReachable are reachable}.
+   */
+  Map<NodeId, String> reachablePeers();
 
   /**
    * Starts a replica that may begin a new group together with the other voters. A replica that has

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -67,6 +68,7 @@ public final class Node implements ReplicaHost {
     GroupActors actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
+    NodeModules.load(settings.config()).forEach(module -> module.attach(system, this));
     settings.nodeId().ifPresent(self -> run(self, settings.dataDir()));
   }
 
@@ -126,6 +128,14 @@ public final class Node implements ReplicaHost {
   @Override
   public Optional<String> addressOf(NodeId node) {
     return Optional.ofNullable(met.get(node)).map(MetNode::address);
+  }
+
+  @Override
+  public Map<NodeId, String> reachablePeers() {
+    return met.entrySet().stream()
+        .filter(peer -> peer.getValue().isReachable().getAsBoolean())
+        .collect(
+            Collectors.toMap(Map.Entry::getKey, peer -> peer.getValue().address(), (a, b) -> b));
   }
 
   @Override

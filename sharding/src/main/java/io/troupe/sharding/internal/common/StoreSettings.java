@@ -59,6 +59,17 @@ public record StoreSettings(
         scanInterval(sharding));
   }
 
+  /** Returns how long a member of the Pekko Cluster must be unreachable before it is downed. */
+  public static Duration downAfter(Config system) {
+    String key = "troupe.sharding.down-after";
+    Duration after = system.getDuration(key);
+    if (after.compareTo(Duration.ofSeconds(2)) < 0 || after.compareTo(Duration.ofHours(1)) > 0) {
+      throw new TroupeConfigurationException(
+          key + " = " + system.getValue(key).unwrapped() + ": use a duration from 2s to 1 hour");
+    }
+    return after;
+  }
+
   public int maxUploadBytes() {
     return (int) Math.min(Integer.MAX_VALUE, (long) MAX_LARGE_WRITES * maxObjectBytes);
   }

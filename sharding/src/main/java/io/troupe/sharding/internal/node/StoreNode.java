@@ -11,6 +11,9 @@ import io.troupe.sharding.internal.client.Activity;
 import io.troupe.sharding.internal.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.cluster.LocalStore;
+import io.troupe.sharding.internal.cluster.OutsideNodes;
+import io.troupe.sharding.internal.cluster.ProviderRisk;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
@@ -47,6 +50,7 @@ import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.Scheduler;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
@@ -131,7 +135,19 @@ public final class StoreNode implements Extension {
                 problems));
     monitor.start(system);
     Departure.register(system, replicaHost, this::placement);
+    if (system.settings().classicSettings().HasCluster()) {
+      followCluster();
+    }
     LocalNode.whenFoundersAreKnown(system, self, this::startRing);
+  }
+
+  private void followCluster() {
+    LocalStore.get(Adapter.toClassic(system)).setPlacement(this::placement);
+    problems.add("Pekko Cluster", OutsideNodes.problems(Adapter.toClassic(system), clock()));
+    if (self.temporaryFounder().isEmpty()) {
+      ProviderRisk.of(system.settings().config())
+          .ifPresent(LoggerFactory.getLogger(ProviderRisk.class)::warn);
+    }
   }
 
   private void startRing(LocalNode.Joined joined) {

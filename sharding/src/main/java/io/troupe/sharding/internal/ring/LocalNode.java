@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.slf4j.Logger;
@@ -89,6 +90,25 @@ public final class LocalNode {
         });
   }
 
+  /** Returns what a node with a network is called. */
+  public static NodeId name(Config config, Address address) {
+    String configured = config.getString("troupe.node-id");
+    return configured.isEmpty() ? RingSettings.nameOf(address) : new NodeId(configured);
+  }
+
+  /** Returns the data directory of a node with a network, if it holds shards. */
+  public static Path directory(Config config, Address address) {
+    Path configured = Path.of(config.getString("troupe.data-dir"));
+    return config.getString("troupe.node-id").isEmpty()
+        ? configured.resolve(RingSettings.nameOf(address).value())
+        : configured;
+  }
+
+  /** Returns whether a node has the name that it gets at an address if it has no node-id. */
+  public static boolean isNamedAfter(NodeId node, String address) {
+    return address.replace(':', '-').endsWith("@" + node.value());
+  }
+
   private static Joined runTemporary(
       ActorSystem<?> system, ReplicaHost host, NodeId self, String why) {
     Joined joined = new Joined(self, Role.HOLDER, Optional.of(self));
@@ -113,7 +133,7 @@ public final class LocalNode {
       host.runAsGuest(self, temporaryDirectory(system));
     } else {
       LOG.info("troupe.node-id is not set: this node is called {}, after its address", self);
-      host.run(self, Path.of(config.getString("troupe.data-dir")).resolve(self.value()));
+      host.run(self, directory(config, system.address()));
     }
     return new Joined(self, role);
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.ring;
 
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import java.time.Duration;
 import java.util.List;
@@ -13,14 +14,12 @@ import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
-import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.pattern.Patterns;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -73,7 +72,8 @@ final class OtherStores {
     String hasStore =
         "the member %s has a store already. If this node is not one of its founders, give it an empty data directory and the same %s as that member"
             .formatted(member, RingSettings.KEY);
-    return identify(system, member + "/system/" + MARK)
+    return RemoteActors.ask(
+            Adapter.toClassic(system), member + "/system/" + MARK, new Identify(MARK), TIMEOUT)
         .handle(
             (answer, failure) ->
                 answer instanceof ActorIdentity identity
@@ -82,16 +82,5 @@ final class OtherStores {
                         "the member "
                             + member
                             + " does not say whether it has a store: start it, or down it"));
-  }
-
-  /** Artery's untrusted mode drops actor selections. */
-  private static CompletionStage<Object> identify(ActorSystem<?> system, String path) {
-    Identify question = new Identify(MARK);
-    return system.settings().config().getBoolean("pekko.remote.artery.untrusted-mode")
-        ? Patterns.ask(
-            Adapter.toClassic(ActorRefResolver.get(system).resolveActorRef(path)),
-            question,
-            TIMEOUT)
-        : Patterns.ask(Adapter.toClassic(system).actorSelection(path), question, TIMEOUT);
   }
 }

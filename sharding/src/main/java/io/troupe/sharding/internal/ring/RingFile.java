@@ -4,9 +4,11 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DurableFile;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Placement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,17 +18,33 @@ import org.slf4j.LoggerFactory;
  */
 public final class RingFile {
   private static final Logger LOG = LoggerFactory.getLogger(RingFile.class);
+  private static final String NAME = "ring";
 
   private final Path file;
 
   public RingFile(ReplicaHost host) {
-    this.file = host.directory("ring");
+    this(host.directory(NAME));
+  }
+
+  private RingFile(Path file) {
+    this.file = file;
+  }
+
+  /** Returns the file of a data directory that need not be open, nor exist. */
+  public static RingFile in(Path directory) {
+    return new RingFile(directory.resolve(NAME));
+  }
+
+  /** Returns the placement in this file; empty if the node knows no store. */
+  public Optional<Placement> placement() {
+    return Optional.of(read())
+        .filter(RingState::hasTable)
+        .map(known -> RingRecords.placement(known, false));
   }
 
   /** Returns whether, according to this file, every shard has replicas on several nodes. */
   public boolean isReplicated() {
-    RingState known = read();
-    return known.hasTable() && RingRecords.placement(known, false).isReplicated();
+    return placement().filter(Placement::isReplicated).isPresent();
   }
 
   RingState read() {

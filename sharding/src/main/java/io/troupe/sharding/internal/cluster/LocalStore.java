@@ -1,0 +1,65 @@
+package io.troupe.sharding.internal.cluster;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.ring.Placement;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+
+/**
+ * Shows this node's store to the actors that start with Pekko Cluster, and so before Troupe. The
+ * first use starts the {@link JoinActor}. Thread-safe.
+ */
+public final class LocalStore implements Extension {
+  private static final AbstractExtensionId<LocalStore> ID =
+      new AbstractExtensionId<>() {
+        @Override
+        public LocalStore createExtension(ExtendedActorSystem system) {
+          LocalStore store = new LocalStore();
+          if (system.settings().HasCluster()) {
+            system.systemActorOf(JoinActor.props(store), "troupe-join");
+          }
+          return store;
+        }
+      };
+
+  private static final int LEVEL_OF_REPORTS = 2;
+
+  private volatile Optional<ReplicaHost> host = Optional.empty();
+  private volatile Supplier<Optional<Placement>> placement = Optional::empty;
+
+  private LocalStore() {}
+
+  public static LocalStore get(ActorSystem system) {
+    return ID.get(system);
+  }
+
+  /** Called when Troupe starts. */
+  public void setHost(ReplicaHost host) {
+    this.host = Optional.of(host);
+  }
+
+  /** Called when the store starts. */
+  public void setPlacement(Supplier<Optional<Placement>> placement) {
+    this.placement = placement;
+  }
+
+  /** Returns the store; empty until it has started and knows where the shards are. */
+  Optional<StoreView> view() {
+    return placement.get().flatMap(this::viewOf);
+  }
+
+  /** Returns the store with a given placement; empty until the node runs. */
+  Optional<StoreView> viewOf(Placement known) {
+    return host.flatMap(
+        node -> node.self().map(self -> new StoreView(self, known, node.reachablePeers())));
+  }
+
+  /** Call it only while there is a {@link #view}. */
+  boolean maySendReports() {
+    return host.orElseThrow().compatibility().level() >= LEVEL_OF_REPORTS;
+  }
+}
