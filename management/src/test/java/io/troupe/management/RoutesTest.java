@@ -160,12 +160,39 @@ class RoutesTest {
           POST; /troupe/recover; {"survivors": "a"};           400; a list of texts
           POST; /troupe/export;  {"target": "/x", "typ": "A"}; 400; without "typ"
           POST; /troupe/export;  {"target": "x"};              400; is relative
+          POST; /troupe/backup;  {"target": "/not/allowed"};   403; troupe.management.locations
+          POST; /troupe/restore; {"source": "s3://elsewhere"}; 403; troupe.management.locations
           POST; /troupe/import;  {"source": "/not/allowed"};   403; troupe.management.locations
           """)
   void bad_input_is_refused_with_the_fix(
       String method, String path, String body, int status, String detail) {
     ManagedNode.send(node.port(), method, path, body, "Content-Type", "application/json")
         .assertRefused(status, detail);
+  }
+
+  @Test
+  void a_backup_is_taken_and_restored_into_another_node() {
+    Notes.add(node, "Saved|1", "kept");
+    Path target = files.resolve("a backup");
+    String settings =
+        "troupe.sharding.await-restore = on\ntroupe.management.locations = [\"%s\"]"
+            .formatted(files);
+
+    JsonNode backup =
+        node.job("/troupe/backup", "{\"target\": \"%s\", \"full\": true}".formatted(target));
+
+    assertThat(backup.at("/result/full").asBoolean()).as(backup.toString()).isTrue();
+    try (ManagedNode empty = new ManagedNode(ManagedNode.STORE + Notes.SETTINGS + settings)) {
+      String events = "/troupe/entity/events?type=Saved&id=1";
+      empty.await(() -> empty.get("/troupe/status"), it -> it.status() == 200);
+      empty.get(events).assertRefused(503, "wait for a restore");
+
+      JsonNode restore =
+          empty.job("/troupe/restore", "{\"source\": \"%s\"}".formatted(target.toUri()));
+
+      assertThat(restore.get("result")).as(restore.toString()).isEqualTo(backup.get("result"));
+      empty.await(() -> empty.get(events).body(), body -> body.contains("kept"));
+    }
   }
 
   @Test

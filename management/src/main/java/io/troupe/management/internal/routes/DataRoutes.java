@@ -39,10 +39,19 @@ public final class DataRoutes {
   }
 
   public void addTo(Router router) {
+    router.post("/troupe/backup", this::backup);
     router.post("/troupe/restore", this::restore);
     router.post("/troupe/export", this::export);
     router.post("/troupe/import", this::importFile);
     router.post("/troupe/copy", this::copy);
+  }
+
+  private CompletionStage<HttpResponse> backup(Call call) {
+    Body body = Body.of(call, "target", "full");
+    URI target = locations.require(body.text("target"));
+    boolean isFull = body.flag("full");
+    ShardingAdmin admin = store.admin();
+    return startBackup(call, "backup", target, progress -> admin.backup(target, isFull, progress));
   }
 
   private CompletionStage<HttpResponse> restore(Call call) {

@@ -1,5 +1,6 @@
 package io.troupe.management.internal.security;
 
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Problem;
 import java.io.IOException;
@@ -25,17 +26,22 @@ public final class Locations {
   private final List<URI> allowed = new ArrayList<>();
 
   public Locations(Section section) {
-    List<String> texts = new ArrayList<>(section.list(KEY));
-    if (section.config().hasPath(SCHEDULED_TARGET)) {
-      texts.add(section.config().getString(SCHEDULED_TARGET));
+    section.list(KEY).forEach(text -> add(text, Section.PATH + "." + KEY));
+    String scheduled = section.config().getString(SCHEDULED_TARGET);
+    if (!scheduled.isEmpty()) {
+      add(scheduled, SCHEDULED_TARGET);
     }
-    texts.removeIf(String::isBlank);
-    for (String text : texts) {
-      try {
-        allowed.add(parse(text));
-      } catch (IllegalArgumentException | URISyntaxException e) {
-        throw section.invalid(KEY, "give directories or URIs, not " + text);
-      }
+  }
+
+  /** The message leaves the text out, which may hold a secret. */
+  private void add(String text, String key) {
+    try {
+      allowed.add(parse(text));
+    } catch (IllegalArgumentException | URISyntaxException e) {
+      throw new TroupeConfigurationException(
+          key
+              + " is invalid: use a directory, or a URI such as file:///backups or"
+              + " s3://bucket/prefix");
     }
   }
 
@@ -62,8 +68,16 @@ public final class Locations {
             403,
             "Location not allowed",
             "%s is not below one of this node's %s.%s = %s. Choose such a location, or add it there and restart the node."
-                .formatted(text, Section.PATH, KEY, allowed))
+                .formatted(
+                    text,
+                    Section.PATH,
+                    KEY,
+                    allowed.stream().map(Locations::withoutSecrets).toList()))
         .raised();
+  }
+
+  private static String withoutSecrets(URI uri) {
+    return uri.toString().replaceFirst("//[^/]*@", "//...@").replaceFirst("\\?.*", "?...");
   }
 
   private static URI parse(String text) throws URISyntaxException {

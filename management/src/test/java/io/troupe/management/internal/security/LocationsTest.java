@@ -1,6 +1,7 @@
 package io.troupe.management.internal.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.internal.settings.Section;
@@ -50,6 +51,15 @@ class LocationsTest {
     assertThat(status(locations("[]"), directory.toString())).isEqualTo(403);
   }
 
+  @Test
+  void a_refusal_names_the_locations_without_their_secrets() {
+    Locations locations = locations("[\"s3://key:hunter2@bucket/bank?secret=hunter2\"]");
+
+    assertThatThrownBy(() -> locations.require("s3://other/bank"))
+        .hasMessageContaining("bucket/bank")
+        .hasMessageNotContaining("hunter2");
+  }
+
   private static int status(Locations locations, String wanted) {
     try {
       locations.require(wanted);
@@ -61,6 +71,8 @@ class LocationsTest {
 
   private static Locations locations(String list) {
     return new Locations(
-        new Section(ConfigFactory.parseString("troupe.management.locations = " + list)));
+        new Section(
+            ConfigFactory.load(
+                ConfigFactory.parseString("troupe.management.locations = " + list))));
   }
 }
