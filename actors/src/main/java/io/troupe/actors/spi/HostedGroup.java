@@ -55,4 +55,10 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    * replica answers only when it has read its log. Does not wake a group that is at rest.
    */
   CompletionStage<Optional<ReplicaReport>> report();
+
+  /**
+   * Has this node's replica drop its log up to {@code index}, and the snapshots before it. Call it
+   * until the answer is true: then the journal has deleted those entries. Fails without a replica.
+   */
+  CompletionStage<Boolean> dropLogUpTo(long index);
 }

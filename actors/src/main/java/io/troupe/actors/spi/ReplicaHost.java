@@ -66,6 +66,12 @@ public interface ReplicaHost {
    */
   void onSync(LongConsumer listener);
 
+/**
+   * Completes when no file of the embedded journal holds an entry that was deleted before this
+   * call; at once if the logs are in another journal. May block while the journal is opened.
+   */
+  CompletionStage<Void> scrubJournal();
+
   /** Returns this node's clock, randomness and links to others, which a simulation replaces. */
   Surroundings surroundings();
 

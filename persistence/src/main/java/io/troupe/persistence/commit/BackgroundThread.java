@@ -1,5 +1,6 @@
 package io.troupe.persistence.commit;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,6 +27,11 @@ public final class BackgroundThread implements AutoCloseable {
    */
   public void execute(Runnable task) {
     thread.execute(task);
+  }
+
+  /** Runs the task as {@link #execute} does, and returns when it has ended. */
+  public void await(Runnable task) {
+    CompletableFuture.runAsync(task, thread).join();
   }
 
   /** Returns when all tasks have ended. */

@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>The log has several files, each named by the number of its first entry. When a file is full,
  * the log begins the next one, and writes over one that is not needed any more, if there is any.
  *
- * <p>Threads: one.
+ * <p>Threads: one, and another for {@link #deleteFiles}.
  */
 final class CommitLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitLog.class);
@@ -69,6 +70,9 @@ final class CommitLog implements AutoCloseable {
   private FileChannel channel;
   private long end;
   private long reserved;
+
+  /** Completes with the number of the next file, which is then begun at once. */
+  private volatile CompletableFuture<Long> wantedFile = CompletableFuture.completedFuture(0L);
 
   /**
    * Continues the log. What LevelDB lacks is read from it.
@@ -199,7 +203,11 @@ final class CommitLog implements AutoCloseable {
   void append(List<Puts> changes, int entries, long logBytes) throws IOException {
     mover.requireSound();
     mover.keepPace(Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES));
-    if (end >= fileBytes || lastNumber - first >= MAX_ENTRIES) {
+    CompletableFuture<Long> wanted = wantedFile;
+    if (!wanted.isDone() && lastNumber >= first) {
+      beginNext();
+      wanted.complete(first);
+    } else if (end >= fileBytes || lastNumber - first >= MAX_ENTRIES) {
       beginNext();
     }
     long at = writer.begin(LogFile.BATCH_HEADER_BYTES + logBytes);
@@ -217,6 +225,26 @@ final class CommitLog implements AutoCloseable {
     }
     recent.add(at, lastNumber + 1, changes);
     lastNumber += entries;
+  }
+
+  /**
+   * Deletes all files that the log has now, after LevelDB has got their entries. Blocks.
+   *
+   * @param append has any batch appended, and returns when that is done
+   */
+  void deleteFiles(Runnable append) throws IOException {
+    mover.reuseFiles(false);
+    try {
+      CompletableFuture<Long> next = new CompletableFuture<>();
+      wantedFile = next;
+      while (!next.isDone()) {
+        append.run();
+      }
+      mover.deleteFilesBefore(next.join());
+      Directories.sync(directory);
+    } finally {
+      mover.reuseFiles(true);
+    }
   }
 
   /**

@@ -59,6 +59,8 @@ final class Mover {
   /** The log may have so many files to write over. */
   private static final int UNNEEDED_FILES = 4;
 
+  private static final int MAX_FLUSHES = 20;
+
   /** The key under which LevelDB has the number of the last entry that it got. */
   static final byte[] LAST_ENTRY = {1, 'e'};
 
@@ -82,6 +84,7 @@ final class Mover {
   private volatile long lastMoveNanos;
   private volatile @Nullable Throwable failure;
   private volatile boolean closing;
+  private volatile boolean reusesFiles = true;
 
   Mover(Database database, HighWater highWater, JournalSettings settings) {
     this.database = database;
@@ -168,6 +171,7 @@ final class Mover {
    * grow without end.
    */
   void requireSound() throws IOException {
+    database.requireOpen();
     Throwable cause = failure;
     if (cause != null) {
       throw new IOException("writing to LevelDB failed: " + cause, cause);
@@ -177,7 +181,7 @@ final class Mover {
   private void moveOldest() {
     moveBegan = System.nanoTime();
     try {
-      if (!closing && failure == null) {
+      if (!closing && failure == null && recent.files() > JournalSettings.YOUNG_FILES + 1) {
         move(recent.oldest());
         dropUnneeded();
       }
@@ -240,7 +244,7 @@ final class Mover {
     LogPart oldest = moved.isEmpty() ? recent.oldest() : moved.element().file();
     highWater.recordFirst(oldest.first(), oldestLog);
     for (LogPart file : files) {
-      if (file.isInUse() || unneeded.remainingCapacity() == 0) {
+      if (!reusesFiles || file.isInUse() || unneeded.remainingCapacity() == 0) {
         Files.deleteIfExists(file.path());
       } else {
         clear(file.path());
@@ -259,7 +263,49 @@ final class Mover {
 
   /** Returns a file that the log may write over, or null if there is none. */
   @Nullable Path takeUnneeded() {
-    return unneeded.poll();
+    return reusesFiles ? unneeded.poll() : null;
+  }
+
+  /** Sets whether the log writes over old files, whose bytes stay until then. */
+  void reuseFiles(boolean reuses) {
+    reusesFiles = reuses;
+  }
+
+  /**
+   * Gives LevelDB all files before the one that begins with an entry, and deletes them and those
+   * that wait to be written over. Blocks.
+   */
+  void deleteFilesBefore(long first) throws IOException {
+    thread.await(
+        () -> {
+          try {
+            moveAndDelete(first);
+          } catch (Throwable e) {
+            failure = e;
+          }
+        });
+    requireSound();
+    if (closing) {
+      throw new IOException("the journal is being closed");
+    }
+  }
+
+  private void moveAndDelete(long first) throws IOException {
+    while (!closing && failure == null && recent.oldest().first() < first) {
+      move(recent.oldest());
+    }
+    // LevelDB skips a flush that it has put into one batch with a write of another thread.
+    for (int flushes = 0; !closing && !moved.isEmpty(); flushes++) {
+      if (flushes == MAX_FLUSHES) {
+        throw new IOException("LevelDB makes no table in " + database.path());
+      }
+      database.makeTable();
+      dropUnneeded();
+    }
+    noteNewest(recent.last());
+    for (Path file = unneeded.poll(); file != null; file = unneeded.poll()) {
+      Files.deleteIfExists(file);
+    }
   }
 
   /**

@@ -9,17 +9,21 @@ import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.FoundDatabase;
 import io.troupe.persistence.database.JournalDamage;
+import io.troupe.persistence.database.Puts;
+import io.troupe.persistence.database.Scrub;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +50,7 @@ public final class StoreDirectory implements AutoCloseable {
 
   private static final String FORMAT = "format=6\n";
   private static final int SECONDS_TO_CLOSE = 10;
+  private static final byte[] UNUSED_KEY = {1, 'z'};
 
   private final JournalSettings settings;
   private final DataDirectory directory;
@@ -152,6 +157,17 @@ public final class StoreDirectory implements AutoCloseable {
 
   public GroupCommit newGroupCommit() {
     return new GroupCommit(log::append, settings);
+  }
+
+  /**
+   * Returns when no file holds what was deleted under a prefix before this call.
+   *
+   * @param commit returns when the changes are durable
+   */
+  public synchronized void scrub(byte[] prefix, Consumer<Puts> commit)
+      throws IOException, InterruptedException {
+    log.deleteFiles(() -> commit.accept(new Puts().delete(UNUSED_KEY)));
+    new Scrub(database, directory.resolve(CUT)).run(List.of(prefix));
   }
 
   /**

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,11 +27,18 @@ public final class Database implements AutoCloseable {
   private static final byte[] BEHIND_ALL_KEYS = {-1};
   private static final byte[] BEFORE_ALL_KEYS = {};
 
+  /** All calls wait while a reopening waits for those that are under way. */
+  private static final long REOPEN_WAIT_MILLIS = 20;
+
   private final Path path;
-  private final Leveldb db;
+  private final Opener opener;
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
   private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
   private final RecentEntries recent = new RecentEntries();
+
+  /** Guarded by {@link #use}; null once it is closed. */
+  private @Nullable Leveldb db;
+
   private volatile boolean closed;
   private volatile long maxSearchedBytes = Long.MAX_VALUE;
 
@@ -38,9 +47,16 @@ public final class Database implements AutoCloseable {
 
   private int compactions;
 
-  public Database(Path path, Leveldb db) {
+  /** Opens an engine on the files. */
+  @FunctionalInterface
+  public interface Opener {
+    Leveldb open() throws IOException;
+  }
+
+  public Database(Path path, Opener opener) throws IOException {
     this.path = path;
-    this.db = db;
+    this.opener = opener;
+    this.db = opener.open();
   }
 
   public Path path() {
@@ -284,7 +300,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** Fails if {@link #close} has begun. */
-  void requireOpen() {
+  public void requireOpen() {
     if (closed) {
       throw new JournalException.Unavailable("journal database " + path + " is closed");
     }
@@ -297,8 +313,54 @@ public final class Database implements AutoCloseable {
     try {
       frozen.forEach(Frozen::release);
       recent.close();
-      db.close();
+      closeEngine();
     } finally {
+      use.writeLock().unlock();
+    }
+  }
+
+  private void closeEngine() {
+    Leveldb open = db;
+    db = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+
+  /** Returns whether anything is frozen now. */
+  boolean hasFrozen() {
+    requireOpen();
+    return !frozen.isEmpty();
+  }
+
+  /** Work on the files while no engine has them open. */
+  @FunctionalInterface
+  interface FileWork {
+    void run() throws IOException;
+  }
+
+  /**
+   * Closes the engine and opens it again, while all other calls wait. Nothing is lost, as it reads
+   * its own log. If this throws, the database is closed.
+   *
+   * @return false, and does nothing, while a scan is under way or anything is frozen
+   */
+  boolean tryReopen(FileWork between) throws IOException, InterruptedException {
+    if (!use.writeLock().tryLock(REOPEN_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+      return false;
+    }
+    try {
+      if (hasFrozen()) {
+        return false;
+      }
+      closeEngine();
+      between.run();
+      db = opener.open();
+      return true;
+    } finally {
+      if (db == null) {
+        closed = true;
+      }
       use.writeLock().unlock();
     }
   }
@@ -337,7 +399,7 @@ public final class Database implements AutoCloseable {
     use.readLock().lock();
     try {
       requireOpen();
-      return body.apply(db);
+      return body.apply(Objects.requireNonNull(db));
     } finally {
       use.readLock().unlock();
     }

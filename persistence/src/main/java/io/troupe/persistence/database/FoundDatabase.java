@@ -2,7 +2,6 @@ package io.troupe.persistence.database;
 
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
-import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -134,14 +133,13 @@ public final class FoundDatabase {
 
   private static Database open(Path path, Engine engine, DatabaseOptions options)
       throws IOException {
-    Leveldb db;
+    Database database;
     try {
-      db = engine.open(path, options);
+      database = new Database(path, () -> engine.open(path, options));
     } catch (IOException | RuntimeException e) {
       String fix = EngineErrors.isOfDisk(e) ? "check the disk" : JournalDamage.FIX;
       throw new IOException("LevelDB cannot open " + path + " (" + e + "); " + fix, e);
     }
-    Database database = new Database(path, db);
     try {
       // LevelDB has renamed CURRENT, and begun a log and a manifest, without a sync of their names.
       Directories.sync(path);

@@ -23,6 +23,10 @@ final class KeyRanges {
       this.from = from;
       this.to = to;
     }
+
+    boolean has(byte[] key) {
+      return Arrays.compareUnsigned(from, key) <= 0 && Arrays.compareUnsigned(key, to) <= 0;
+    }
   }
 
   void add(Range range) {

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -47,6 +48,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private final DataDirectory directory;
   private final Database database;
   private final Compactor compactor;
+  private final Scrub scrub;
   private final TableScan tableScan;
 
   /** LevelDB may hang. Then no second thread waits for it. */
@@ -58,7 +60,9 @@ final class LeveldbStateDatabase implements StateDatabase {
   private LeveldbStateDatabase(DataDirectory directory, Database database) {
     this.directory = directory;
     this.database = database;
-    this.compactor = new Compactor(database);
+    RangeCompaction compaction = new RangeCompaction(database);
+    this.compactor = new Compactor(database, compaction);
+    this.scrub = new Scrub(database, compaction, directory.resolve(CUT));
     database.searchAtMost(MAX_SEARCHED_BYTES);
     this.tableScan = new TableScan(database);
   }
@@ -157,6 +161,11 @@ final class LeveldbStateDatabase implements StateDatabase {
   @Override
   public void compact(byte[] from, byte[] to) {
     compactor.request(from, to);
+  }
+
+  @Override
+  public CompletionStage<Void> scrub(List<byte[]> prefixes) {
+    return Scrub.inBackground(() -> scrub.run(prefixes));
   }
 
   @Override

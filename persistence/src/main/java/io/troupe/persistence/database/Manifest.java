@@ -6,8 +6,10 @@ import io.troupe.persistence.Varints;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,6 +23,8 @@ import java.util.regex.Pattern;
  */
 public final class Manifest {
   private static final Pattern NAME = Pattern.compile("MANIFEST-[0-9]+");
+  private static final byte COMPACTION_POINTER = 5;
+  private static final int LEVELS = 7;
 
   private final Map<Long, Table> tables = new HashMap<>();
   private final LogFile.Scan scan;
@@ -29,6 +33,7 @@ public final class Manifest {
   private long end;
   private long logNumber;
   private long previousLogNumber;
+  private long lastWrite;
 
   private Manifest(Path file, int mostEdits) throws IOException {
     this.mostEdits = mostEdits;
@@ -78,6 +83,30 @@ public final class Manifest {
     return manifest;
   }
 
+  /**
+   * Appends an entry to the manifest of a closed database, by which the next compaction of each
+   * level begins at the empty key. Otherwise it begins at a key of an earlier one, which every
+   * later manifest repeats.
+   */
+  static void resetCompactionPointers(Path file) throws IOException {
+    long end = read(file).end();
+    ByteBuffer edit = ByteBuffer.allocate(LEVELS * (3 + Long.BYTES));
+    for (byte level = 0; level < LEVELS; level++) {
+      edit.put(COMPACTION_POINTER).put(level).put((byte) Long.BYTES).putLong(0);
+    }
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      LogWriter writer = new LogWriter(channel, LogFile.UNNUMBERED, end);
+      writer.begin(edit.capacity());
+      writer.write(edit.array());
+      channel.truncate(writer.end());
+    }
+  }
+
+  /** Returns a number of a write that no entry of a table exceeds. */
+  long lastWrite() {
+    return lastWrite;
+  }
+
   LogFile.Scan scan() {
     return scan;
   }
@@ -94,6 +123,11 @@ public final class Manifest {
     boolean beginsBetween(byte[] from, byte[] to) {
       byte[] key = asWritten(firstKey);
       return Arrays.compareUnsigned(from, key) <= 0 && Arrays.compareUnsigned(key, to) <= 0;
+    }
+
+    boolean overlaps(KeyRanges.Range range) {
+      return Arrays.compareUnsigned(asWritten(firstKey), range.to) <= 0
+          && Arrays.compareUnsigned(range.from, asWritten(lastKey)) <= 0;
     }
 
     /** Returns a key without the eight bytes that LevelDB appends to it. */
@@ -163,8 +197,9 @@ public final class Manifest {
       switch (tag) {
         case 1 -> skipBytes(in); // comparator
         case 2 -> logNumber = Varints.get(in);
-        case 3, 4 -> Varints.get(in); // next file, last sequence number
-        case 5 -> { // compaction pointer
+        case 3 -> Varints.get(in); // next file
+        case 4 -> lastWrite = Varints.get(in);
+        case COMPACTION_POINTER -> {
           Varints.get(in);
           skipBytes(in);
         }

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /**
@@ -119,6 +121,17 @@ public interface StateDatabase extends AutoCloseable {
    * that wait are merged. They are forgotten when the database is closed.
    */
   default void compact(byte[] from, byte[] to) {}
+
+  /**
+   * Completes when no file holds a key or a value that was deleted under these prefixes before this
+   * call. That rewrites their live entries, and waits while anything is {@linkplain #freeze
+   * frozen}.
+   *
+   * @param prefixes each is shorter than its keys, none of which goes on with the byte 255
+   */
+  default CompletionStage<Void> scrub(List<byte[]> prefixes) {
+    return CompletableFuture.allOf();
+  }
 
   /**
    * Returns about how many bytes of files hold the entries between two keys, deleted ones included;

@@ -9,8 +9,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
@@ -27,6 +29,7 @@ final class TableFile {
   private static final int FOOTER_BYTES = 48;
   private static final int BLOCK_TRAILER_BYTES = 5;
   private static final byte UNCOMPRESSED = 0;
+  private static final byte DELETION = 0;
   private static final int READ_ATTEMPTS = 2;
 
   /** The name of a file that is written to see whether the disk works. */
@@ -130,6 +133,43 @@ final class TableFile {
           ByteBuffer index = found.index();
           return isCompressed(index) || found.beginsWith(index, table.firstKey());
         });
+  }
+
+  /**
+   * Returns whether a table has the mark of a deletion that fulfils a condition.
+   *
+   * @param condition gets the key, and the number that LevelDB gave to the write
+   * @throws IOException also if the table is damaged or compressed
+   */
+  static boolean hasDeletion(Path file, BiPredicate<byte[], Long> condition) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      return !new TableFile(channel, channel.size())
+          .areBlocks(block -> !hasDeletion(block, condition));
+    } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** A key shares its beginning with the one before, and ends with its type (1) and number (7). */
+  private static boolean hasDeletion(ByteBuffer block, BiPredicate<byte[], Long> condition) {
+    if (!isIntact(block) || isCompressed(block)) {
+      throw new IllegalArgumentException("a block is damaged or compressed");
+    }
+    limitToEntries(block);
+    byte[] key = {};
+    while (block.hasRemaining()) {
+      int shared = (int) Varints.get(block);
+      int own = (int) Varints.get(block);
+      int valueBytes = (int) Varints.get(block);
+      key = Arrays.copyOf(key, shared + own);
+      block.get(key, shared, own).position(block.position() + valueBytes);
+      int end = key.length - Long.BYTES;
+      long suffix = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
+      if ((byte) suffix == DELETION && condition.test(Arrays.copyOf(key, end), suffix >>> 8)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the table has a compressed block. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.dispatch.Futures;
@@ -95,6 +96,22 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   public static Opened open(Config config, String path, LongConsumer onSync) throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync))::release;
+}
+
+/**
+   * Completes when no file of a journal holds an event that was deleted before this call. That
+   * rewrites all its events. It fails if the journal is not open, or is closed meanwhile.
+   *
+   * @param config of the actor system
+   * @param path of the journal
+   */
+  public static CompletionStage<Void> scrub(Config config, String path) throws IOException {
+    Leases.Lease<JournalSettings, EventStore> lease = acquire(config, path);
+    try {
+      return lease.value().scrub();
+    } finally {
+      lease.release();
+    }
   }
 
   /**

@@ -64,6 +64,12 @@ final class DeletedEventsPurge {
     }
   }
 
+  /** Returns when all that was submitted before is purged, and that is durable. */
+  void await() {
+    thread.await(() -> {}); // resuming submits more
+    thread.await(this::awaitCommits);
+  }
+
   /** Leaves what is not queued to the next start, and waits for the thread. */
   void close() {
     closed = true;

@@ -6,11 +6,13 @@ import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.Puts;
+import io.troupe.persistence.database.Scrub;
 import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.upgrade.JournalFromFormat3;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -19,6 +21,7 @@ import org.apache.pekko.persistence.PersistentRepr;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
 
 /**
  * Stores the events of all persistence ids in one directory.
@@ -181,6 +184,17 @@ public final class EventStore implements Leases.Shared {
               return durable;
             },
             executor);
+  }
+
+  /** Completes when no file holds an event that was deleted before this call. */
+  public CompletionStage<Void> scrub() {
+    return Scrub.inBackground(
+        () -> {
+          purge.await();
+          directory.scrub(
+              Keys.events(),
+              puts -> FutureConverters.asJava(commits.append(puts)).toCompletableFuture().join());
+        });
   }
 
   @Override

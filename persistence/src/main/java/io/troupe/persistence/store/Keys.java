@@ -35,6 +35,11 @@ final class Keys {
   }
 
   /** Returns the key of an event: {@code 03 stream sequence-number}. */
+  /** Returns the prefix of the keys of all events. */
+  static byte[] events() {
+    return new byte[] {EVENT};
+  }
+
   static byte[] event(long stream, long sequenceNr) {
     return ByteBuffer.allocate(EVENT_BYTES).put(EVENT).putLong(stream).putLong(sequenceNr).array();
   }

@@ -49,7 +49,7 @@ class StreamTableTest {
 
   private Database withEvents(Path directory, LongStream sequenceNrs) throws IOException {
     Leveldb db = JavaLeveldb.open(directory, 4 << 20, true);
-    Database database = new Database(directory, counting(Leveldb.class, db));
+    Database database = new Database(directory, () -> counting(Leveldb.class, db));
     Puts puts =
         new Puts().putNumbers(Keys.stream("a"), STREAM).putNumbers(Keys.event(STREAM + 1, 1), 0);
     sequenceNrs.forEach(number -> puts.putNumbers(Keys.event(STREAM, number), 0));

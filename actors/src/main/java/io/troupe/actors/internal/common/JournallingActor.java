@@ -6,6 +6,7 @@ import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.pattern.CircuitBreakerOpenException;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
@@ -76,10 +77,13 @@ public abstract class JournallingActor extends IndependentPersistentActor
     }
   }
 
+  /** The journal has deleted the events before {@code sequenceNr}. */
+  protected void onDeletedBefore(long sequenceNr) {}
+
   @Override
   public final Receive createReceive() {
     return receiveBuilder()
-        .match(DeleteMessagesSuccess.class, success -> LOG.debug("deleted: {}", success))
+        .match(DeleteMessagesSuccess.class, success -> onDeletedBefore(success.toSequenceNr() + 1))
         .match(
             DeleteMessagesFailure.class,
             failure ->

@@ -123,6 +123,11 @@ public final class Node implements ReplicaHost {
   @Override
   public void onSync(LongConsumer listener) {
     running().journal().onSync(listener);
+}
+
+@Override
+  public CompletionStage<Void> scrubJournal() {
+    return running().journal().scrub();
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.troupe.persistence.leveldb.LeveldbJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,6 +85,21 @@ final class NodeJournal implements AutoCloseable {
   /** Sets who is told how long each sync of the embedded journal took. */
   void onSync(LongConsumer listener) {
     onSync = listener;
+}
+
+  /** See {@link io.troupe.actors.spi.ReplicaHost#scrubJournal}. */
+  synchronized CompletionStage<Void> scrub() {
+    JournalPlugin plugin = plugin();
+    if (settings.journalPluginId().isPresent()) {
+      return CompletableFuture.allOf();
+    } else if (embedded == null) {
+      return CompletableFuture.failedStage(new IOException("the journal is closed"));
+    }
+    try {
+      return LeveldbJournal.scrub(plugin.config().withFallback(settings.config()), OWN_JOURNAL);
+    } catch (IOException failed) {
+      return CompletableFuture.failedStage(failed);
+    }
   }
 
   /** Ends the use of the embedded journal. The actors that use it have ended. */

@@ -19,6 +19,7 @@ public sealed interface ClientCommand extends ReplicaCommand
         ClientCommand.GetStatus,
         ClientCommand.GetLag,
         ClientCommand.GetReport,
+        ClientCommand.DropLog,
         ClientCommand.Retire,
         ClientCommand.ConfirmLeader,
         ClientCommand.GoOnAlone,
@@ -43,6 +44,14 @@ public sealed interface ClientCommand extends ReplicaCommand
     @Override
     public void giveUp(String why) {
       result.complete(Map.of());
+}
+}
+
+  /** See {@link io.troupe.actors.spi.HostedGroup#dropLogUpTo}. */
+  record DropLog(long index, CompletableFuture<Boolean> isDropped) implements ClientCommand {
+    @Override
+    public void giveUp(String why) {
+      isDropped.completeExceptionally(new IllegalStateException(why));
     }
   }
 

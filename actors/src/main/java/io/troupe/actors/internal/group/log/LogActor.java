@@ -14,6 +14,7 @@ import io.troupe.protocols.raft.LogEvent.SuffixTruncated;
 import io.troupe.protocols.raft.PersistentState;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Receive;
@@ -30,6 +31,7 @@ final class LogActor {
   private final JournalQueue queue;
   private final LogOverflow overflow;
   private final LogWithoutMembers upgrade;
+  private final AtomicLong deletedUpTo;
   private final ActorRef<ReplicaCommand> replica;
 
   private LogActor(
@@ -38,12 +40,14 @@ final class LogActor {
       JournalQueue queue,
       LogOverflow overflow,
       LogWithoutMembers upgrade,
+      AtomicLong deletedUpTo,
       ActorRef<ReplicaCommand> replica) {
     this.persistenceId = persistenceId;
     this.plugin = plugin;
     this.queue = queue;
     this.overflow = overflow;
     this.upgrade = upgrade;
+    this.deletedUpTo = deletedUpTo;
     this.replica = replica;
   }
 
@@ -52,6 +56,7 @@ final class LogActor {
    *
    * @param overflow takes what the memory has no room for while the log is read
    * @param upgrade reads the events, of whichever release they are
+   * @param deletedUpTo is set to an index up to which the journal has deleted the entries
    */
   static Props props(
       String persistenceId,
@@ -59,8 +64,10 @@ final class LogActor {
       JournalQueue queue,
       LogOverflow overflow,
       LogWithoutMembers upgrade,
+      AtomicLong deletedUpTo,
       ActorRef<ReplicaCommand> replica) {
-    LogActor log = new LogActor(persistenceId, plugin, queue, overflow, upgrade, replica);
+    LogActor log =
+        new LogActor(persistenceId, plugin, queue, overflow, upgrade, deletedUpTo, replica);
     return Props.create(Persistent.class, () -> log.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
@@ -75,6 +82,7 @@ final class LogActor {
     private final ArrayDeque<LogCommand.Append> held = new ArrayDeque<>();
 
     private PersistentState recovering = new PersistentState();
+    private Freed freed = new Freed(0, 0);
 
     @Override
     public String persistenceId() {
@@ -159,17 +167,26 @@ final class LogActor {
         while (!frames.isEmpty() && frames.element().lastIndex <= compacted.start().index()) {
           frames.remove();
         }
-        free(frames.isEmpty() ? sequenceNr : frames.element().sequenceNr);
-      } else if (event instanceof SnapshotInstalled) {
+        free(
+            compacted.start().index(), frames.isEmpty() ? sequenceNr : frames.element().sequenceNr);
+      } else if (event instanceof SnapshotInstalled installed) {
         frames.clear();
-        free(sequenceNr);
+        free(installed.snapshot().index(), sequenceNr);
       }
     }
 
-    /** Deletes the events before {@code first}, which nobody needs any more. */
-    private void free(long first) {
+    /** Deletes the events before {@code first}, which have the entries up to {@code index}. */
+    private void free(long index, long first) {
       if (recoveryFinished()) {
+        freed = new Freed(index, first);
         deleteEventsBefore(first);
+      }
+    }
+
+    @Override
+    protected void onDeletedBefore(long sequenceNr) {
+      if (sequenceNr >= freed.first) {
+        deletedUpTo.set(freed.index);
       }
     }
 
@@ -190,6 +207,9 @@ final class LogActor {
 
   /** The journal has room for the first write that waits. */
   private record Turn() {}
+
+  /** The arguments of the last deletion. */
+  private record Freed(long index, long first) {}
 
   private record Stored(long firstIndex, long lastIndex, long sequenceNr) {}
 }

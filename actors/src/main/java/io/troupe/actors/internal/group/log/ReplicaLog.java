@@ -14,6 +14,7 @@ import io.troupe.protocols.raft.RaftMessage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -28,11 +29,17 @@ public final class ReplicaLog {
   private final LogBudget.Share share;
   private final LogOverflow overflow;
   private final Executor files;
+  private final AtomicLong deletedUpTo;
   private long writesIssued;
   private long writesPersisted;
 
   private ReplicaLog(
-      ActorRef<LogCommand> writer, LogBudget.Share share, LogOverflow overflow, Executor files) {
+      ActorRef<LogCommand> writer,
+      LogBudget.Share share,
+      LogOverflow overflow,
+      Executor files,
+      AtomicLong deletedUpTo) {
+    this.deletedUpTo = deletedUpTo;
     this.writer = writer;
     this.share = share;
     this.overflow = overflow;
@@ -63,6 +70,7 @@ public final class ReplicaLog {
             context.settings().raft().usualLogBytes());
     LogWithoutMembers upgrade =
         new LogWithoutMembers(context.group(), context.self(), firstVoters, directory);
+    AtomicLong deletedUpTo = new AtomicLong();
     Props props =
         LogActor.props(
             storage.persistenceId(),
@@ -70,6 +78,7 @@ public final class ReplicaLog {
             budget.journalQueue(),
             overflow,
             upgrade,
+            deletedUpTo,
             self);
     ActorRef<LogCommand> writer = Adapter.toTyped(Adapter.actorOf(replica, props, "log"));
     replica.watchWith(writer, ReplicaCommand.Failed.stopped("the actor that writes the log"));
@@ -78,7 +87,7 @@ public final class ReplicaLog {
             isOnDisk,
             kept -> self.tell(new ReplicaCommand.Happened(new RaftInput.ShortenLog(kept))));
     Executor files = replica.getSystem().dispatchers().lookup(TroupeDispatcher.IO);
-    return new ReplicaLog(writer, share, overflow, files);
+    return new ReplicaLog(writer, share, overflow, files, deletedUpTo);
   }
 
   /**
@@ -107,6 +116,11 @@ public final class ReplicaLog {
   /** Returns the number of writes that are not durable yet. */
   public long writesInFlight() {
     return writesIssued - writesPersisted;
+  }
+
+  /** Returns an index up to which the journal has deleted the entries. */
+  public long deletedUpTo() {
+    return deletedUpTo.get();
   }
 
   /** Records the size of the newest snapshot. So much log does not count against the budget. */

@@ -173,6 +173,11 @@ final class Replica {
       get.result().complete(raft.lag());
     } else if (command instanceof ClientCommand.GetReport get) {
       get.result().complete(ReplicaReports.of(context.self(), raft, data.machine().keepsUp()));
+    } else if (command instanceof ClientCommand.DropLog drop) {
+      if (raft.log().start().index() < drop.index()) {
+        step(new RaftInput.ShortenLog(0));
+      }
+      drop.isDropped().complete(data.hasDropped(drop.index()));
     } else if (command instanceof ClientCommand.GoOnAlone alone) {
       membersChange.begin(alone);
     } else if (command instanceof ClientCommand.HandOver asked) {

@@ -13,6 +13,11 @@ record ReplicaData(
     ReplicaSnapshots snapshots,
     ReplicaMachine machine,
     CatchUpPermits.Permit catchUp) {
+  /** Returns whether the entries up to {@code index} and the snapshots before it are deleted. */
+  boolean hasDropped(long index) {
+    return log.deletedUpTo() >= index && snapshots.prunedBefore() >= index;
+  }
+
   /** Gives back what the replica has of the node's limits. May be called again. */
   void release() {
     catchUp.release();

@@ -19,6 +19,11 @@ final class IncomingSnapshot implements Closeable {
     this.writer = writer;
   }
 
+  /** Returns the index of the last entry that it covers. */
+  long index() {
+    return file.position().index();
+  }
+
   /** Returns how many leading bytes of {@code wanted} are here; 0 if this is another file. */
   long keptOf(SnapshotFile wanted) {
     return file.equals(wanted) ? writer.position() : 0;

@@ -5,6 +5,7 @@ import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -46,9 +47,15 @@ public final class ReplicaSnapshots {
             context.settings().raft().maxInflightBytes(),
             budget,
             onCompacted,
+            new AtomicLong(),
             replica.getSelf());
     replica.spawn(SnapshotActor.prepare(setup), "directory", TroupeDispatcher.IO);
     return new ReplicaSnapshots(replica, setup);
+  }
+
+  /** Returns an index before which there is no snapshot file. */
+  public long prunedBefore() {
+    return setup.prunedBefore().get();
   }
 
   public void tell(SnapshotCommand command) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -52,6 +53,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
    * @param windowBytes of a snapshot on their way to one follower
    * @param budget for all snapshots that this node sends
    * @param onCompacted is told up to which index the log is not read any more; may block
+   * @param prunedBefore is set to an index before which there is no snapshot file
    */
   record Setup(
       GroupId group,
@@ -60,6 +62,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       long windowBytes,
       ByteBudget budget,
       LongConsumer onCompacted,
+      AtomicLong prunedBefore,
       ActorRef<ReplicaCommand> replica) {}
 
   private final Setup setup;
@@ -277,7 +280,11 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private Behavior<SnapshotCommand> onPrune(SnapshotCommand.Prune command) {
     try {
       setup.onCompacted().accept(command.start());
+      if (incoming != null && incoming.index() < command.snapshot()) {
+        endIncoming();
+      }
       files.deleteBefore(command.snapshot());
+      setup.prunedBefore().accumulateAndGet(command.snapshot(), Math::max);
     } catch (IOException failed) {
       LOG.warn(
           "group {}: an old snapshot could not be deleted: {}", setup.group(), failed.toString());

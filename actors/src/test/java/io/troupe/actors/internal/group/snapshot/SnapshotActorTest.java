@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -187,6 +188,7 @@ class SnapshotActorTest {
             windowBytes,
             budget,
             index -> {},
+            new AtomicLong(),
             replica.getRef());
     kit.spawn(SnapshotActor.prepare(setup));
     replica.expectMessageClass(SnapshotReply.Opened.class);
