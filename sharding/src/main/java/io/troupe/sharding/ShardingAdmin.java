@@ -278,4 +278,30 @@ public final class ShardingAdmin implements Extension {
       Consumer<Progress> progress) {
     return exports.copyTo(journal, snapshotStore, stateStore, progress);
   }
+
+  /**
+   * Erases an entity whose persistence id is {@code TYPE|ID}, as that of a typed one usually is.
+   */
+  public CompletionStage<AdminResult<List<NodeId>>> erase(
+      String type, String entityId, Consumer<Progress> progress) {
+    return erase(type, entityId, List.of(Objects.requireNonNull(type) + "|" + entityId), progress);
+  }
+
+  /**
+   * Removes an entity's events, snapshots, durable state and id for good, and stops its actor. When
+   * this is done, no file of a node that runs has them; backups keep them. A later message starts
+   * the entity anew. Refused if nothing was ever stored under any of the persistence ids. The
+   * result is unknown if the nodes need more than ten minutes; they go on.
+   *
+   * @param persistenceIds of the entity, and of its children
+   * @return the nodes that are away, and remove it from their files when they return
+   */
+  public CompletionStage<AdminResult<List<NodeId>>> erase(
+      String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
+    return operations.erase(
+        Objects.requireNonNull(type),
+        Objects.requireNonNull(entityId),
+        List.copyOf(persistenceIds),
+        Objects.requireNonNull(progress));
+  }
 }

@@ -66,7 +66,7 @@ public interface ReplicaHost {
    */
   void onSync(LongConsumer listener);
 
-/**
+  /**
    * Completes when no file of the embedded journal holds an entry that was deleted before this
    * call; at once if the logs are in another journal. May block while the journal is opened.
    */

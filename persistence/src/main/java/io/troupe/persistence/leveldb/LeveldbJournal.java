@@ -96,9 +96,9 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   public static Opened open(Config config, String path, LongConsumer onSync) throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync))::release;
-}
+  }
 
-/**
+  /**
    * Completes when no file of a journal holds an event that was deleted before this call. That
    * rewrites all its events. It fails if the journal is not open, or is closed meanwhile.
    *

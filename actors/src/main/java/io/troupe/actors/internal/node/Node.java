@@ -123,9 +123,9 @@ public final class Node implements ReplicaHost {
   @Override
   public void onSync(LongConsumer listener) {
     running().journal().onSync(listener);
-}
+  }
 
-@Override
+  @Override
   public CompletionStage<Void> scrubJournal() {
     return running().journal().scrub();
   }

@@ -12,9 +12,9 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.leveldb.LeveldbJournal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.LongConsumer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,7 +85,7 @@ final class NodeJournal implements AutoCloseable {
   /** Sets who is told how long each sync of the embedded journal took. */
   void onSync(LongConsumer listener) {
     onSync = listener;
-}
+  }
 
   /** See {@link io.troupe.actors.spi.ReplicaHost#scrubJournal}. */
   synchronized CompletionStage<Void> scrub() {

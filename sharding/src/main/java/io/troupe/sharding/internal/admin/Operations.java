@@ -68,6 +68,16 @@ public final class Operations {
     return whenPlaced(shards -> store.backups().take(target, full, progress));
   }
 
+  public CompletionStage<AdminResult<List<NodeId>>> erase(
+      String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
+    return whenPlaced(
+        shards ->
+            store.shards().toCompletableFuture().isDone()
+                ? new Erasure(store, store.shardsNow().orElseThrow(), isReachable, progress)
+                    .run(type, entityId, persistenceIds)
+                : Results.refused("this store waits for a restore: erase when that is done"));
+  }
+
   private <T> CompletionStage<AdminResult<T>> whenPlaced(
       Function<List<Shard>, CompletionStage<AdminResult<T>>> procedure) {
     return Results.andThen(attempts.repeat(this::shardsNow), procedure);

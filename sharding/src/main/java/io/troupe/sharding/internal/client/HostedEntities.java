@@ -10,25 +10,36 @@ import java.util.concurrent.ConcurrentHashMap;
  * TYPE|id}. Thread-safe.
  */
 public final class HostedEntities {
-  private final Map<String, HostTerm> terms = new ConcurrentHashMap<>();
+  private record Running(HostTerm term, Runnable stop) {}
 
-  /** An entity starts. */
-  public void started(String key, HostTerm term) {
-    terms.put(key, term);
+  private final Map<String, Running> running = new ConcurrentHashMap<>();
+
+  /**
+   * An entity starts.
+   *
+   * @param stop stops it because it is erased; called on any thread
+   */
+  public void started(String key, HostTerm term, Runnable stop) {
+    running.put(key, new Running(term, stop));
+  }
+
+  /** Has an entity stopped, if it runs here, because it is erased. Returns at once. */
+  public void stopErased(String key) {
+    Optional.ofNullable(running.get(key)).ifPresent(entity -> entity.stop.run());
   }
 
   /** The entity has stopped. */
   public void stopped(String key) {
-    terms.remove(key);
+    running.remove(key);
   }
 
   /** Returns the keys that begin with a prefix. */
   public List<String> startingWith(String prefix) {
-    return terms.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+    return running.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
   }
 
   /** Returns the leadership of the entity with a key; empty if it does not run here. */
   public Optional<HostTerm> termOf(String key) {
-    return Optional.ofNullable(terms.get(key));
+    return Optional.ofNullable(running.get(key)).map(Running::term);
   }
 }

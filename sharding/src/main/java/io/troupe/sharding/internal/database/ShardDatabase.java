@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -250,6 +252,19 @@ public final class ShardDatabase implements AutoCloseable {
               + " the disk and the memory of this machine",
           found.getMessage());
     }
+  }
+
+  /**
+   * Completes when no file has what was deleted from these shards. Fails while the database cannot
+   * be used, or a damaged one is kept.
+   */
+  public CompletionStage<Void> scrub(List<Integer> shards) {
+    List<byte[]> prefixes = shards.stream().map(shard -> new ShardKeys(shard).all()).toList();
+    return inUse()
+        .filter(now -> !isRefilled())
+        .map(now -> now.database().scrub(prefixes))
+        .orElseGet(
+            () -> CompletableFuture.failedStage(new IOException(String.join("; ", problems()))));
   }
 
   /** Returns whether damage was found, and not all replicas have a state again. */

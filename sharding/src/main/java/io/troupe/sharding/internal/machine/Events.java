@@ -253,6 +253,22 @@ final class Events {
     overlay.put(key, value);
   }
 
+  /** Returns the number that a persistence id had when it was erased; empty if it never was. */
+  Optional<Long> erasedNumber(String persistenceId) {
+    return overlay.get(keys.erasedId(persistenceId)).map(ByteBuffer::getLong);
+  }
+
+  /**
+   * Returns the persistence id of a stream; empty if that is erased, and its events are not gone
+   * yet.
+   */
+  Optional<String> unlessErased(long stream) {
+    Optional<String> id = overlay.get(keys.name(stream)).map(Events::nameIn);
+    return id.isPresent() || overlay.get(keys.erasedStream(stream)).isPresent()
+        ? id
+        : Optional.of(persistenceIdOf(stream));
+  }
+
   /** Returns the persistence id that a stream's number stands for. */
   String persistenceIdOf(long stream) {
     return overlay

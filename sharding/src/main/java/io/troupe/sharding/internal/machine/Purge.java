@@ -3,13 +3,8 @@ package io.troupe.sharding.internal.machine;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Removes deleted events from a replica's disk, in small steps between the commands, so that a
@@ -17,9 +12,6 @@ import java.util.TreeMap;
  * thread-safe.
  */
 public final class Purge {
-  private static final int EVENTS_IN_STEP = 200;
-  private static final int BYTES_IN_STEP = 1 << 20;
-
   /** A stream with deleted events on disk, and the sequence number up to which they are gone. */
   private record Work(long stream, long purgedTo) {}
 
@@ -84,17 +76,14 @@ public final class Purge {
   private void removeEvents() {
     isRoundComplete |= nextStream == 0;
     List<Work> pending = pending();
-    Map<byte[], Set<Long>> offsets = new TreeMap<>(Arrays::compareUnsigned);
-    long maxFreedBytes = overlay.freedBytes() + BYTES_IN_STEP;
-    int left = EVENTS_IN_STEP;
+    RemovedEvents removed = new RemovedEvents(keys, overlay);
     for (Work work : pending) {
       nextStream = work.stream();
       String id = events.persistenceIdOf(work.stream());
       long deletedTo = events.stream(id).getDeletedTo();
       long purgedTo = work.purgedTo();
-      while (purgedTo < deletedTo && left > 0 && overlay.freedBytes() < maxFreedBytes) {
-        purgedTo = remove(id, work.stream(), purgedTo, deletedTo, offsets);
-        left--;
+      while (purgedTo < deletedTo && removed.hasRoom()) {
+        purgedTo = remove(id, work.stream(), purgedTo, deletedTo, removed);
       }
       if (purgedTo < deletedTo) {
         overlay.putLongs(keys.purged(work.stream()), purgedTo);
@@ -102,7 +91,7 @@ public final class Purge {
       }
       overlay.delete(keys.purged(work.stream()));
     }
-    offsets.forEach(offsetIndex::delete);
+    removed.removeFrom(offsetIndex);
     if (pending.isEmpty()) {
       nextStream = 0;
       hasEvents = !isRoundComplete;
@@ -116,30 +105,20 @@ public final class Purge {
         (key, value) ->
             ShardKeys.hasPrefix(key, keys.allPurged())
                 && pending.add(new Work(ShardKeys.lastLong(key), value.getLong(0)))
-                && pending.size() < EVENTS_IN_STEP);
+                && pending.size() < RemovedEvents.MAX_EVENTS);
     return pending;
   }
 
-  /**
-   * Removes the event after a sequence number, notes its offset for each index that has it, and
-   * returns up to where the events are gone now.
-   */
+  /** Removes the event after a sequence number, and returns up to where the events are gone now. */
   private long remove(
-      String persistenceId, long stream, long after, long to, Map<byte[], Set<Long>> offsets) {
+      String persistenceId, long stream, long after, long to, RemovedEvents removed) {
     byte[] key = keys.event(stream, after + 1);
     Optional<EventRecord> found = overlay.get(key, EventRecord.parser());
     if (found.isEmpty()) {
+      removed.addNone();
       return Math.min(to, firstAfter(stream, after) - 1);
     }
-    EventRecord record = found.get();
-    List<byte[]> indexes = new ArrayList<>();
-    indexes.add(keys.ofType(EntityTypes.of(persistenceId)));
-    record.getEvent().getTagsList().forEach(tag -> indexes.add(keys.tagged(tag)));
-    for (byte[] index : indexes) {
-      offsets.computeIfAbsent(index, any -> new HashSet<>()).add(record.getOffset());
-    }
-    overlay.freed(key.length + record.getSerializedSize());
-    overlay.delete(key);
+    removed.add(EntityTypes.of(persistenceId), key, found.get());
     return after + 1;
   }
 

@@ -12,16 +12,22 @@ public final class ReplicaLink {
   /**
    * The work that a replica has for the actor that maintains it.
    *
+   * @param hasErasedEvents whether events of an erased id are still in the database
    * @param hasChanged whether it has applied commands after its last checkpoint
    * @param checkpointIndex the place of that checkpoint in the log; 0 if there was none
    */
   public record Status(
-      boolean hasSpaceToFree, boolean hasChanged, long checkpointIndex, long checkpointDigest) {}
+      boolean hasSpaceToFree,
+      boolean hasErasedEvents,
+      boolean hasChanged,
+      long checkpointIndex,
+      long checkpointDigest) {}
 
   private final LargeItems largeItems;
   private final FrozenCuts cuts = new FrozenCuts();
-  private volatile Status status = new Status(false, false, 0, 0);
+  private volatile Status status = new Status(false, false, false, 0, 0);
   private volatile @Nullable Consumer<ChangedTopics> watcher;
+  private volatile Consumer<String> onErased = entity -> {};
 
   public ReplicaLink(LargeItems largeItems) {
     this.largeItems = largeItems;
@@ -34,6 +40,19 @@ public final class ReplicaLink {
    */
   public void watch(@Nullable Consumer<ChangedTopics> watcher) {
     this.watcher = watcher;
+  }
+
+  /**
+   * Sets who is told, on the replica's thread, of each entity that is erased.
+   *
+   * @param listener gets {@code TYPE|id}, and must return at once
+   */
+  public void whenErased(Consumer<String> listener) {
+    onErased = listener;
+  }
+
+  void erased(String type, String entityId) {
+    onErased.accept(type + "|" + entityId);
   }
 
   boolean isWatched() {

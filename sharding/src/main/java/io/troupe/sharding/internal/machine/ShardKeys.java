@@ -14,7 +14,7 @@ public record ShardKeys(int shard) {
   private static final int PREFIX_BYTES = Integer.BYTES + 1;
 
   /** Returns what all keys of the shard begin with. */
-  byte[] all() {
+  public byte[] all() {
     return ByteBuffer.allocate(Integer.BYTES).putInt(shard).array();
   }
 
@@ -239,6 +239,22 @@ public record ShardKeys(int shard) {
   /** Returns the hash in a {@link #change} key. */
   static byte[] hashIn(byte[] key) {
     return Arrays.copyOfRange(key, PREFIX_BYTES + 1 + Long.BYTES, key.length);
+  }
+
+  /** Returns the prefix of the keys of {@link #erasedStream}. */
+  byte[] erasedStreams() {
+    return of('y', 0).array();
+  }
+
+  /** The entity type of an erased stream, until its events are gone from this replica. */
+  byte[] erasedStream(long stream) {
+    return numbered(erasedStreams(), stream);
+  }
+
+  /** The number that the stream of an erased persistence id had, under the id's hash. */
+  byte[] erasedId(String persistenceId) {
+    byte[] hash = IdHashes.of(persistenceId).toByteArray();
+    return of('z', hash.length).put(hash).array();
   }
 
   /** The Uploads that are not complete. */

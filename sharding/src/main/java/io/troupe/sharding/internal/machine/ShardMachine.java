@@ -37,6 +37,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Uploads uploads;
   private final FreedSpace space;
   private final Purge purge;
+  private final ErasedEvents erasedEvents;
+  private final Eraser eraser;
   private final Loading loading;
   private final ShardReader reader;
   private final Durability durability;
@@ -90,6 +92,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             recent,
             new LoadedRecords(
                 keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge));
+    this.erasedEvents = new ErasedEvents(keys, database, overlay, offsetIndex);
+    this.eraser =
+        new Eraser(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);
     this.reader =
         new ShardReader(
             keys, database, overlay, this::write, events, counters, offsetIndex, stateIndex);
@@ -112,6 +117,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     sessions.read();
     digest.read();
     space.read();
+    erasedEvents.read();
     changes.read();
     holds.read();
     applied = storedIndex();
@@ -123,10 +129,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void publishStatus() {
     link.publish(
         new ReplicaLink.Status(
-            applied > 0 && purge.hasWork(), // without a state, its leader would be asked
+            applied > 0 && hasSpaceToFree(), // without a state, its leader would be asked
+            erasedEvents.hasWork(),
             digest.hasChanged(),
             digest.checkpointIndex(),
             digest.checkpointDigest()));
+  }
+
+  private boolean hasSpaceToFree() {
+    return purge.hasWork() || erasedEvents.hasWork();
   }
 
   private long storedIndex() {
@@ -165,6 +176,11 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       }
       case REMEMBER -> remembered.change(command.getRemember());
       case CUT_STEP -> holds.apply(command.getCutStep());
+      case ERASE -> eraser.erase(command.getErase().getPersistenceId());
+      case ERASE_ENTITY -> {
+        link.erased(command.getEraseEntity().getType(), command.getEraseEntity().getEntityId());
+        yield eraser.forget(command.getEraseEntity());
+      }
       case PART -> apply(command.getPart(), index);
       case REQUEST -> apply(command.getRequest(), index);
       case CHECKPOINT -> {
@@ -218,9 +234,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     } else if (!query.hasFreeSpace()) {
       return reader.answer(query, link.largeItems());
     }
-    purge.step(this::write);
+    if (erasedEvents.hasWork()) {
+      erasedEvents.step(this::write);
+    } else {
+      purge.step(this::write);
+    }
     publishStatus();
-    return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!purge.hasWork())).build();
+    return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
   }
 
   @Override
@@ -273,6 +293,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public FrozenState freeze() {
+    while (erasedEvents.hasWork()) { // the receiver may have scrubbed its files already
+      erasedEvents.step(this::write);
+    }
     write();
     return transfer.freeze();
   }

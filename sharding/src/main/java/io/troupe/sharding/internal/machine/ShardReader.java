@@ -185,7 +185,10 @@ final class ShardReader {
   private boolean add(Position position, ReadByOffset query, PageBuilder page) {
     long stream = position.stream();
     long number = position.number();
-    String id = events.persistenceIdOf(stream);
+    String id = events.unlessErased(stream).orElse(null);
+    if (id == null) {
+      return true;
+    }
     boolean isWanted = !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id);
     if (!isWanted || number <= events.stream(id).getDeletedTo()) {
       return true;
@@ -197,8 +200,7 @@ final class ShardReader {
 
   private Page.Builder ids(ReadIds query, PageBuilder page) {
     writeChanges(keys.allNames());
-    long after =
-        query.hasAfterId() ? events.stream(query.getAfterId()).getNumber() : query.getAfter();
+    long after = query.hasAfterId() ? numberOf(query.getAfterId()) : query.getAfter();
     boolean[] isEnd = {true};
     database.scan(
         keys.name(after + 1),
@@ -211,6 +213,11 @@ final class ShardReader {
           return belongs && isEnd[0];
         });
     return page.build(isEnd[0]);
+  }
+
+  private long numberOf(String id) {
+    long number = events.stream(id).getNumber();
+    return number != 0 ? number : events.erasedNumber(id).orElse(0L);
   }
 
   private Page.Builder stateIds(ReadStateIds query, PageBuilder page) {

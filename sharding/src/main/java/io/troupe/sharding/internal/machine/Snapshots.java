@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,8 +34,11 @@ final class Snapshots {
    */
   Reply save(SaveSnapshot save) {
     String id = save.getPersistenceId();
-    if (Events.isTakenOver(save.getHost(), events.stream(id))) {
+    StreamRecord stream = events.stream(id);
+    if (Events.isTakenOver(save.getHost(), stream)) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
+    } else if (isErased(id, stream)) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, "this persistence id was erased");
     }
     Snapshot snapshot = save.getSnapshot();
     long number = snapshot.getSequenceNr();
@@ -52,6 +56,17 @@ final class Snapshots {
     changes.snapshotsChanged(id);
     overlay.put(ShardKeys.content(key), value);
     return Replies.DONE;
+  }
+
+  /** Returns whether the id was erased, and no actor has begun to recover since. */
+  private boolean isErased(String id, StreamRecord stream) {
+    return stream.equals(StreamRecord.getDefaultInstance()) && events.erasedNumber(id).isPresent();
+  }
+
+  /** Deletes all snapshots of an id, and returns whether there were any. */
+  boolean erase(String id) {
+    return delete(
+        id, Criteria.newBuilder().setMaxSequenceNr(Long.MAX_VALUE).setMaxTimestamp(Long.MAX_VALUE));
   }
 
   Reply delete(DeleteSnapshots delete) {

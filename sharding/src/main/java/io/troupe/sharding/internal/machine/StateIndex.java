@@ -26,10 +26,14 @@ final class StateIndex {
   }
 
   void replace(String persistenceId, StateRecord before, StateRecord now) {
-    if (before.getOffset() != 0) {
-      keysOf(persistenceId, before).forEach(overlay::delete);
-    }
+    remove(persistenceId, before);
     keysOf(persistenceId, now).forEach(key -> overlay.put(key, persistenceId.getBytes(UTF_8)));
+  }
+
+  void remove(String persistenceId, StateRecord state) {
+    if (state.getOffset() != 0) {
+      keysOf(persistenceId, state).forEach(overlay::delete);
+    }
   }
 
   private List<byte[]> keysOf(String persistenceId, StateRecord state) {

@@ -87,6 +87,16 @@ final class States {
     return Replies.DONE;
   }
 
+  /** Removes a state with its revision, and returns whether there was one. */
+  boolean erase(String id) {
+    Optional<StateRecord> state = overlay.get(keys.state(id), StateRecord.parser());
+    if (state.isPresent()) {
+      index.remove(id, state.get());
+      overlay.delete(keys.state(id));
+    }
+    return state.isPresent();
+  }
+
   /** At level 1 a state gets no offset, as in release 58752d80. */
   private void put(String id, StateRecord before, StateRecord.Builder record) {
     if (digest.isKept()) {

@@ -60,6 +60,15 @@ public final class Uploads {
     return Optional.of(Overlay.parse(whole.asReadOnlyByteBuffer(), Command.parser()));
   }
 
+  /** Gives up all that are not complete. */
+  void dropAll() {
+    List<ByteString> open = open().getUploadsList();
+    if (!open.isEmpty()) {
+      open.forEach(this::deleteParts);
+      put(List.of());
+    }
+  }
+
   private OpenUploads open() {
     return overlay
         .get(keys.uploads(), OpenUploads.parser())

@@ -9,14 +9,17 @@ import io.troupe.sharding.internal.database.ScanActor;
 import io.troupe.sharding.internal.database.ShardDatabase;
 import io.troupe.sharding.internal.machine.LargeItems;
 import io.troupe.sharding.internal.machine.ReplicaLink;
+import io.troupe.sharding.internal.replica.LocalReplica;
 import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.ring.Placement;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the actors of this package, and connects them with the ring group. Thread-safe. */
 public final class Maintenance {
@@ -27,6 +30,8 @@ public final class Maintenance {
 
   /** Whether a replica here lacked its state at the last check. */
   private volatile boolean lacksState;
+
+  private volatile @Nullable NodeScrub scrub;
 
   /**
    * @param placement the newest that this node knows; not empty after {@link #start}
@@ -44,7 +49,21 @@ public final class Maintenance {
 
   /** Call it once. The lists are by shard. */
   public void start(
-      ActorSystem<?> system, RingClient ring, List<Shard> shards, List<ReplicaLink> links) {
+      ActorSystem<?> system,
+      RingClient ring,
+      List<Shard> shards,
+      List<LocalReplica<?, ?, ?>> replicas) {
+    List<ReplicaLink> links = shards.stream().map(Shard::link).toList();
+    scrub =
+        new NodeScrub(
+            new NodeScrub.Setup(
+                shared.self(),
+                ReplicaHost.get(system),
+                ring,
+                database,
+                shards,
+                replicas,
+                system.dispatchers().lookup(ShardingDispatcher.IO)));
     raiseLevel();
     system.systemActorOf(
         MaintenanceActor.create(
@@ -61,6 +80,16 @@ public final class Maintenance {
       system.systemActorOf(
           ScanActor.create(database, shared.settings()), "troupe-scan", ShardingDispatcher.IO);
     }
+  }
+
+  /** Call it for each new state of the ring group, after {@link #start}. */
+  public void onRingState() {
+    Objects.requireNonNull(scrub).check();
+  }
+
+  /** Returns why erased data stays in this node's files, if it does. */
+  public List<String> problems() {
+    return Optional.ofNullable(scrub).map(NodeScrub::problems).orElse(List.of());
   }
 
   /** Returns whether this node's state was damaged, and is not complete again yet. */

@@ -121,6 +121,7 @@ public final class StoreNode implements Extension {
             this::refillTurn);
     problems.add("the database", database::problems);
     this.maintenance = new Maintenance(shared, database, largeItems, this::placement);
+    problems.add("erasure", maintenance::problems);
     problems.add("the backups", backups::problems);
     Adapter.toClassic(system).registerOnTermination(database::close);
     this.monitor =
@@ -277,6 +278,7 @@ public final class StoreNode implements Extension {
     } else {
       placementActor.tell(new PlacementActor.Changed(now));
     }
+    maintenance.onRingState();
   }
 
   private ActorRef<PlacementActor.Event> startShards(RingClient ring, Placement first) {
@@ -287,7 +289,8 @@ public final class StoreNode implements Extension {
         LeaderSpreadActor.create(self.node(), groups.shards(), surroundings),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
-    maintenance.start(system, ring, groups.shards(), groups.links());
+    maintenance.start(system, ring, groups.shards(), groups.replicas());
+    groups.links().forEach(link -> link.whenErased(hosted::stopErased));
     Shards placed = new Shards(first.table().keys(), groups.shards());
     shards.complete(placed);
     restoreGate.await(groups.shards()).thenRun(() -> openShards.complete(placed));

@@ -9,13 +9,16 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.proto.ring.Erased;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Refill;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.ring.Scrubbed;
 import io.troupe.sharding.internal.replica.LocalReplica;
 import io.troupe.sharding.ring.Placement;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -119,6 +122,20 @@ public final class RingClient {
         Refill.newBuilder().setNode(self.node().value()).setIsUnderWay(isUnderWay).build();
     coordinator.accept(
         new RingCoordinatorActor.Write(RingCommand.newBuilder().setRefill(refill).build()));
+  }
+
+  /**
+   * Has all nodes remove from their files what these shards have erased; see {@link #writeState}.
+   */
+  public CompletionStage<RingState> reportErased(Collection<Integer> shards) {
+    Erased erased = Erased.newBuilder().addAllShards(shards).build();
+    return writeState(RingCommand.newBuilder().setErased(erased).build());
+  }
+
+  /** Reports that this node has done so; see {@link #writeState}. */
+  public CompletionStage<RingState> reportScrubbed(long upTo) {
+    Scrubbed report = Scrubbed.newBuilder().setNode(self.node().value()).setUpTo(upTo).build();
+    return writeState(RingCommand.newBuilder().setScrubbed(report).build());
   }
 
   /**

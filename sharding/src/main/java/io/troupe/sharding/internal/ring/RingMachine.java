@@ -58,6 +58,8 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
                   .addAllKeepers(command.getKeepers().getNodesList())
                   .build();
           case REFILL -> refill(command.getRefill());
+          case ERASED -> ErasureRecords.erased(state, command.getErased());
+          case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
           case BEGIN_BACKUP -> BackupTurns.begin(state, command.getBeginBackup());
           case END_BACKUP -> BackupTurns.end(state, command.getEndBackup());
           case BODY_NOT_SET ->

@@ -10,6 +10,8 @@ import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.DigestReport;
+import io.troupe.sharding.internal.proto.store.Erase;
+import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.IndexStates;
 import io.troupe.sharding.internal.proto.store.Part;
@@ -164,6 +166,16 @@ final class Commands {
       step.setIsBase(true).setWaitMillis(50);
     }
     return Command.newBuilder().setCutStep(step).build();
+  }
+
+  static Command erase(String id) {
+    return Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
+  }
+
+  static Command eraseEntity(String type, String entityId) {
+    return Command.newBuilder()
+        .setEraseEntity(EraseEntity.newBuilder().setType(type).setEntityId(entityId))
+        .build();
   }
 
   static Command passOffset(long offset) {

@@ -143,6 +143,17 @@ class ShardFormatTest {
             .toList());
   }
 
+  @Test
+  void so_does_it_with_an_erasure() throws IOException {
+    requireGolden(
+        "shard-level-2-erased.txt",
+        List.of(
+            request(1, 1, 1, FIRST.append("a|1", 1, 2, "red")),
+            request(1, 2, 2, remember("a", false, "1")),
+            request(1, 3, 3, Commands.erase("a|1")),
+            request(1, 4, 4, Commands.eraseEntity("a", "1"))));
+  }
+
   /** Nodes send each other these hashes. */
   @Test
   void topics_have_the_same_hashes_as_ever() {

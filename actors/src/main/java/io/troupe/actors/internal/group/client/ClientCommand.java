@@ -44,8 +44,8 @@ public sealed interface ClientCommand extends ReplicaCommand
     @Override
     public void giveUp(String why) {
       result.complete(Map.of());
-}
-}
+    }
+  }
 
   /** See {@link io.troupe.actors.spi.HostedGroup#dropLogUpTo}. */
   record DropLog(long index, CompletableFuture<Boolean> isDropped) implements ClientCommand {

@@ -121,9 +121,9 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
     CompletableFuture<Map<NodeId, Long>> result = new CompletableFuture<>();
     callers.tell(new ClientCommand.GetLag(result));
     return result;
-}
+  }
 
-@Override
+  @Override
   public CompletionStage<Boolean> dropLogUpTo(long index) {
     CompletableFuture<Boolean> isDropped = new CompletableFuture<>();
     callers.tell(new ClientCommand.DropLog(index, isDropped));

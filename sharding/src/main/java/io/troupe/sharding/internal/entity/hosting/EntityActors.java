@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.ActorRef;
@@ -26,6 +28,8 @@ final class EntityActors {
 
     /** The messages for the next incarnation, once this one was sent its stop message. */
     private @Nullable List<ToHost> buffer;
+
+    private boolean isErased;
 
     private Active(ActorRef actor, long nowNanos) {
       this.actor = actor;
@@ -119,6 +123,22 @@ final class EntityActors {
       entity.buffer = new ArrayList<>();
       entity.actor.tell(stopMessage, host);
     }
+  }
+
+  /** Stops an entity whose data is erased, without its stop message. */
+  void stopErased(String entityId, Consumer<ActorRef> stop) {
+    Active entity = entities.get(entityId);
+    if (entity != null) {
+      entity.buffer = Objects.requireNonNullElseGet(entity.buffer, ArrayList::new);
+      entity.isErased = true;
+      stop.accept(entity.actor);
+    }
+  }
+
+  /** Returns whether an entity is being stopped because its data is erased. */
+  boolean isErased(String entityId) {
+    Active entity = entities.get(entityId);
+    return entity != null && entity.isErased;
   }
 
   /** Sets the limit of active entities and passivates the excess. */

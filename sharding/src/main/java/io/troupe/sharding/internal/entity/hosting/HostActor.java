@@ -218,7 +218,10 @@ final class HostActor {
       props = props.withDispatcher(Dispatchers.DefaultDispatcherId()); // not on Troupe's threads
     }
     starts.started(entityId);
-    setup.store().hosted().started(setup.type().keyOf(entityId), term);
+    ActorRef self = classic.self();
+    Runnable stop =
+        () -> self.tell(new Task(() -> entities.stopErased(entityId, classic::stop)), self);
+    setup.store().hosted().started(setup.type().keyOf(entityId), term, stop);
     ActorRef actor =
         GatedMailbox.actorOf(classic, props, URLEncoder.encode(entityId, UTF_8), setup.lease());
     if (!GatedMailbox.isGated(actor)) {
@@ -270,16 +273,19 @@ final class HostActor {
 
   /** A message in the present round starts its entity again, and does not remember it again. */
   private void onTerminated(String entityId) {
+    boolean isErased = entities.isErased(entityId); // then the shard has forgotten it
     Ending ending = forget(entityId);
-    if (ending == Ending.RESTARTED
-        || !setup.settings().remembersEntities()
-        || rounds.isConfirming(entityId)) {
+    if (!setup.settings().remembersEntities()) {
       return;
     }
-    if (ending == Ending.PASSIVATED) {
-      remembered.remove(entityId);
-    } else {
+    if (ending == Ending.RESTARTED || rounds.isConfirming(entityId)) {
+      if (isErased) {
+        remembered.add(List.of(entityId));
+      }
+    } else if (ending == Ending.STOPPED_BY_ITSELF) {
       starts.startAfter(setup.settings().restartBackoff(), entityId);
+    } else if (!isErased) {
+      remembered.remove(entityId);
     }
   }
 

@@ -1,0 +1,46 @@
+package io.troupe.sharding.internal.machine;
+
+import io.troupe.sharding.internal.proto.store.EraseEntity;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+
+/**
+ * Removes all that a shard has of a persistence id or an entity. A hash of the id stays, by which
+ * the shard refuses a snapshot that the erased actor still sends.
+ */
+record Eraser(
+    ShardKeys keys,
+    Overlay overlay,
+    Events events,
+    Snapshots snapshots,
+    States states,
+    Uploads uploads,
+    ErasedEvents erasedEvents,
+    ChangeIndex changes) {
+
+  /** Unfinished uploads are dropped, as they may have anything; their senders begin again. */
+  Reply erase(String id) {
+    StreamRecord stream = events.stream(id);
+    boolean hadSnapshots = snapshots.erase(id);
+    boolean hadState = states.erase(id);
+    if (!hadSnapshots && !hadState && stream.equals(StreamRecord.getDefaultInstance())) {
+      return Replies.done(events.erasedNumber(id).isPresent() ? 1 : 0);
+    }
+    overlay.delete(keys.stream(id));
+    if (stream.getNumber() != 0) {
+      overlay.delete(keys.name(stream.getNumber()));
+      erasedEvents.add(stream.getNumber(), EntityTypes.of(id));
+    }
+    overlay.putLongs(
+        keys.erasedId(id), Math.max(stream.getNumber(), events.erasedNumber(id).orElse(0L)));
+    uploads.dropAll();
+    changes.erased(id);
+    return Replies.done(1);
+  }
+
+  Reply forget(EraseEntity entity) {
+    overlay.delete(keys.remembered(entity.getType(), entity.getEntityId()));
+    changes.erasedRemembered(entity.getType(), entity.getEntityId());
+    return Replies.DONE;
+  }
+}
