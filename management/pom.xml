@@ -28,6 +28,24 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-management_${scala.binary.version}</artifactId>
+      <!--
+        Pekko refuses to start with mixed versions, and these older ones could win in an application.
+        The first two come with troupe-sharding; nothing here uses the third.
+      -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-actor_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-stream_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-http-spray-json_${scala.binary.version}</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
 
     <dependency>

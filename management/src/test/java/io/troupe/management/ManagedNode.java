@@ -63,8 +63,10 @@ final class ManagedNode implements AutoCloseable {
   }
 
   ManagedNode(Config settings) {
-    Config freePort = ConfigFactory.parseString("pekko.management.http.port = 0");
-    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(freePort)));
+    Config defaults =
+        ConfigFactory.parseString(
+            "pekko.management { http.port = 0, health-checks.check-timeout = 60 s }");
+    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(defaults)));
   }
 
   ActorSystem<Void> system() {

@@ -46,7 +46,8 @@ public class PortTest {
       assertThat(address.getAddress().isLoopbackAddress()).isTrue();
       assertThat(address.getPort()).isNotEqualTo(taken.getLocalPort());
       node.awaitReady();
-      node.get("/troupe/status").assertRefused(404, "/troupe/groups");
+      node.await(() -> node.get("/troupe/status"), it -> it.status() != 503)
+          .assertRefused(404, "/troupe/groups");
       assertThat(node.get("/troupe/groups").json()).isEmpty();
     }
   }

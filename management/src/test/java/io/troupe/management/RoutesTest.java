@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.internal.server.Exchanges;
+import io.troupe.management.spi.HttpLimits;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.junit.jupiter.api.AfterAll;
@@ -48,6 +54,9 @@ class RoutesTest {
     assertThat(node.get("/troupe/health").json().get("node").asText()).isEqualTo(self());
     assertThat(status.get("shards").asInt()).isEqualTo(2);
     assertThat(status.at("/nodes/0/holds").asInt()).isEqualTo(2);
+    node.await(
+        () -> node.get("/troupe/status").json().at("/nodes/0"),
+        it -> it.get("state").asText().equals("ready") && it.get("notCounting").asInt() == 0);
     assertThat(status.at("/table/1/nodes/0").asText()).isEqualTo(self());
     assertThat(status.get("replicas").findValuesAsText("group")).contains("ring", "shard-1");
   }
@@ -225,6 +234,20 @@ class RoutesTest {
     assertThat(node.raw("POST /troupe/recover HTTP/1.1\r\nHost: localhost\r\n" + announcement))
         .startsWith("HTTP/1.1 413")
         .contains("troupe.management.max-body-bytes");
+  }
+
+  @Test
+  void a_handler_that_never_answers_has_an_unknown_outcome() {
+    HttpLimits limits =
+        new HttpLimits("", 8, Duration.ZERO, 0, Duration.ZERO, Duration.ofMillis(1));
+
+    HttpResponse response =
+        new Exchanges(node.system(), limits)
+            .answer(HttpRequest.POST("/"), request -> new CompletableFuture<>())
+            .toCompletableFuture()
+            .join();
+
+    assertThat(response.status().intValue()).isEqualTo(504);
   }
 
   private static String self() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.internal.node.ManagementNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
@@ -43,13 +44,10 @@ class SlowConnectionsTest {
   }
 
   @Test
-  void a_request_or_body_that_never_ends_is_ended() throws IOException {
+  void a_request_or_body_that_never_ends_is_ended() {
     String limits = "troupe.management { server = on, idle-timeout = 1 s, body-timeout = 100 ms }";
-    try (ManagedNode node = new ManagedNode(limits);
-        Socket inHeaders = node.connect()) {
-      inHeaders.getOutputStream().write(GET.getBytes(US_ASCII));
-
-      assertThat(isClosed(inHeaders)).isTrue();
+    try (ManagedNode node = new ManagedNode(limits)) {
+      assertThat(answerOrNothing(node, GET)).isEmpty();
       // On a busy machine the idle timeout may come first.
       node.await(
           () -> answerOrNothing(node, BEGINNINGS.get(2)), it -> it.startsWith("HTTP/1.1 408"));
@@ -92,11 +90,14 @@ class SlowConnectionsTest {
         .connectionCount();
   }
 
+  /** Fails if the connection neither ends nor is reset. */
   private static String answerOrNothing(ManagedNode node, String request) {
     try {
       return node.raw(request);
-    } catch (IOException reset) {
+    } catch (SocketException reset) {
       return "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

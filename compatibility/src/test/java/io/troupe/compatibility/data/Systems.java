@@ -42,6 +42,7 @@ final class Systems implements AutoCloseable {
                 pekko.actor { provider = local, allow-java-serialization = on }
                 pekko.actor.warn-about-java-serializer-usage = off
                 pekko.coordinated-shutdown.exit-jvm = off
+                pekko.management.http.port = 0
                 troupe.persistence.leveldb.journal { native = %s, write-buffer-size = 64 KiB }
                 """
                     .formatted(engine == Engine.NATIVE)))

@@ -84,7 +84,7 @@ public final class Jobs {
     }
     lastNumber++;
     String id = run + "-" + lastNumber;
-    Progress none = new Progress("starting", 0, 0);
+    Progress none = new Progress("working", 0, 0);
     JobView job = new JobView(id, kind, subject, JobView.RUNNING, now(), null, none, null, null);
     jobs.put(id, job);
     return job;

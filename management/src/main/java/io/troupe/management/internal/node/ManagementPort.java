@@ -90,8 +90,12 @@ public final class ManagementPort {
         .thenAccept(binding::complete);
   }
 
-  /** Frees the port, unless it is this class that has taken the routes. Blocks until then. */
-  void onRoutesTaken() {
+  /**
+   * Frees the port, unless it is this class that has taken the routes. Blocks until then.
+   *
+   * @param address where Pekko Management listens, if it is started
+   */
+  void onRoutesTaken(InetSocketAddress address, boolean hasTls) {
     if (Thread.currentThread().equals(opener)) {
       return;
     }
@@ -102,6 +106,7 @@ public final class ManagementPort {
     LOG.info(
         "The application serves Pekko Management's routes itself, so pekko.http.server bounds their"
             + " connections, not troupe.management");
+    guard.warning(address, hasTls).ifPresent(why -> LOG.warn("Pekko Management {}", why));
     if (tls != null) {
       LOG.warn(
           "troupe.management.tls.key-store is not used, as the application starts Pekko Management."

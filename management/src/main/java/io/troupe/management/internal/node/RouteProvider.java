@@ -15,6 +15,7 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.management.PekkoManagementSettings;
 import org.apache.pekko.management.javadsl.ManagementRouteProvider;
 import org.apache.pekko.management.javadsl.ManagementRouteProviderSettings;
 import org.apache.pekko.management.javadsl.PekkoManagement;
@@ -32,9 +33,10 @@ public final class RouteProvider implements ManagementRouteProvider {
   @Override
   public Route routes(ManagementRouteProviderSettings settings) {
     ManagementNode node = ManagementNode.get(system);
-    node.port().onRoutesTaken();
     Exchanges exchanges = new Exchanges(system, node.limits());
-    InetAddress bound = configuredAddress();
+    InetSocketAddress address = configuredAddress();
+    node.port().onRoutesTaken(address, settings.httpsConnectionContext().isPresent());
+    InetAddress bound = address.getAddress();
     return Directives.extractUnmatchedPath(
         path ->
             node.serves(path)
@@ -61,10 +63,12 @@ public final class RouteProvider implements ManagementRouteProvider {
   }
 
   /** A name that does not resolve counts as every address. */
-  private InetAddress configuredAddress() {
-    String host = PekkoManagement.get(system).settings().getHttpEffectiveBindHostname();
-    InetSocketAddress address = new InetSocketAddress(host, 0);
-    return (address.isUnresolved() ? new InetSocketAddress(0) : address).getAddress();
+  private InetSocketAddress configuredAddress() {
+    PekkoManagementSettings settings = PekkoManagement.get(system).settings();
+    int port = settings.getHttpEffectiveBindPort();
+    InetSocketAddress address =
+        new InetSocketAddress(settings.getHttpEffectiveBindHostname(), port);
+    return address.isUnresolved() ? new InetSocketAddress(port) : address;
   }
 
   /**

@@ -8,8 +8,10 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.NodeHealth;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,10 +53,7 @@ public final class NodeRoutes {
   }
 
   private CompletionStage<HttpResponse> status() {
-    return store
-        .placed()
-        .status()
-        .thenApply(status -> Json.ok(StatusView.of(status.placement(), status)));
+    return store.placed().status().thenApply(status -> response(status.placement(), status));
   }
 
   private CompletionStage<HttpResponse> health() {
@@ -69,6 +68,10 @@ public final class NodeRoutes {
     return store.admin().canStop(node).thenApply(answer -> response(node.value(), answer));
   }
 
+  private HttpResponse response(Placement placement, ShardingStatus status) {
+    return Json.ok(StatusView.of(placement, status, NodeHealth.ofAll(system)));
+  }
+
   private HttpResponse ofSelf(HealthAnswer answer) {
     return response(Troupe.get(system).self().map(NodeId::value).orElse(""), answer);
   }
@@ -80,11 +83,7 @@ public final class NodeRoutes {
 
   private CompletionStage<HttpResponse> decided(AdminResult<Placement> result) {
     return result.match(
-        done ->
-            store
-                .admin()
-                .status()
-                .thenApply(status -> Json.ok(StatusView.of(done.value(), status))),
+        done -> store.admin().status().thenApply(status -> response(done.value(), status)),
         refused -> new Problem(409, "Nothing changed", refused.message()).toStage(),
         unknown -> Problem.changeUnknown(unknown.message()).toStage());
   }

@@ -4,8 +4,10 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.NodeHealth;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ public record StatusView(
    * @param leads how many of them it leads
    * @param drained whether it takes no shards
    * @param reachable whether the node that answers hears it
+   * @param state this and the rest are those of {@link NodeHealth}
    */
   public record NodeView(
       String node,
@@ -46,7 +49,12 @@ public record StatusView(
       int holds,
       int leads,
       boolean drained,
-      boolean reachable) {}
+      boolean reachable,
+      String state,
+      int notCounting,
+      long lagEntries,
+      long freeBytes,
+      long totalBytes) {}
 
   /**
    * One shard.
@@ -62,7 +70,8 @@ public record StatusView(
    *
    * @param placement may be newer than that of the status
    */
-  public static StatusView of(Placement placement, ShardingStatus status) {
+  public static StatusView of(
+      Placement placement, ShardingStatus status, List<NodeHealth> reports) {
     int shards = placement.table().keys().shards();
     return new StatusView(
         status.self().value(),
@@ -74,13 +83,22 @@ public record StatusView(
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()
             .sorted()
-            .map(node -> node(node, placement, status))
+            .map(node -> node(node, placement, status, reports))
             .toList(),
         IntStream.range(0, shards).mapToObj(shard -> shard(shard, placement, status)).toList(),
         status.replicas().stream().map(GroupView::of).toList());
   }
 
-  private static NodeView node(NodeId node, Placement placement, ShardingStatus status) {
+  private static NodeView node(
+      NodeId node, Placement placement, ShardingStatus status, List<NodeHealth> reports) {
+    // A node that has just joined has no report yet, and none of its replicas is known to count.
+    int holds = placement.heldBy(node);
+    NodeHealth report =
+        reports.stream()
+            .filter(it -> it.node().equals(node))
+            .findFirst()
+            .orElse(
+                new NodeHealth(node, NodeHealth.State.UNKNOWN, holds, holds, 0, 0, 0, List.of()));
     RingMember member =
         placement.members().stream()
             .filter(it -> it.node().equals(node))
@@ -90,10 +108,15 @@ public record StatusView(
         node.value(),
         member.weight(),
         member.rack().value(),
-        placement.heldBy(node),
+        holds,
         Collections.frequency(status.leaders().values(), node),
         placement.drained().contains(node),
-        !status.unreachable().contains(node));
+        !status.unreachable().contains(node),
+        report.state().name().toLowerCase(Locale.ROOT),
+        report.notCounting(),
+        report.lagEntries(),
+        report.freeBytes(),
+        report.totalBytes());
   }
 
   private static ShardView shard(int shard, Placement placement, ShardingStatus status) {
