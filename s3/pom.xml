@@ -16,7 +16,6 @@
 
   <properties>
     <awssdk.version>2.59.7</awssdk.version>
-    <!-- The artifact has no API: it is found by the scheme of a backup's URI. -->
     <javadoc.internalSources>**/internal/**</javadoc.internalSources>
   </properties>
 
