@@ -124,11 +124,7 @@ final class Events {
           ? Replies.DONE
           : Replies.refused(Refused.Reason.NOT_NEXT, refusal.get());
     }
-    StreamRecord.Builder next = changing(id, stream);
-    if (stream.getNumber() == 0) { // claimed at most
-      next.setNumber(counters.nextStream());
-      overlay.put(keys.name(next.getNumber()), id.getBytes(UTF_8));
-    }
+    StreamRecord.Builder next = numbered(id, stream);
     for (Event event : append.getEventsList()) {
       put(next.getNumber(), event, next.getNewest(), append);
       next.setNewest(event.getSequenceNr());
@@ -217,6 +213,9 @@ final class Events {
     if (isTakenOver(delete.getHost(), stream)) {
       return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(delete.getPersistenceId()));
     }
+    if (delete.getIsStart()) {
+      return start(delete.getPersistenceId(), stream, delete.getTo());
+    }
     long to = Math.min(delete.getTo(), stream.getNewest());
     if (to > stream.getDeletedTo()) {
       leaveToPurge(stream);
@@ -232,6 +231,26 @@ final class Events {
     if (overlay.get(purged).isEmpty()) {
       overlay.putLongs(purged, stream.getDeletedTo());
     }
+  }
+
+  /** Gives an id the history of one whose events are all deleted. */
+  private Reply start(String id, StreamRecord stream, long highest) {
+    if (stream.getNumber() != 0) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, id + " has events already");
+    }
+    put(id, numbered(id, stream).setNewest(highest).setDeletedTo(highest));
+    recent.addId(counters.nextOffset(0));
+    return Replies.DONE;
+  }
+
+  /** Begins a change of a stream, which gets its number with the first one. */
+  private StreamRecord.Builder numbered(String id, StreamRecord stream) {
+    StreamRecord.Builder next = changing(id, stream);
+    if (stream.getNumber() == 0) { // claimed at most
+      next.setNumber(counters.nextStream());
+      overlay.put(keys.name(next.getNumber()), id.getBytes(UTF_8));
+    }
+    return next;
   }
 
   /** Notes that events are added or deleted. Once in a generation is enough. */

@@ -52,6 +52,13 @@ final class RecentChanges {
     }
   }
 
+  /** Notes that there is a new persistence id, which has no event. */
+  void addId(long offset) {
+    if (isRecording()) {
+      add(offset, Topics.NEW_ID);
+    }
+  }
+
   /** Notes that a durable state was changed. */
   void add(String persistenceId, StateRecord state) {
     if (isRecording()) {

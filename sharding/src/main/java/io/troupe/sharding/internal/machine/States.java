@@ -56,6 +56,9 @@ final class States {
     if (Events.isOutdated(change.getTerm(), change.getTermShard(), events.stream(id))) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.outdated(id));
     }
+    if (change.getIsStart()) {
+      return start(change, newest);
+    }
     if (change.getRevision() != 0 && change.getRevision() != next) {
       return Replies.refused(
           Refused.Reason.NOT_NEXT,
@@ -69,15 +72,8 @@ final class States {
               + next
               + "; another writer was faster, or two actors use this persistence id");
     }
-    StateRecord.Builder record =
-        StateRecord.newBuilder()
-            .setRevision(next)
-            .setTimestamp(change.getTimestamp())
-            .setTag(change.getTag())
-            .setChange(change.getChange());
-    if (change.hasState()) {
-      record.setState(change.getState());
-    } else {
+    StateRecord.Builder record = recordOf(change, next);
+    if (!change.hasState()) {
       overlay.freed(newest.getSerializedSize());
       if (digest.isKept()) { // so that a query by that tag sees the deletion
         record.setTag(newest.getTag());
@@ -97,10 +93,34 @@ final class States {
     return state.isPresent();
   }
 
-  /** At level 1 a state gets no offset, as in release 58752d80. */
+  /** The timestamp of an imported state is not this cluster's time, so offsets do not follow it. */
+  private Reply start(ChangeState change, StateRecord newest) {
+    String id = change.getPersistenceId();
+    if (newest.getRevision() != 0) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, id + " has a state already");
+    }
+    put(id, newest, recordOf(change, change.getRevision()), 0);
+    return Replies.DONE;
+  }
+
+  private static StateRecord.Builder recordOf(ChangeState change, long revision) {
+    StateRecord.Builder record =
+        StateRecord.newBuilder()
+            .setRevision(revision)
+            .setTimestamp(change.getTimestamp())
+            .setTag(change.getTag())
+            .setChange(change.getChange());
+    return change.hasState() ? record.setState(change.getState()) : record;
+  }
+
   private void put(String id, StateRecord before, StateRecord.Builder record) {
+    put(id, before, record, TimeUnit.MILLISECONDS.toMicros(record.getTimestamp()));
+  }
+
+  /** At level 1 a state gets no offset, as in release 58752d80. */
+  private void put(String id, StateRecord before, StateRecord.Builder record, long clock) {
     if (digest.isKept()) {
-      record.setOffset(counters.nextOffset(TimeUnit.MILLISECONDS.toMicros(record.getTimestamp())));
+      record.setOffset(counters.nextOffset(clock));
       index.replace(id, before, record.build());
       recent.add(id, record.build());
     }

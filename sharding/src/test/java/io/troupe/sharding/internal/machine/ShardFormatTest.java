@@ -107,6 +107,25 @@ class ShardFormatTest {
   }
 
   @Test
+  void so_does_it_with_imported_histories_and_states() throws IOException {
+    Command.Builder history = deleteEvents("a|1", 5).toBuilder();
+    history.getDeleteEventsBuilder().setIsStart(true);
+    Command.Builder state = putState("a|1", 7, 1, "state").toBuilder();
+    state.getChangeStateBuilder().setIsStart(true);
+    Command.Builder nextState = putState("a|1", 8, 2, "other").toBuilder();
+    nextState.getChangeStateBuilder().setIsStart(true);
+
+    requireGolden(
+        "shard-level-2-imported.txt",
+        List.of(
+            request(1, 1, 1, history.build()),
+            request(1, 2, 2, FIRST.append("a|1", 6, 6)),
+            request(1, 3, 3, history.build()),
+            request(1, 4, 4, state.build()),
+            request(1, 5, 5, nextState.build())));
+  }
+
+  @Test
   void so_does_it_with_the_index_of_durable_states() throws IOException {
     requireGolden(
         "shard-level-2-states.txt",

@@ -58,7 +58,7 @@ final class DirectoryTarget implements BackupTarget {
       boolean isNew;
       try {
         write(temporary, content);
-        isNew = name(temporary, file);
+        isNew = Directories.nameIfFree(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
       }
@@ -79,23 +79,6 @@ final class DirectoryTarget implements BackupTarget {
                 ByteBuffer.wrap(content, at, Math.min(BYTES_IN_WRITE, content.length - at)));
       }
       channel.force(true);
-    }
-  }
-
-  /**
-   * A link fails atomically if the name is taken. Where there are no links, a move checks that
-   * first.
-   */
-  private static boolean name(Path temporary, Path file) throws IOException {
-    try {
-      try {
-        Files.createLink(file, temporary);
-      } catch (UnsupportedOperationException | FileSystemException e) {
-        Files.move(temporary, file);
-      }
-      return true;
-    } catch (FileAlreadyExistsException e) {
-      return false;
     }
   }
 

@@ -1,0 +1,10 @@
+package io.troupe.sharding.internal.export;
+
+/** One id cannot be copied. The others go on. */
+final class RefusedIdException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  RefusedIdException(String why) {
+    super(why);
+  }
+}

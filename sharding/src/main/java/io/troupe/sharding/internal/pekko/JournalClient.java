@@ -1,0 +1,177 @@
+package io.troupe.sharding.internal.pekko;
+
+import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.AbstractActor;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.ReceiveTimeout;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.DeleteMessagesFailure;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.PersistentEnvelope;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.EventAdapter;
+import org.apache.pekko.persistence.journal.EventAdapters;
+import org.apache.pekko.persistence.journal.IdentityEventAdapter$;
+import org.apache.pekko.persistence.journal.NoopWriteEventAdapter;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Sends any journal the internal messages of a persistent actor, which alone can choose sequence
+ * numbers. Thread-safe.
+ */
+public final class JournalClient {
+  private static final AtomicLong REQUESTS = new AtomicLong();
+
+  private final ExtendedActorSystem system;
+  private final String pluginId;
+  private final Duration timeout;
+  private final ActorRef journal;
+  private final EventAdapters adapters;
+
+  /**
+   * @param timeout a request fails if the journal is silent for so long
+   */
+  public JournalClient(ActorSystem system, String pluginId, Duration timeout) {
+    this.system = (ExtendedActorSystem) system;
+    this.pluginId = pluginId;
+    this.timeout = timeout;
+    this.journal = Persistence.get(system).journalFor(pluginId, ConfigFactory.empty());
+    this.adapters = Persistence.get(system).adaptersFor(pluginId);
+  }
+
+  /** Returns whether the journal passes payloads of this class to an adapter before it writes. */
+  public boolean adaptsWrites(Class<?> payload) {
+    EventAdapter adapter = adapters.get(payload);
+    return !(adapter instanceof IdentityEventAdapter$ || adapter instanceof NoopWriteEventAdapter);
+  }
+
+  /** Returns what the journal's adapters make of a stored event. */
+  public List<Object> adaptForReading(PersistentRepr event) {
+    Object payload = event.payload();
+    return CollectionConverters.asJava(
+        adapters.get(payload.getClass()).fromJournal(payload, event.manifest()).events());
+  }
+
+  /** Writes events of one id atomically. Returns why they were rejected, if they were. */
+  public CompletionStage<Optional<Throwable>> write(List<PersistentRepr> events) {
+    PersistentEnvelope write = AtomicWrite.apply(CollectionConverters.asScala(events).toList());
+    int[] left = {events.size() + 1}; // one answer for the request, and one for each event
+    return ask(
+        self ->
+            new JournalProtocol.WriteMessages(
+                CollectionConverters.asScala(List.of(write)).toList(), self, 0),
+        answer -> {
+          if (--left[0] > 0) {
+            return Optional.empty();
+          } else if (answer instanceof JournalProtocol.WriteMessageFailure failed) {
+            throw failure(failed.cause());
+          }
+          return Optional.of(
+              answer instanceof JournalProtocol.WriteMessageRejected rejected
+                  ? Optional.of(rejected.cause())
+                  : Optional.<Throwable>empty());
+        });
+  }
+
+  /** Replays events between inclusive bounds, and returns the highest sequence number. */
+  public CompletionStage<Long> replay(
+      String id, long from, long to, Consumer<PersistentRepr> each) {
+    return ask(
+        self -> new JournalProtocol.ReplayMessages(from, to, Long.MAX_VALUE, id, self),
+        answer -> {
+          if (answer instanceof JournalProtocol.RecoverySuccess end) {
+            return Optional.of(end.highestSequenceNr());
+          } else if (answer instanceof JournalProtocol.ReplayMessagesFailure failed) {
+            throw failure(failed.cause());
+          } else if (answer instanceof JournalProtocol.ReplayedMessage replayed) {
+            each.accept(replayed.persistent());
+          }
+          return Optional.empty();
+        });
+  }
+
+  public CompletionStage<Done> deleteTo(String id, long to) {
+    return ask(
+        self -> new JournalProtocol.DeleteMessagesTo(id, to, self),
+        answer -> {
+          if (answer instanceof DeleteMessagesFailure failed) {
+            throw failure(failed.cause());
+          }
+          return Optional.of(Done.getInstance());
+        });
+  }
+
+  private IllegalStateException failure(Throwable cause) {
+    return new IllegalStateException(pluginId + " has failed: " + cause, cause);
+  }
+
+  /**
+   * @param onAnswer returns the result once it has the last answer
+   */
+  private <T> CompletionStage<T> ask(
+      Function<ActorRef, Object> request, Function<Object, Optional<T>> onAnswer) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    ActorRef receiver =
+        system.systemActorOf(
+            Props.create(AbstractActor.class, () -> new Receiver<>(onAnswer, result)),
+            "troupe-copy-" + REQUESTS.incrementAndGet());
+    journal.tell(request.apply(receiver), receiver);
+    return result;
+  }
+
+  /** Takes the answers to one request. */
+  private final class Receiver<T> extends AbstractActor {
+    private final Function<Object, Optional<T>> onAnswer;
+    private final CompletableFuture<T> result;
+
+    private Receiver(Function<Object, Optional<T>> onAnswer, CompletableFuture<T> result) {
+      this.onAnswer = onAnswer;
+      this.result = result;
+    }
+
+    @Override
+    public void preStart() {
+      getContext().setReceiveTimeout(timeout);
+    }
+
+    @Override
+    public Receive createReceive() {
+      return receiveBuilder()
+          .match(ReceiveTimeout.class, silence -> getContext().stop(getSelf()))
+          .matchAny(this::onAnswer)
+          .build();
+    }
+
+    private void onAnswer(Object answer) {
+      try {
+        onAnswer.apply(answer).ifPresent(result::complete);
+      } catch (RuntimeException e) {
+        result.completeExceptionally(e);
+      }
+      if (result.isDone()) {
+        getContext().stop(getSelf());
+      }
+    }
+
+    @Override
+    public void postStop() {
+      if (!result.isDone()) {
+        result.completeExceptionally(
+            new IllegalStateException(pluginId + " does not answer: see this node's log"));
+      }
+    }
+  }
+}
