@@ -92,6 +92,26 @@ class RecoverCommandTest {
   }
 
   @Test
+  void a_later_term_does_not_outweigh_committed_entries() {
+    String committed = replica("shard-0", 3, 80).replace("}", ",'commitIndex':75}");
+    a.on(
+        "/status",
+        200,
+        status("a", "'a','c','d'", replica("shard-0", 4, 70), replica("shard-1", 1, 5)));
+    b.on("/status", 200, status("b", "'a','c','d'", committed));
+
+    assertThat(recover().out()).startsWith("b continues").doesNotContain("newer entries");
+  }
+
+  @Test
+  void the_operator_may_choose_the_order() {
+    bIsNewer("'a','c','d'");
+
+    assertThat(recover("--order", "a,b").out()).startsWith("a continues 3").contains("b has newer");
+    assertThat(recover("--order", "a,a").failed(2)).contains("each survivor once");
+  }
+
+  @Test
   void a_survivor_that_is_left_out_is_named() {
     bIsNewer("'a','c','d'");
 

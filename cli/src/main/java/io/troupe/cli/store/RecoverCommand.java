@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code troupe recover}. */
@@ -42,12 +43,24 @@ public final class RecoverCommand implements Callable<Integer> {
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private Confirmation confirmation = new Confirmation();
 
+  @Option(
+      names = "--order",
+      paramLabel = "NODE",
+      split = ",",
+      description =
+          "All survivors in this order, if a refusal asks for one. Default: the newest first.")
+  private List<String> order = new ArrayList<>();
+
   @Override
   public Integer call() throws CommandFailure {
     try (Printer out = new Printer(spec)) {
       Map<String, NodeClient> clients = new LinkedHashMap<>();
       List<StatusView> views = survey(clients, out);
-      RecoveryPlan plan = RecoveryPlan.of(views);
+      if (!order.isEmpty()
+          && !(order.size() == clients.size() && order.containsAll(clients.keySet()))) {
+        throw CommandFailure.usage("--order must name each survivor once: " + clients.keySet());
+      }
+      RecoveryPlan plan = RecoveryPlan.of(views, order);
       if (plan.withoutSurvivor().contains(GroupView.RING)) {
         throw cannotRecover(plan);
       }

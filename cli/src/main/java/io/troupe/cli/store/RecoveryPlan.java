@@ -33,8 +33,12 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
    */
   record Lost(String group, String node, Optional<String> newer) {}
 
-  /** Plans from the status of each survivor. */
-  static RecoveryPlan of(List<StatusView> views) {
+  /**
+   * Plans from the status of each survivor.
+   *
+   * @param fixed the order, if the operator has chosen one; else empty
+   */
+  static RecoveryPlan of(List<StatusView> views, List<String> fixed) {
     List<String> names = views.stream().map(StatusView::self).sorted().toList();
     List<GroupView> replicas = views.stream().flatMap(view -> view.replicas().stream()).toList();
     StatusView placement = newestPlacement(views);
@@ -56,7 +60,7 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
     while (!left.isEmpty()) {
       String next =
           Collections.min(
-              left,
+              fixed.isEmpty() ? left : List.of(fixed.get(order.size())),
               Comparator.comparingLong(
                   node ->
                       continuedBy(node, holders, replicas).stream()
@@ -95,9 +99,15 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
     List<GroupView> ofGroup = replicas.stream().filter(it -> it.group().equals(group)).toList();
     Optional<GroupView> own = ofGroup.stream().filter(it -> it.node().equals(node)).findFirst();
     return ofGroup.stream()
+        .filter(other -> own.isEmpty() || isNewer(other, own.get()))
         .max(BY_AGE)
-        .filter(newest -> own.isEmpty() || BY_AGE.compare(newest, own.get()) > 0)
         .map(GroupView::node);
+  }
+
+  /** A replica may have heard of a later term, and still lack entries that are committed. */
+  private static boolean isNewer(GroupView one, GroupView other) {
+    return one.commitIndex() > other.lastIndex()
+        || (other.commitIndex() <= one.lastIndex() && BY_AGE.compare(one, other) > 0);
   }
 
   private static boolean hasMajority(List<String> voters, List<String> survivors) {

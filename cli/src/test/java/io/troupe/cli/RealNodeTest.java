@@ -1,0 +1,121 @@
+package io.troupe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands against the management port of a real application. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RealNodeTest {
+  private Path directory;
+  private Path files;
+  private NotesNode node;
+
+  @BeforeAll
+  void start(@TempDir Path temporary) throws IOException {
+    directory = temporary;
+    files = Files.createDirectory(directory.resolve("my files"));
+    node = new NotesNode(directory.resolve("data"), files, "");
+    node.add("anna", "one", "two", "three");
+  }
+
+  @AfterAll
+  void stop() {
+    node.close();
+  }
+
+  @Test
+  void the_status_shows_nodes_and_groups() {
+    assertThat(node.run("status").done()).containsPattern("node-1 +unnamed +1 +2 ");
+    assertThat(node.run("status", "--json").done()).contains("\"notCounting\"");
+    assertThat(node.run("group", "status").done()).containsPattern("shard-1 .*node-1");
+    assertThat(node.run("recover").done()).contains("nothing to recover");
+  }
+
+  @Test
+  void what_cannot_be_done_is_refused_with_the_reason() {
+    assertThat(node.run("drain", "node-1").failed(1)).contains("cannot be drained");
+    assertThat(node.run("replace", "node-9").failed(1)).contains("no node node-9");
+    assertThat(node.run("can-stop", "node-1").failed(1)).contains("must not be stopped");
+    assertThat(node.run("export", directory + "/elsewhere").failed(1)).contains("locations");
+    assertThat(Ran.at(node.address(), "entity", "Notes", "anna").failed(1))
+        .contains("--token-file");
+  }
+
+  @Test
+  void an_entity_shows_its_last_events_or_those_from_a_number() {
+    assertThat(node.run("entity", "Notes", "anna", "--limit", "2").done())
+        .contains("Notes|anna: shard", "node-1 leads", "two", "three")
+        .doesNotContain("one");
+    assertThat(
+            node.run("entity", "--persistence-id", "Notes|anna", "--from", "1", "--limit", "1")
+                .done())
+        .contains("one", "more with --from 2")
+        .doesNotContain("three");
+    assertThat(node.run("entity", "Notes", "nobody").failed(1)).contains("nothing is stored");
+  }
+
+  @Test
+  void ids_and_events_stay_text() throws IOException {
+    String id = "@pom.xml &+/%?\u001b[2Jü";
+    String text = "\u001b]0;title\u0007\r\n\u009b31m\u202e";
+    node.add(id, text);
+
+    String shown = node.run("entity", "Notes", id).done();
+    String json = node.run("entity", "Notes", id, "--json").done();
+
+    assertThat(shown).contains("@pom.xml &+/%?\\u001b[2Jü", "\\u001b]0;title\\u0007");
+    assertThat(shown + json).matches("[ -~ü\n]*");
+    assertThat(new ObjectMapper().readTree(json).at("/events/0/payload/text").asText())
+        .isEqualTo(text);
+  }
+
+  @Test
+  void a_backup_is_listed_and_verified_without_pekko_and_restored() throws Exception {
+    String target = files.resolve("backups").toString();
+    JarClasses jar = new JarClasses();
+    jar.run("backup", "list", target).failed(1);
+    jar.run("backup", "verify", target).failed(1);
+
+    // A new cluster refuses until it has agreed on its compatibility level.
+    Waiting.until(
+            "a backup",
+            Duration.ofMinutes(1),
+            () ->
+                Optional.of(node.run("backup", "create", target))
+                    .filter(ran -> ran.exitCode() != 1))
+        .done();
+
+    assertThat(jar.run("backup", "list", target).done()).contains("full");
+    assertThat(jar.run("backup", "verify", target).done()).contains("intact");
+    try (NotesNode next =
+        new NotesNode(directory.resolve("next"), files, "troupe.sharding.await-restore = on")) {
+      next.run("restore", target, "--before", "2001-01-01 10:00+01:00").failed(1);
+      next.run("restore", target).done();
+      assertThat(next.run("entity", "Notes", "anna").done())
+          .contains("one", "three", "newest snapshot");
+    }
+
+    try (Stream<Path> all = Files.walk(Path.of(target))) {
+      Path largest =
+          all.filter(Files::isRegularFile)
+              .max(Comparator.comparingLong(it -> it.toFile().length()))
+              .orElseThrow();
+      Files.write(largest, new byte[(int) Files.size(largest)]);
+    }
+    jar.run("backup", "verify", target).failed(1);
+  }
+}
