@@ -99,7 +99,7 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
     List<GroupView> ofGroup = replicas.stream().filter(it -> it.group().equals(group)).toList();
     Optional<GroupView> own = ofGroup.stream().filter(it -> it.node().equals(node)).findFirst();
     return ofGroup.stream()
-        .filter(other -> own.isEmpty() || isNewer(other, own.get()))
+        .filter(one -> own.isEmpty() || isNewer(one, own.get()))
         .max(BY_AGE)
         .map(GroupView::node);
   }
