@@ -157,6 +157,15 @@ class OutcomesTest {
   }
 
   @Test
+  void an_erasure_names_the_nodes_that_still_have_the_data() {
+    node.on("/erase", 202, "{'id':'j1','state':'done','result':{'away':['n3']}}");
+
+    assertThat(run("erase A a --persistence-id p --persistence-id q --yes").done())
+        .contains("n3 is away, and still has the data");
+    assertThat(node.requests().get(0)).contains("\"persistenceIds\":[\"p\",\"q\"]");
+  }
+
+  @Test
   void can_stop_answers_with_its_exit_code_and_waits_if_told() {
     String no = "{'yes':false,'reasons':['n3 is behind']}";
     node.on("/nodes/n2/can-stop", 503, no)

@@ -10,6 +10,7 @@ public record StatusView(JsonNode json) {
    * One node.
    *
    * @param holds the shards that it holds or shall hold
+   * @param state such as ready, starting or stopping; empty from the demo's own API
    * @param notCounting its replicas that count in no majority yet
    */
   public record Node(
@@ -18,6 +19,7 @@ public record StatusView(JsonNode json) {
       String rack,
       int holds,
       int leads,
+      String state,
       int notCounting,
       boolean isDrained,
       boolean isReachable) {}
@@ -66,6 +68,7 @@ public record StatusView(JsonNode json) {
                 node.path("rack").asText(),
                 node.path("holds").asInt(),
                 node.path("leads").asInt(),
+                node.path("state").asText(),
                 node.path("notCounting").asInt(),
                 node.path("drained").asBoolean(),
                 node.path("reachable").asBoolean()));

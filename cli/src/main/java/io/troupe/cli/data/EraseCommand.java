@@ -3,9 +3,13 @@ package io.troupe.cli.data;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.Confirmation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code troupe erase TYPE ID}. */
@@ -26,10 +30,24 @@ public final class EraseCommand extends JobCommand {
   @Parameters(index = "1", paramLabel = "ID", description = "The entity's id.")
   private String id = "";
 
+  @Option(
+      names = "--persistence-id",
+      paramLabel = "ID",
+      description = "In place of TYPE|ID. Repeat it for the entity's persistent children.")
+  private List<String> persistenceIds = new ArrayList<>();
+
   @Override
   Request request() throws CommandFailure {
-    Map<String, String> body = Map.of("type", Arguments.decoded(type), "id", Arguments.decoded(id));
-    confirmation.require("All data of %s '%s' is erased for good.".formatted(type, id));
+    Map<String, Object> body =
+        new HashMap<>(Map.of("type", Arguments.decoded(type), "id", Arguments.decoded(id)));
+    for (String persistenceId : persistenceIds) {
+      Arguments.decoded(persistenceId);
+    }
+    if (!persistenceIds.isEmpty()) {
+      body.put("persistenceIds", persistenceIds);
+    }
+    String others = persistenceIds.isEmpty() ? "" : ", under " + persistenceIds + ",";
+    confirmation.require("All data of %s '%s'%s is erased for good.".formatted(type, id, others));
     return Request.post("/erase", body);
   }
 

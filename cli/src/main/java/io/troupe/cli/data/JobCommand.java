@@ -3,6 +3,7 @@ package io.troupe.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.Job;
+import io.troupe.cli.client.Json;
 import io.troupe.cli.client.NodeClient;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
@@ -43,6 +44,9 @@ abstract class JobCommand implements Callable<Integer> {
             .map(field -> field.getKey() + " " + field.getValue().asText())
             .collect(Collectors.joining(", "));
     String line = counts.isEmpty() ? summary : summary + " (" + counts + ")";
+    for (String node : Json.texts(result.path("away"))) {
+      out.warning(node + " is away, and still has the data: it erases it when it returns");
+    }
     JsonNode refused = result.path("refused");
     if (refused.isEmpty()) {
       out.done(line);

@@ -32,8 +32,13 @@ final class StatusTable {
     }
     if (!node.isReachable()) {
       state.add("away");
-    } else if (node.notCounting() > 0) {
-      state.add(node.notCounting() + " replicas do not count");
+    } else {
+      if (!node.state().isEmpty() && !node.state().equals("ready")) {
+        state.add(node.state().replace('_', ' '));
+      }
+      if (node.notCounting() > 0) {
+        state.add(node.notCounting() + " replicas do not count");
+      }
     }
     return List.of(
         Cell.text(node.name()),
