@@ -147,15 +147,15 @@ final class Batches implements ChainReader.Sink {
       if (isSending || unsent.isEmpty()) {
         return;
       }
-      Batch.Builder batch = Batch.newBuilder().setAfter(loaded);
+      boolean isOfFullBackup = unsent.getFirst().isOfFullBackup();
+      Batch.Builder batch = Batch.newBuilder().setAfter(loaded).setIsOfFullBackup(isOfFullBackup);
       long bytes = 0;
-      while (!unsent.isEmpty() && (bytes == 0 || bytes + unsent.getFirst().bytes() <= batchBytes)) {
-        Waiting next = unsent.removeFirst();
-        batch
-            .addRecords(next.record())
-            .setIsOfFullBackup(next.isOfFullBackup()); // increments come last
-        bytes += next.bytes();
-      }
+      do {
+        bytes += unsent.getFirst().bytes();
+        batch.addRecords(unsent.removeFirst().record());
+      } while (!unsent.isEmpty()
+          && unsent.getFirst().isOfFullBackup() == isOfFullBackup
+          && bytes + unsent.getFirst().bytes() <= batchBytes);
       unsentBytes -= bytes;
       isSending = true;
       underWay++;

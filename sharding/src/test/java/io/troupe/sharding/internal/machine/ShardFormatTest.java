@@ -15,9 +15,21 @@ import static io.troupe.sharding.internal.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.machine.Commands.Writer;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DurableState;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.RememberedEntity;
+import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -26,8 +38,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * The bytes of commands, and what a replica answers and stores for them. Replicas of different
@@ -171,6 +185,59 @@ class ShardFormatTest {
             request(1, 2, 2, remember("a", false, "1")),
             request(1, 3, 3, Commands.erase("a|1")),
             request(1, 4, 4, Commands.eraseEntity("a", "1"))));
+  }
+
+  @Test
+  void so_does_it_in_a_restore() throws IOException {
+    Event.Builder event =
+        Event.newBuilder().setSequenceNr(2).addTags("red").setEvent(Commands.object("event"));
+    Batch.Builder batch = Batch.newBuilder().setIsOfFullBackup(true);
+    Stream.of(
+            BackupRecord.newBuilder()
+                .setHistory(
+                    History.newBuilder()
+                        .setPersistenceId("a|1")
+                        .setHighest(2)
+                        .setDeletedTo(1)
+                        .addEvents(
+                            EventRecord.newBuilder()
+                                .setEvent(event)
+                                .setPrevious(1)
+                                .setWriter("w")
+                                .setOffset(70))),
+            BackupRecord.newBuilder()
+                .setSnapshot(
+                    SavedSnapshot.newBuilder()
+                        .setPersistenceId("a|1")
+                        .setSnapshot(Snapshot.newBuilder().setSequenceNr(1))),
+            BackupRecord.newBuilder()
+                .setState(
+                    DurableState.newBuilder()
+                        .setPersistenceId("b|1")
+                        .setState(StateRecord.newBuilder().setRevision(3).setOffset(71))),
+            BackupRecord.newBuilder()
+                .setRemembered(RememberedEntity.newBuilder().setType("a").setEntityId("1")))
+        .forEach(record -> batch.addRecords(record.build().toByteString()));
+
+    requireGolden(
+        "shard-level-2-restore.txt",
+        List.of(
+            load(1, Load.newBuilder().setBegin("1-1.0")),
+            load(2, Load.newBuilder().setCancel(true)),
+            load(3, Load.newBuilder().setBegin("1-1.1")),
+            load(4, Load.newBuilder().setBatch(batch)),
+            request(1, 5, 5, SECOND.append("a|1", 3, 3)),
+            load(
+                6,
+                Load.newBuilder()
+                    .setOpen(
+                        Opening.newBuilder().setPassedOffset(1L << 40).setClockShift(1L << 36))),
+            request(1, 7, 7, SECOND.append("a|1", 3, 3))));
+  }
+
+  private static Command load(long number, Load.Builder step) {
+    step.setBackup(ByteString.copyFromUtf8("hash"));
+    return request(1, number, number, Command.newBuilder().setLoad(step).build());
   }
 
   /** Nodes send each other these hashes. */
