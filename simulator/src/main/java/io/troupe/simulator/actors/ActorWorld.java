@@ -113,6 +113,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   private final Map<NodeId, Long> incarnations = new HashMap<>();
 
   private long parcels;
+  private @Nullable BackupOperator backups;
 
   /** The violation that an actor caused: if it were thrown there, the actor would just restart. */
   private @Nullable InvariantViolation violation;
@@ -162,6 +163,12 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** A replica has learned that these frames are committed. */
   void committed(GroupId group, NodeId node, List<Frame> frames) {}
 
+  /** Runs with further writers, and with operators who take backups all the time. */
+  final SimulationResult runWithBackups() {
+    backups = new BackupOperator(this, new Seed(setup.recipe().seed()));
+    return run();
+  }
+
   SimulationResult run() {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
@@ -170,6 +177,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
       nodes.forEach(ActorNode::restart);
       turns.runAll();
       begin();
+      Optional.ofNullable(backups).ifPresent(BackupOperator::begin);
       setup.plan().strike(this, setup.horizonNanos());
       runUntil(() -> false, setup.horizonNanos());
       long silence = successes.longestSilenceNanos();
@@ -178,6 +186,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
       nodes.forEach(ActorNode::heal);
       turns.runAll();
       recover();
+      Optional.ofNullable(backups).ifPresent(BackupOperator::finish);
       return new SimulationResult(
           time.step(), time.nowNanos(), trace.fingerprint(), coverage, silence);
     } catch (InvariantViolation found) {
@@ -385,6 +394,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     coverage.count(Sometimes.CRASHED);
   }
 
+  /** Returns a path that is deleted after the run. */
+  final Path path(String name) {
+    return directory.resolve(name);
+  }
+
   final Coverage coverage() {
     return coverage;
   }
@@ -423,7 +437,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
         + String.join("\n", trace.tail())
         + "\n"
         + "replay: mvn -B -ntp -pl simulator -am test -Dtest="
-        + setup.test()
+        + (backups == null ? setup.test() : "BackupSimulationTest")
         + " -Dsimulation.scenario="
         + setup.recipe()
         + " -Dsurefire.failIfNoSpecifiedTests=false\n";

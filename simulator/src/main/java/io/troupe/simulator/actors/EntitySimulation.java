@@ -109,6 +109,11 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     return new EntitySimulation(scenario, Optional.empty()).run();
   }
 
+  /** Runs {@code scenario} while backups are taken, and checks those too (I35, I36). */
+  public static SimulationResult runWithBackups(ActorScenario scenario) {
+    return new EntitySimulation(scenario, Optional.empty()).runWithBackups();
+  }
+
   /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
   public static SimulationResult run(ActorScenario scenario, Appendable sink) {
     return new EntitySimulation(scenario, Optional.of(sink)).run();

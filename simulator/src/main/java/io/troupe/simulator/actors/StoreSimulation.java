@@ -97,6 +97,11 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
     return new StoreSimulation(scenario, Optional.empty()).run();
   }
 
+  /** Runs {@code scenario} while backups are taken, and checks those too (I35, I36). */
+  public static SimulationResult runWithBackups(StoreScenario scenario) {
+    return new StoreSimulation(scenario, Optional.empty()).runWithBackups();
+  }
+
   /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
   public static SimulationResult run(StoreScenario scenario, Appendable sink) {
     return new StoreSimulation(scenario, Optional.of(sink)).run();

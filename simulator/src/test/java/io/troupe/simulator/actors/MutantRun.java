@@ -30,6 +30,12 @@ public final class MutantRun {
     return violationOf(() -> StopSimulation.run(Recipe.of(seed)));
   }
 
+  /** Returns what a run of entities with backups finds, or an empty string. */
+  public static String violationOfBackups(long seed) {
+    Recipe recipe = Recipe.of(seed, EntityScenario.HORIZON_MILLIS);
+    return violationOf(() -> EntitySimulation.runWithBackups(EntityScenario.draw(recipe)));
+  }
+
   /** Returns what a run of a group that moves finds, of the protocol alone; or an empty string. */
   public static String violationOfMembers(long seed) {
     RaftScenario scenario = RaftScenario.draw(seed);

@@ -136,6 +136,21 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfStops", firstSeed, 30, "L9");
   }
 
+  static Stream<Arguments> inBackups() {
+    return Stream.of(
+        // No write is held; a broken hold counts; a deletion does not reach the increment.
+        arguments(new OmittedCall("Holds", "defers", "isWrite"), 1),
+        arguments(new OmittedCall("Cuts", "take", "noneMatch", "true"), 1),
+        arguments(new OmittedCall("Snapshots", "delete", "snapshotsChanged"), 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inBackups")
+  void a_backup_that_is_no_state_of_the_store_is_found(OmittedCall bug, int firstSeed)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfBackups", firstSeed, 60, "I3[56]");
+  }
+
   static Stream<Arguments> inRoutes() {
     return Stream.of(
         arguments(new OmittedCall("Route", "onReturned", "mayBeOvertaken"), 7),
