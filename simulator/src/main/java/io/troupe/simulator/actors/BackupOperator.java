@@ -180,7 +180,8 @@ final class BackupOperator {
       for (Backup backup : catalog.list(BackupOperator::unreadable)) {
         content = backup.isFull() ? new BackupContent() : content;
         content.add(catalog, catalog.find(backup.id()));
-        history.requireOneMoment(backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
+        history.requireOneMoment(
+            backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
         count(backup.isFull() ? BackupCase.FULL_BACKUP_CHECKED : BackupCase.INCREMENT_CHECKED);
       }
     }

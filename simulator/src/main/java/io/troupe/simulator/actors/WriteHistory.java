@@ -63,7 +63,8 @@ final class WriteHistory {
   Write made(String fact, ToLongFunction<BackupContent> in, long value) {
     Write write = new Write(value, now());
     facts
-        .computeIfAbsent(fact, name -> new Fact(name, in, new ArrayList<>(List.of(new Write(0, 0)))))
+        .computeIfAbsent(
+            fact, name -> new Fact(name, in, new ArrayList<>(List.of(new Write(0, 0)))))
         .writes()
         .add(write);
     return write;

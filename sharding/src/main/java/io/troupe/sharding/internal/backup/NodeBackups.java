@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup;
 
+import com.typesafe.config.Config;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
@@ -67,9 +68,20 @@ public final class NodeBackups {
             host.surroundings()::nanoTime,
             host.scheduler(),
             system.dispatchers().lookup(ShardingDispatcher.SELECTOR),
-            system.dispatchers().lookup(ShardingDispatcher.IO));
+            system.dispatchers().lookup(ShardingDispatcher.IO),
+            () -> isStopped);
     this.age = new BackupAge(host.surroundings());
     Adapter.toClassic(system).registerOnTermination(this::stop);
+  }
+
+  /**
+   * Checks the settings.
+   *
+   * @throws io.troupe.actors.TroupeConfigurationException if one is wrong
+   */
+  public static void check(Config system) {
+    BackupSettings.read(system);
+    CutSettings.read(system);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.cut;
 
+import io.troupe.persistence.JournalException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -7,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,11 +21,17 @@ import scala.concurrent.ExecutionContextExecutor;
  * @param clock monotonic, in nanoseconds
  * @param executor for steps that do not block
  * @param io for those that do
+ * @param isStopped whether the node has stopped; further steps fail then
  */
 public record Steps(
-    LongSupplier clock, Scheduler scheduler, ExecutionContextExecutor executor, Executor io) {
+    LongSupplier clock,
+    Scheduler scheduler,
+    ExecutionContextExecutor executor,
+    Executor io,
+    BooleanSupplier isStopped) {
   /** Completes after a delay, with true. */
   public CompletionStage<Boolean> pause(Duration delay) {
+    requireRunning();
     CompletableFuture<Boolean> end = new CompletableFuture<>();
     scheduler.scheduleOnce(delay, () -> end.complete(true), executor);
     return end;
@@ -31,6 +39,7 @@ public record Steps(
 
   /** Runs code that blocks on a file or a target. */
   public <T> CompletionStage<T> blocking(Callable<T> code) {
+    requireRunning();
     return CompletableFuture.supplyAsync(
         () -> {
           try {
@@ -40,6 +49,12 @@ public record Steps(
           }
         },
         io);
+  }
+
+  private void requireRunning() {
+    if (isStopped.getAsBoolean()) {
+      throw new JournalException.Unavailable("this node has stopped");
+    }
   }
 
   /** Repeats a step while it returns true, and completes with false or the step's failure. */
