@@ -35,11 +35,23 @@ public interface Codec<T> {
     };
   }
 
-  /** Returns a codec for strings, in UTF-8. */
+  /**
+   * Returns a codec for strings, in UTF-8. It refuses a string with half a surrogate pair, which
+   * has no UTF-8, with an {@link IllegalArgumentException}.
+   */
   static Codec<String> utf8() {
     return new Codec<>() {
       @Override
       public byte[] encode(String value) {
+        for (int at = 0; at < value.length(); at += Character.charCount(value.codePointAt(at))) {
+          int point = value.codePointAt(at);
+          if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+            throw new IllegalArgumentException(
+                "a string with half a surrogate pair, at character "
+                    + at
+                    + ", has no UTF-8; cut strings between code points");
+          }
+        }
         return value.getBytes(StandardCharsets.UTF_8);
       }
 

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.protocols.GroupId;
 
 /**
@@ -9,6 +11,12 @@ import io.troupe.protocols.GroupId;
  * @param id the same on all nodes; it must never change
  */
 public record RegisterSpec<S>(GroupId id, Codec<S> values) {
+  /** Refuses null. */
+  public RegisterSpec {
+    requireNonNull(id, "id");
+    requireNonNull(values, "values");
+  }
+
   public static <S> RegisterSpec<S> of(String id, Codec<S> values) {
     return new RegisterSpec<>(new GroupId(id), values);
   }

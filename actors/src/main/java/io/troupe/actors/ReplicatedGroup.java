@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.protocols.GroupId;
 import java.util.function.Supplier;
 
@@ -18,6 +20,15 @@ public record ReplicatedGroup<C, Q, R>(
     Codec<C> commands,
     Codec<Q> queries,
     Codec<R> replies) {
+
+  /** Refuses null. */
+  public ReplicatedGroup {
+    requireNonNull(id, "id");
+    requireNonNull(machine, "machine");
+    requireNonNull(commands, "commands");
+    requireNonNull(queries, "queries");
+    requireNonNull(replies, "replies");
+  }
 
   /** Describes a group whose state machine keeps its state in memory. */
   public ReplicatedGroup(

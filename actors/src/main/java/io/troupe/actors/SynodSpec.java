@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.protocols.GroupId;
 
 /**
@@ -9,6 +11,12 @@ import io.troupe.protocols.GroupId;
  * @param id the same on all nodes; it must never change, nor be used for another decision
  */
 public record SynodSpec<V>(GroupId id, Codec<V> values) {
+  /** Refuses null. */
+  public SynodSpec {
+    requireNonNull(id, "id");
+    requireNonNull(values, "values");
+  }
+
   public static <V> SynodSpec<V> of(String id, Codec<V> values) {
     return new SynodSpec<>(new GroupId(id), values);
   }

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -29,6 +31,17 @@ import java.util.UUID;
  */
 public final class DataDirectory implements AutoCloseable {
   private static final String NEW = "new";
+
+  /** File systems and tools put these into a directory that is empty otherwise. */
+  private static final Set<String> NO_DATA =
+      Set.of(
+          DirectoryLock.FILE,
+          NEW,
+          ".snapshot",
+          ".DS_Store",
+          ".gitkeep",
+          "System Volume Information",
+          "$RECYCLE.BIN");
 
   private final Path path;
   private final DirectoryLock lock;
@@ -78,6 +91,7 @@ public final class DataDirectory implements AutoCloseable {
       Path directory, Map<String, String> owner, int newestFormat, boolean toFill)
       throws DataDirectoryException {
     Identity.checkOwner(owner);
+    refuseIfFile(directory);
     try {
       Directories.create(directory);
       Path real = directory.toRealPath();
@@ -95,6 +109,19 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new DataDirectoryException(
           "data directory " + directory + " cannot be used: " + reason(e), e);
+    }
+  }
+
+  /**
+   * Returns the owner of a directory, without opening it.
+   *
+   * @return no fields if it is no data directory, or its identity cannot be read
+   */
+  public static Map<String, String> ownerOf(Path directory) {
+    try {
+      return Identity.read(directory.resolve(Identity.FILE), Integer.MAX_VALUE).owner();
+    } catch (IOException none) {
+      return Map.of();
     }
   }
 
@@ -190,16 +217,34 @@ public final class DataDirectory implements AutoCloseable {
    */
   private static void refuseIfInUseBefore(Path directory) throws IOException {
     try (var entries = Files.list(directory)) {
-      var found =
-          entries
-              .filter(entry -> !entry.endsWith(DirectoryLock.FILE) && !entry.endsWith(NEW))
-              .findFirst();
+      var found = entries.filter(DataDirectory::mayBeData).findFirst();
       if (found.isPresent()) {
         throw new DataDirectoryException(
             String.format(
                 "data directory %s has no file %s but is not empty (it holds %s); restore "
                     + "the identity file, or point to an empty directory",
                 directory, Identity.FILE, found.get().getFileName()));
+      }
+    }
+  }
+
+  /** A new ext4 volume has a {@code lost+found}, which mostly only root may read. */
+  private static boolean mayBeData(Path entry) {
+    if (entry.endsWith("lost+found")) {
+      String[] recovered = entry.toFile().list();
+      return recovered != null && recovered.length > 0;
+    }
+    return !NO_DATA.contains(String.valueOf(entry.getFileName()));
+  }
+
+  private static void refuseIfFile(Path directory) throws DataDirectoryException {
+    for (Path part = directory; part != null; part = part.getParent()) {
+      if (Files.exists(part, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(part)) {
+        throw new DataDirectoryException(
+            String.format(
+                "data directory %s cannot be used: %s is %s; name a directory, or a path at which"
+                    + " one can be created",
+                directory, part, Files.exists(part) ? "a file" : "a link to nothing"));
       }
     }
   }

@@ -171,6 +171,19 @@ class DataDirectoryTest {
     Files.createDirectories(directory().getParent());
     Files.writeString(directory(), "a file");
 
-    assertRefused(OWNER).withMessageContaining(directory().toString());
+    assertRefused(OWNER).withMessageContaining(directory() + " is a file; name a directory");
+  }
+
+  @Test
+  void a_new_volume_is_empty_unless_files_were_recovered_in_it() throws IOException {
+    Path recovered =
+        Files.createFile(Files.createDirectories(directory().resolve("lost+found")).resolve("#12"));
+    assertRefused(OWNER).withMessageContaining("it holds lost+found");
+    Files.delete(recovered);
+    Files.createDirectory(directory().resolve(".snapshot"));
+
+    DataDirectory.open(directory(), OWNER).close();
+
+    assertThat(DataDirectory.ownerOf(directory())).isEqualTo(OWNER);
   }
 }

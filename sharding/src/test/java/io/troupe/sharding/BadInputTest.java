@@ -253,54 +253,6 @@ class BadInputTest {
         .orElseThrow();
   }
 
-  @Test
-  void a_node_whose_journal_cannot_be_used_is_refused_before_it_asks_for_shards() {
-    requireRefused(
-        """
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-        troupe { node-id = d, data-dir = "%s", sharding.founding-nodes = [a, b, c] }
-        troupe.persistence.leveldb.journal.fsync = sometimes
-        """
-            .formatted(directory),
-        "the journal cannot be used",
-        "fsync");
-  }
-
-  private static void requireRefused(String settings, String... parts) {
-    Config config =
-        ConfigFactory.parseString(settings)
-            .withFallback(ConfigFactory.parseString("pekko.coordinated-shutdown.exit-jvm = off"))
-            .withFallback(ConfigFactory.load());
-    ActorTestKit kit = ActorTestKit.create("bank", config);
-    try {
-      assertThatExceptionOfType(TroupeConfigurationException.class)
-          .isThrownBy(() -> ReplicatedSharding.get(kit.system()))
-          .satisfies(refusal -> assertThat(refusal.getMessage()).contains(parts));
-    } finally {
-      kit.shutdownTestKit();
-    }
-  }
-
-  @Test
-  void settings_that_cannot_be_are_refused_by_name_with_the_fix() {
-    String node = "troupe { node-id = node-1, data-dir = \"" + directory.resolve("a") + "\" }\n";
-
-    requireRefused(node + "troupe.sharding.shards = 10", "troupe.sharding.shards", "try 11");
-    requireRefused(node + "troupe.sharding.replicas = 0", "troupe.sharding.replicas = 0");
-    requireRefused(
-        node + "troupe.sharding.founding-nodes = [node-1, node-1]",
-        "troupe.sharding.founding-nodes names a node twice");
-    requireRefused(
-        """
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-        troupe { node-id = node-1, data-dir = "%s" }
-        """
-            .formatted(directory.resolve("b")),
-        "troupe.sharding.founding-nodes is empty, and so is pekko.cluster.seed-nodes");
-  }
-
   /** Such as the volume of the same node of a cluster for tests. */
   @Test
   void a_node_with_the_directory_of_another_store_says_so_and_ends() throws IOException {

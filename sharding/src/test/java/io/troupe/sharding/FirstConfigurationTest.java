@@ -112,10 +112,30 @@ class FirstConfigurationTest {
     }
   }
 
+  @Test
+  void a_node_that_has_lost_its_node_id_and_has_no_downing_provider_is_told_so() {
+    try (LoggedWarnings warnings = new LoggedWarnings("unnamed")) {
+      List<Integer> ports = FreePorts.take(1);
+      String settings =
+          """
+          troupe { node-id = ${?UNSET_NODE_ID}, sharding.founding-nodes = "node-1,node-2,node-3" }
+          pekko.cluster.downing-provider-class = ""
+          """;
+
+      init(start("unnamed", ports.get(0), ports, settings));
+
+      assertThat(String.join("\n", warnings.lines()))
+          .contains(
+              "troupe.node-id is not set, so this node stores nothing",
+              "singletons do not fail over");
+    }
+  }
+
   private ActorTestKit start(String name, int port, List<Integer> seeds, String settings) {
     String config =
         """
         pekko.actor { provider = cluster, allow-java-serialization = on }
+        pekko.actor.warn-about-java-serializer-usage = off
         pekko.actor.testkit.typed.system-shutdown-default = 60s
         pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
         pekko.cluster { seed-nodes = %s, jmx.enabled = off }
@@ -135,7 +155,10 @@ class FirstConfigurationTest {
                 settings);
     ActorTestKit kit =
         ActorTestKit.create(
-            name, ConfigFactory.parseString(config).withFallback(ConfigFactory.defaultReference()));
+            name,
+            ConfigFactory.parseString(config)
+                .withFallback(ConfigFactory.defaultReference())
+                .resolve());
     kits.add(kit);
     ActorRef<AllDeadLetters> listener = kit.spawn(Behaviors.receiveMessage(this::onDeadLetter));
     for (Class<?> logged : List.of(DeadLetter.class, Dropped.class, UnhandledMessage.class)) {

@@ -1,5 +1,7 @@
 package io.troupe.actors.spi;
 
+import com.typesafe.config.Config;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -8,6 +10,20 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * public constructor without parameters.
  */
 public interface NodeModule {
+  /**
+   * Checks the module's settings, before the node writes a file or binds a port.
+   *
+   * @param config of the ActorSystem, which may not exist yet
+   * @return the warnings to log when the node starts
+   * @throws io.troupe.actors.TroupeConfigurationException naming the key and the fix
+   */
+  List<String> check(Config config);
+
+  /** Returns the options of the module's groups, so that the sections they name are checked. */
+  default List<GroupOptions> groupOptions() {
+    return List.of();
+  }
+
   /** Called once, before the node runs. {@link ReplicaHost#get} must not be called here. */
-  void attach(ActorSystem<?> system, ReplicaHost host);
+  default void attach(ActorSystem<?> system, ReplicaHost host) {}
 }

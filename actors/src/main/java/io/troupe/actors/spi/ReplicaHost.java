@@ -50,6 +50,13 @@ public interface ReplicaHost {
    */
   void runAsGuest(NodeId self, Path dataDir);
 
+  /**
+   * Returns {@code troupe.data-dir}, also before the node runs.
+   *
+   * @throws TroupeConfigurationException if it is probably not what was meant, and has no data
+   */
+  Path configuredDirectory();
+
   /** Returns this node's name; empty if it does not run. */
   Optional<NodeId> self();
 

@@ -41,6 +41,12 @@ final class JournalBackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
+    if (NodeJournals.isOfStore(directory)) {
+      throw CommandFailure.usage(
+          directory
+              + " belongs to a node whose events are in its shards, so a copy of the journal is no"
+              + " backup. Run `troupe backup create TARGET` while the nodes run");
+    }
     long bytes =
         JournalWork.run(
             "copying " + directory,

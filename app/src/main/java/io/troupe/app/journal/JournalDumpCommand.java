@@ -60,7 +60,13 @@ final class JournalDumpCommand implements Callable<Integer> {
             spec,
             (files, progress) -> files.dump(id, from, to, event -> out.println(json(event))));
     out.flush();
-    if (events == 0) {
+    if (events == 0 && NodeJournals.isOfStore(directory)) {
+      throw new CommandFailure(
+          ExitCode.NO,
+          directory
+              + " holds the Raft logs of a node; the events of entities are in its shards. Run"
+              + " `troupe entity TYPE ID` while the nodes run");
+    } else if (events == 0) {
       throw new CommandFailure(
           ExitCode.NO,
           directory

@@ -12,6 +12,7 @@ import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -268,5 +269,31 @@ class JournalCommandTest {
   void a_directory_without_a_journal_is_named() {
     assertThat(run("journal", "stats", directory.toString())).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).startsWith("troupe: no journal in " + directory);
+  }
+
+  @Test
+  void the_journal_of_a_node_with_shards_is_no_backup_and_has_no_entities() throws IOException {
+    Files.createDirectory(directory.resolve("shards"));
+    Files.createFile(directory.resolve("identity"));
+    Path copy = template.resolve("copy");
+
+    assertThat(run("journal", "backup", journal.toString(), copy.toString()))
+        .isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("troupe backup create");
+    assertThat(copy).doesNotExist();
+    assertThat(run("journal", "dump", journal.toString(), "--id", "BankAccount|a1"))
+        .isEqualTo(ExitCode.NO);
+    assertThat(err.toString()).contains("troupe entity TYPE ID");
+  }
+
+  @Test
+  void a_backup_into_the_journal_itself_is_refused_also_through_a_link() throws IOException {
+    Path link = Files.createSymbolicLink(directory.resolve("link"), journal);
+
+    for (Path target : List.of(journal, journal.resolve("deep/copy"), link.resolve("copy"))) {
+      assertThat(run("journal", "backup", journal.toString(), target.toString()))
+          .isEqualTo(ExitCode.USAGE);
+      assertThat(err.toString()).contains("name a directory outside it");
+    }
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.typesafe.config.Config;
 import io.troupe.app.http.HttpSettings;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfFileTest {
   private static final Path CONF = Path.of("..", "conf");
@@ -64,6 +67,32 @@ class ConfFileTest {
     assertThatExceptionOfType(NodeStartException.class)
         .isThrownBy(() -> ConfFile.load(file))
         .withMessageContaining("bad.conf: 3:");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16, false, as UTF-16", "UTF-16LE, false, as UTF-16", "UTF-8, true, CR alone"})
+  void a_file_that_hocon_would_misread_is_named_with_the_cause_also_if_it_is_included(
+      String charset, boolean hasCrAlone, String cause) throws IOException {
+    String text = "# the node\ntroupe.node-id = a\n".replace('\n', hasCrAlone ? '\r' : '\n');
+    Path saved = Files.writeString(directory.resolve("saved.conf"), text, Charset.forName(charset));
+    Path including =
+        Files.writeString(directory.resolve("a.conf"), "include required(\"saved.conf\")\n");
+
+    for (Path file : List.of(saved, including)) {
+      assertThatExceptionOfType(NodeStartException.class)
+          .isThrownBy(() -> ConfFile.load(file))
+          .withMessageContainingAll("saved.conf", cause);
+    }
+  }
+
+  @Test
+  void a_file_from_windows_is_read() throws IOException, NodeStartException {
+    String text = Character.toString(0xFEFF) + "# the node\r\ntroupe.node-id = a\r\n";
+
+    assertThat(
+            ConfFile.load(Files.writeString(directory.resolve("a.conf"), text))
+                .getString("troupe.node-id"))
+        .isEqualTo("a");
   }
 
   @Test

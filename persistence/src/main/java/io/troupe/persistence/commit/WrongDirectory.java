@@ -59,6 +59,22 @@ public final class WrongDirectory {
     }
   }
 
+  /**
+   * Refuses a target that is the journal, or lies in it, also by way of a link.
+   *
+   * @throws DataDirectoryException with the fix
+   */
+  public static void requireOutside(Path journal, Path target) throws IOException {
+    Path existing = target.toAbsolutePath().normalize();
+    while (existing != null && !Files.exists(existing)) {
+      existing = existing.getParent();
+    }
+    if (existing != null && existing.toRealPath().startsWith(journal.toRealPath())) {
+      throw new DataDirectoryException(
+          target + " lies in the journal " + journal + " itself; name a directory outside it");
+    }
+  }
+
   /** Returns the error for a LevelDB that holds something else. */
   public static DataDirectoryException notStock(Path directory) {
     return new DataDirectoryException(

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -122,6 +123,16 @@ public final class LeveldbJournal extends AsyncWriteJournal {
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, EventStore::open);
+  }
+
+  /**
+   * Checks the settings of the journal at {@code path}, and touches no file.
+   *
+   * @throws com.typesafe.config.ConfigException if a key is unknown or a value is wrong
+   */
+  @InternalApi
+  public static void checkSettings(Config config, String path) {
+    settingsAt(config, path);
   }
 
   private static JournalSettings settingsAt(Config config, String path) {

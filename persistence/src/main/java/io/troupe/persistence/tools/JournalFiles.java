@@ -178,12 +178,13 @@ public final class JournalFiles implements AutoCloseable {
    * such a copy does not survive a failure of that disk. The copy has an identity of its own.
    *
    * @return how many bytes the files of the copy have
-   * @throws DataDirectoryException if there is no journal, or something in the target
+   * @throws DataDirectoryException if there is no journal, or the target is not empty or lies in it
    * @throws JournalException.Damaged if the copy is incomplete
    */
   public static long backup(Path directory, Path target, ProgressListener progress)
       throws IOException {
     WrongDirectory.requireJournal(directory);
+    WrongDirectory.requireOutside(directory, target);
     return Backup.run(directory, target, progress);
   }
 

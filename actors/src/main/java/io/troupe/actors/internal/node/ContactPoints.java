@@ -2,6 +2,7 @@ package io.troupe.actors.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ConfigLists;
 import java.util.List;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
@@ -26,7 +27,7 @@ final class ContactPoints {
    * @throws TroupeConfigurationException naming the key, the entry and the fix
    */
   static List<String> read(Config system, Address self) {
-    List<String> configured = system.getStringList(KEY);
+    List<String> configured = ConfigLists.strings(system, KEY);
     configured.forEach(entry -> check(entry, self));
     if (configured.isEmpty() && system.hasPath(SEED_NODES)) {
       return system.getStringList(SEED_NODES);

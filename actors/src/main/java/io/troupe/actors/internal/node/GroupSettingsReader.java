@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -71,6 +72,11 @@ final class GroupSettingsReader {
     if (section.hasPath("voters")) {
       votersOf(group, section);
     }
+  }
+
+  /** Checks the section that some options name. */
+  void check(GroupOptions options) {
+    replicaOf(new Variant(options, true));
   }
 
   GroupSettings of(GroupOptions options, List<NodeId> voters) {
@@ -134,7 +140,7 @@ final class GroupSettingsReader {
     String key = "troupe.groups." + group + ".voters";
     List<String> voters;
     try {
-      voters = section.atPath(pathOf(group)).getStringList(pathOf(group) + ".voters");
+      voters = ConfigLists.strings(section.atPath(pathOf(group)), pathOf(group) + ".voters");
     } catch (ConfigException.Missing missing) {
       throw new TroupeConfigurationException(
           key + " is missing: list the node-ids of the group's voters there", missing);

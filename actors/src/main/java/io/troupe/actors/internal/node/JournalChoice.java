@@ -38,17 +38,17 @@ final class JournalChoice {
   private static String mode(Config system, String id) {
     try {
       Config plugin = system.getConfig(id);
+      String unused = plugin.getString("class");
       return (system.hasPath(FALLBACK) ? plugin.withFallback(system.getConfig(FALLBACK)) : plugin)
           .getString(MODE);
     } catch (ConfigException unusable) {
+      // Its message lists the origins of the whole configuration.
       throw new TroupeConfigurationException(
           KEY
               + " = "
               + id
-              + ": there is no such journal plugin in the configuration ("
-              + unusable.getMessage()
-              + ")",
-          unusable);
+              + ": there is no such journal plugin in the configuration. Name the section that has"
+              + " the plugin's class, or leave the key empty for the embedded journal");
     }
   }
 

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
@@ -34,6 +35,8 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Scheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Troupe in one ActorSystem, behind {@link io.troupe.actors.Troupe}: checks the settings, starts
@@ -41,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * PaxosStart}. Thread-safe.
  */
 public final class Node implements ReplicaHost {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
   private final Scheduler scheduler;
@@ -51,6 +56,10 @@ public final class Node implements ReplicaHost {
   private final PendingRequests pending = new PendingRequests();
   private final ByteBudget requests;
   private final LocalGroups groups;
+
+  /** Thousands of groups may have the same voters. */
+  private final AtomicBoolean hasWarnedOfVoters = new AtomicBoolean();
+
   private volatile @Nullable RunningNode running;
 
   /**
@@ -68,8 +77,8 @@ public final class Node implements ReplicaHost {
     GroupActors actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
-    NodeModules.load(settings.config()).forEach(module -> module.attach(system, this));
-    settings.nodeId().ifPresent(self -> run(self, settings.dataDir()));
+    settings.modules().forEach(module -> module.attach(system, this));
+    settings.nodeId().ifPresent(self -> run(self, configuredDirectory()));
   }
 
   /**
@@ -78,7 +87,15 @@ public final class Node implements ReplicaHost {
    * @throws TroupeConfigurationException if a setting is unknown or wrong
    */
   public static void check(String systemName, Config config) {
-    TroupeSettings.from(config, new Address("pekko", systemName));
+    TroupeSettings settings = TroupeSettings.from(config, new Address("pekko", systemName));
+    if (settings.nodeId().isPresent()) {
+      settings.dataDir().require();
+    }
+  }
+
+  @Override
+  public Path configuredDirectory() {
+    return settings.dataDir().require();
   }
 
   @Override
@@ -174,7 +191,14 @@ public final class Node implements ReplicaHost {
 
   /** Starts the replica of a group with a section that the caller gives. */
   public <C, Q, R> Group<C, Q, R> start(ReplicatedGroup<C, Q, R> group, Config section) {
-    return groups.start(host(), group, groupSettings.read(group.id(), section));
+    RunningNode node = host();
+    GroupSettings read = groupSettings.read(group.id(), section);
+    if (surroundings.address().hasGlobalScope()) {
+      DoubtfulSettings.ofVoters(group.id(), read.voters(), node.self())
+          .filter(warning -> !hasReplica(group.id()) && !hasWarnedOfVoters.getAndSet(true))
+          .ifPresent(LOG::warn);
+    }
+    return groups.start(node, group, read);
   }
 
   @Override

@@ -62,6 +62,13 @@ final class NodeJournal implements AutoCloseable {
     return new JournalPlugin(OWN_JOURNAL, config);
   }
 
+  /** Checks the settings of the embedded journal; its directory is the node's to choose. */
+  static void checkEmbedded(Config system) {
+    LeveldbJournal.checkSettings(
+        system.withValue(EMBEDDED_JOURNAL + ".dir", ConfigValueFactory.fromAnyRef("journal")),
+        EMBEDDED_JOURNAL);
+  }
+
   private JournalPlugin chosen(String id) {
     if (!checked) {
       try {

@@ -13,6 +13,7 @@ import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.NodeLevel;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
+import io.troupe.actors.internal.transport.direct.TlsCheck;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /** Starts this node: opens its data directory, and begins to talk to other nodes. */
 final class NodeStart {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
-  private static final String INCARNATION = "incarnation";
+  static final String INCARNATION = "incarnation";
 
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
@@ -75,7 +76,10 @@ final class NodeStart {
       ByteBudget requests,
       Consumer<Callers<?, ?>> careFor) {
     SerializationCheck.exemptTroupe(system);
+    settings.warnings().forEach(LOG::warn);
+    settings.dataDir().doubt().ifPresent(LOG::warn);
     if (surroundings.address().hasGlobalScope()) {
+      TlsCheck.run(system);
       Duration electionTimeout = Duration.ofNanos(settings.replica().raft().electionTimeoutNanos());
       ArteryReconnection.problem(system.settings().config(), electionTimeout).ifPresent(LOG::warn);
     }

@@ -16,12 +16,13 @@ import io.troupe.actors.internal.transport.NodeLevel;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.NodeModule;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 
 /**
@@ -31,18 +32,21 @@ import org.apache.pekko.actor.Address;
  * @param nodeId none if {@code troupe.node-id} is empty: nothing can be started then
  * @param journalPluginId none for the embedded journal
  * @param direct none if everything shall go through Artery
+ * @param warnings about settings that work, and are probably not meant
  */
 record TroupeSettings(
     Config config,
     Optional<NodeId> nodeId,
-    Path dataDir,
+    DataDirSetting dataDir,
     int maxLevel,
     Optional<String> journalPluginId,
     GatewaySettings gateway,
     Optional<DirectSettings> direct,
     BudgetSettings budget,
     ReplicaSettings replica,
-    PaxosSettings paxos) {
+    PaxosSettings paxos,
+    List<NodeModule> modules,
+    List<String> warnings) {
   private static final String FRAMES = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final long SMALLEST_FRAMES = 256 << 10;
 
@@ -67,12 +71,13 @@ record TroupeSettings(
   /** Reads by full paths, so that a value of the wrong type is reported under its whole key. */
   private static TroupeSettings read(Config system, Address self) {
     String nodeId = system.getString("troupe.node-id");
+    List<NodeModule> modules = NodeModules.load(system);
     return new TroupeSettings(
         system,
         nodeId.isEmpty()
             ? Optional.empty()
             : Optional.of(checked("troupe.node-id", () -> new NodeId(nodeId))),
-        Path.of(system.getString("troupe.data-dir")),
+        DataDirSetting.read(system),
         maxLevel(system),
         JournalChoice.read(system),
         new GatewaySettings(
@@ -83,7 +88,12 @@ record TroupeSettings(
         DirectSettings.read(system, self),
         BudgetSettings.read(system),
         GroupSettingsReader.defaults(system),
-        PaxosSettings.read(system));
+        PaxosSettings.read(system),
+        modules,
+        Stream.concat(
+                DoubtfulSettings.in(system).stream(),
+                modules.stream().flatMap(module -> module.check(system).stream()))
+            .toList());
   }
 
   private static int maxLevel(Config system) {
@@ -94,7 +104,12 @@ record TroupeSettings(
 
   /** Checks what is configured for single groups, synods and registers before any file is made. */
   private void checkSections() {
-    namesIn("troupe.groups").forEach(new GroupSettingsReader(this)::check);
+    GroupSettingsReader groups = new GroupSettingsReader(this);
+    namesIn("troupe.groups").forEach(groups::check);
+    modules.forEach(module -> module.groupOptions().forEach(groups::check));
+    if (journalPluginId.isEmpty()) {
+      NodeJournal.checkEmbedded(config);
+    }
     namesIn("troupe.synods").forEach(id -> QuorumChoice.read(config, Addressee.synod(id)));
     namesIn("troupe.registers").forEach(id -> QuorumChoice.read(config, Addressee.register(id)));
   }

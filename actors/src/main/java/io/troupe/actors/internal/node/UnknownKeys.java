@@ -31,7 +31,7 @@ final class UnknownKeys {
           "troupe.synods", Set.of("members", "quorums"),
           "troupe.registers", Set.of("members", "quorums"));
 
-  private static final ConfigObject REFERENCE =
+  static final ConfigObject REFERENCE =
       ConfigFactory.defaultReferenceUnresolved().resolve().getObject("troupe");
 
   private UnknownKeys() {}

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValueType;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.Checks;
 import io.troupe.actors.internal.wire.Addressee;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.quorum.Flexible;
 import io.troupe.protocols.quorum.Grid;
@@ -112,11 +113,13 @@ public final class QuorumChoice {
   }
 
   private static List<NodeId> nodes(Config config, String path) {
-    return config.getStringList(path).stream().map(NodeId::new).toList();
+    return ConfigLists.strings(config, path).stream().map(NodeId::new).toList();
   }
 
   private static List<List<NodeId>> lists(Config config, String path) {
-    return config.getList(path).stream().map(list -> nodes(list.atKey("nodes"), "nodes")).toList();
+    return config.getList(path).stream()
+        .map(list -> list.atKey("nodes").getStringList("nodes").stream().map(NodeId::new).toList())
+        .toList();
   }
 
   private static List<Set<NodeId>> sets(Config config, String path) {

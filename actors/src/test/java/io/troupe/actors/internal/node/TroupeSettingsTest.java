@@ -173,7 +173,9 @@ class TroupeSettingsTest {
   @ValueSource(strings = {"repair-by-discard-old", "REPAIR-BY-DISCARD-OLD", "fial"})
   void p32_a_journal_whose_replay_may_drop_events_is_refused(String mode) {
     assertRefused(
-        "troupe.log.journal-plugin-id = my-journal, my-journal.replay-filter.mode = " + mode,
+        "troupe.log.journal-plugin-id = my-journal, my-journal.class = x.Y,"
+            + " my-journal.replay-filter.mode = "
+            + mode,
         "troupe.log.journal-plugin-id = my-journal",
         "my-journal.replay-filter.mode = " + mode,
         "set it to fail");
@@ -268,7 +270,7 @@ class TroupeSettingsTest {
 
   @Test
   void voters_that_are_no_list_of_node_ids_are_refused() {
-    assertVotersRefused("troupe.groups.ledger.voters = node-1", "ledger", "voters = [node-1");
+    assertVotersRefused("troupe.groups.ledger.voters = 3", "ledger", "voters = [node-1");
     assertVotersRefused(
         "troupe.groups.ledger.voters = [node-1, \"node 2\"]",
         "troupe.groups.ledger.voters: node-id \"node 2\"");

@@ -53,7 +53,7 @@ class QuorumChoiceTest {
       value = {
         "quorums = majority | troupe.registers.seats.members is missing",
         "members = [] | troupe.registers.seats.members",
-        "members = node-1 | troupe.registers.seats.members = [node-1, node-2, node-3]",
+        "members = 3 | troupe.registers.seats.members = [node-1, node-2, node-3]",
         "members = [a, a] | troupe.registers.seats.members: duplicate voter",
         "members = [a, ^b c^] | troupe.registers.seats.members: node-id",
         "members = [a, b], quorums = most | unknown kind of quorums \"most\"; write majority",

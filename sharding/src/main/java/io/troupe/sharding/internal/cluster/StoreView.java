@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  *
  * @param peers the Pekko addresses of the other nodes that hear this one, and are heard by it
  */
-public record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
-  public StoreView {
+record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
+  StoreView {
     peers = Map.copyOf(peers);
   }
 

@@ -25,6 +25,7 @@ public record StoreSettings(
     boolean refills,
     long scanBytesPerSecond,
     Duration scanInterval) {
+  private static final String SECTION = "troupe.sharding.";
   private static final long MAX_BYTES = 1 << 30;
 
   /** The number of writes of the largest size that may wait on a node. */
@@ -47,16 +48,15 @@ public record StoreSettings(
           /* announceLeaders= */ false);
 
   public static StoreSettings read(Config system) {
-    Config sharding = system.getConfig("troupe.sharding");
     return new StoreSettings(
-        sharding.getDuration("hold-timeout"),
-        compareInterval(sharding),
-        bytes(sharding, "max-object-bytes"),
-        sharding.getBoolean("state.native"),
-        bytes(sharding, "state.write-buffer-size"),
-        sharding.getBoolean("state.refill"),
-        scanRate(sharding),
-        scanInterval(sharding));
+        system.getDuration(SECTION + "hold-timeout"),
+        compareInterval(system),
+        bytes(system, "max-object-bytes"),
+        system.getBoolean(SECTION + "state.native"),
+        bytes(system, "state.write-buffer-size"),
+        system.getBoolean(SECTION + "state.refill"),
+        scanRate(system),
+        scanInterval(system));
   }
 
   /** Returns how long a member of the Pekko Cluster must be unreachable before it is downed. */
@@ -79,8 +79,8 @@ public record StoreSettings(
     return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MAX_UNWRITTEN_BYTES);
   }
 
-  private static Duration compareInterval(Config sharding) {
-    Duration interval = sharding.getDuration("state.compare-interval");
+  private static Duration compareInterval(Config system) {
+    Duration interval = system.getDuration(SECTION + "state.compare-interval");
     if (interval.compareTo(Duration.ofSeconds(3)) < 0) {
       throw new TroupeConfigurationException(
           "troupe.sharding.state.compare-interval = "
@@ -90,26 +90,26 @@ public record StoreSettings(
     return interval;
   }
 
-  private static long scanRate(Config sharding) {
-    return sharding.getBytes("state.scan-rate") == 0 ? 0 : bytes(sharding, "state.scan-rate");
+  private static long scanRate(Config system) {
+    return system.getBytes(SECTION + "state.scan-rate") == 0 ? 0 : bytes(system, "state.scan-rate");
   }
 
-  private static Duration scanInterval(Config sharding) {
-    Duration interval = sharding.getDuration("state.scan-interval");
+  private static Duration scanInterval(Config system) {
+    Duration interval = system.getDuration(SECTION + "state.scan-interval");
     if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.toDays() > 100) {
       throw new TroupeConfigurationException(
           "troupe.sharding.state.scan-interval = "
-              + sharding.getValue("state.scan-interval").unwrapped()
+              + system.getValue(SECTION + "state.scan-interval").unwrapped()
               + ": use a duration from 1 second to 100 days");
     }
     return interval;
   }
 
-  private static int bytes(Config sharding, String key) {
-    long bytes = sharding.getBytes(key);
+  private static int bytes(Config system, String key) {
+    long bytes = system.getBytes(SECTION + key);
     if (bytes < 64 << 10 || bytes > MAX_BYTES) {
       throw new TroupeConfigurationException(
-          "troupe.sharding." + key + " = " + bytes + ": use a size from 64 KiB to 1 GiB");
+          SECTION + key + " = " + bytes + ": use a size from 64 KiB to 1 GiB");
     }
     return (int) bytes;
   }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -273,6 +274,7 @@ public final class Regions implements Extension {
     if (region == null) {
       throw notStarted(type.name());
     }
+    Objects.requireNonNull(entityId, "entityId");
     differences.checkDataCenter(dataCenter);
     return new LimitedEntityRef<>(
         shardRegion(type.name()), type, entityId, dataCenter, region.asks());

@@ -1,15 +1,108 @@
 package io.troupe.sharding.internal.node;
 
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.backup.BackupSettings;
+import io.troupe.sharding.internal.backup.cut.CutSettings;
 import io.troupe.sharding.internal.cluster.LocalStore;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.ring.RingCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** The store's part in the start of an ActorSystem, before the application has asked for it. */
 public final class StoreModule implements NodeModule {
+  private static final String SECTION = "troupe.sharding.";
+  private static final Duration FAILOVER = Duration.ofSeconds(1);
+  private static final Duration MOMENT = Duration.ofMillis(1);
+
+  /** Pekko's keys for its default plugins, and the store's plugin for each. */
+  private static final Map<String, String> PLUGINS =
+      Map.of(
+          "pekko.persistence.journal.plugin", SECTION + "journal",
+          "pekko.persistence.snapshot-store.plugin", SECTION + "snapshot-store",
+          "pekko.persistence.state.plugin", SECTION + "durable-state");
+
+  @Override
+  public List<String> check(Config config) {
+    PLUGINS.forEach((key, meant) -> checkPlugin(config, key, meant));
+    boolean isStoreUsed =
+        PLUGINS.keySet().stream()
+            .anyMatch(key -> config.hasPath(key) && config.getString(key).startsWith(SECTION));
+    List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
+    StoreSettings.read(config);
+    StoreSettings.downAfter(config);
+    BackupSettings.read(config);
+    CutSettings.read(config);
+    config.getBoolean(RestoreGate.KEY);
+    config.getBoolean(SECTION + "entities.refuse-hopeless-asks");
+    if (config.getInt(SECTION + "entities.max-held-messages") < 1) {
+      warnings.add(
+          tooSmall(config, "entities.max-held-messages", "messages that must wait are dropped"));
+    }
+    warnIfBelow(
+        config, "hold-timeout", FAILOVER, "writes fail whenever a leader changes", warnings);
+    warnIfBelow(
+        config,
+        "entities.max-held-time",
+        FAILOVER,
+        "messages are dropped whenever a leader changes",
+        warnings);
+    warnIfBelow(
+        config,
+        "entities.stop-timeout",
+        MOMENT,
+        "entities get no time to finish when their shard moves",
+        warnings);
+    warnIfBelow(
+        config,
+        "query.refresh-interval",
+        MOMENT,
+        "live queries ask the shards without a pause",
+        warnings);
+    return warnings;
+  }
+
+  @Override
+  public List<GroupOptions> groupOptions() {
+    return List.of(StoreSettings.GROUP_OPTIONS);
+  }
+
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
     LocalStore.get(Adapter.toClassic(system)).setHost(host);
+  }
+
+  /** Pekko finds out when the first persistent actor starts, and lists all configuration files. */
+  private static void checkPlugin(Config config, String key, String meant) {
+    String id = config.hasPath(key) ? config.getString(key) : "";
+    boolean isOfTroupe = id.matches("(?i)'?troupe[.].*");
+    if (isOfTroupe && !id.equals(meant) && (PLUGINS.containsValue(id) || !hasPlugin(config, id))) {
+      throw new TroupeConfigurationException(
+          key + " = " + id + " is no such plugin; write " + meant);
+    }
+  }
+
+  private static boolean hasPlugin(Config config, String id) {
+    return id.matches("[\\w-]+([.][\\w-]+)*") && config.hasPath(id + ".class");
+  }
+
+  private static void warnIfBelow(
+      Config config, String key, Duration least, String effect, List<String> warnings) {
+    if (config.getDuration(SECTION + key).compareTo(least) < 0) {
+      warnings.add(tooSmall(config, key, effect));
+    }
+  }
+
+  private static String tooSmall(Config config, String key, String effect) {
+    return "%s%s = %s is so small that %s. Raise it, or leave it out for the default"
+        .formatted(SECTION, key, config.getAnyRef(SECTION + key), effect);
   }
 }

@@ -68,6 +68,18 @@ final class Founder {
         : Optional.empty();
   }
 
+  /** Called instead of {@link #propose} on a node that is no founder, and knows no store yet. */
+  void waitForOthers() {
+    if (++attempts == QUIET_ATTEMPTS) {
+      LOG.warn(
+          "Node {} has found no store yet, and is none of the founding nodes {}. Start these. If it"
+              + " is meant to be one of them, correct troupe.node-id or {}",
+          self,
+          RingRecords.nodes(wanted),
+          RingSettings.KEY);
+    }
+  }
+
   /** Called once, when this node learns how the cluster was founded. */
   void founded(Founding founding) {
     OtherStores.mark(system);

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.ring;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.protocols.NodeId;
 import java.util.List;
 import org.apache.pekko.cluster.ConfigValidation;
@@ -28,8 +30,15 @@ public final class FoundersCheck extends JoinConfigCompatChecker {
   /** A node that names none may be one that does not use Troupe yet. */
   @Override
   public ConfigValidation check(Config theirs, Config own) {
-    List<NodeId> some = RingSettings.namedFounders(theirs);
-    List<NodeId> others = RingSettings.namedFounders(own);
+    try {
+      return compare(RingSettings.namedFounders(theirs), RingSettings.namedFounders(own));
+    } catch (TroupeConfigurationException | ConfigException malformed) {
+      // An exception would end the member that checks.
+      return new Invalid(Util.immutableSingletonSeq(String.valueOf(malformed.getMessage())));
+    }
+  }
+
+  private static ConfigValidation compare(List<NodeId> some, List<NodeId> others) {
     if (some.isEmpty() || others.isEmpty() || some.equals(others)) {
       return Valid$.MODULE$;
     }

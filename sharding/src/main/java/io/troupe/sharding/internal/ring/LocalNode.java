@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.ring;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class LocalNode {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
   private static final NodeId ALONE = new NodeId("local");
+  private static final String DEFAULT_DIRECTORY = "troupe-data";
 
   /** Whether a node takes shards. */
   public enum Role {
@@ -63,7 +65,7 @@ public final class LocalNode {
     } else if (!hasNetwork(system)) {
       return runTemporary(system, host, ALONE, "no network");
     }
-    NodeId self = RingSettings.nameOf(system.address());
+    NodeId self = nameAfter(system.address());
     boolean hasCluster = system.settings().classicSettings().HasCluster();
     return hasCluster && TestNode.matches(system.settings().config())
         ? runTemporary(system, host, self, "port 0, no seed nodes")
@@ -109,6 +111,18 @@ public final class LocalNode {
     return address.replace(':', '-').endsWith("@" + node.value());
   }
 
+  private static NodeId nameAfter(Address address) {
+    try {
+      return RingSettings.nameOf(address);
+    } catch (IllegalArgumentException wrong) {
+      throw new TroupeConfigurationException(
+          "troupe.node-id is not set, and no node can be named after "
+              + address
+              + ". Set it, for instance to node-1",
+          wrong);
+    }
+  }
+
   private static Joined runTemporary(
       ActorSystem<?> system, ReplicaHost host, NodeId self, String why) {
     Joined joined = new Joined(self, Role.HOLDER, Optional.of(self));
@@ -127,23 +141,41 @@ public final class LocalNode {
 
   private static Joined runByAddress(ActorSystem<?> system, ReplicaHost host, NodeId self) {
     Config config = system.settings().config();
-    Role role = role(config, self);
+    RingSettings settings = RingSettings.read(config, new Joined(self, Role.GUEST), true);
+    Role role = role(config, settings, self);
     if (role == Role.GUEST) {
-      LOG.info("Node {} is not a founding node: it can reach all shards, and stores none", self);
+      logGuest(config, self);
       host.runAsGuest(self, temporaryDirectory(system));
     } else {
+      EarlierStore.refuse(host.configuredDirectory(), system.name(), self, settings.nodes());
       LOG.info("troupe.node-id is not set: this node is called {}, after its address", self);
       host.run(self, directory(config, system.address()));
     }
     return new Joined(self, role);
   }
 
+  /** A guest needs no directory. One beside named founders suggests that a node-id went missing. */
+  private static void logGuest(Config config, NodeId self) {
+    List<NodeId> founders = RingSettings.namedFounders(config);
+    String directory = config.getString("troupe.data-dir");
+    if (!directory.equals(DEFAULT_DIRECTORY)
+        && founders.stream().anyMatch(node -> !node.value().matches(".*-\\d{4,5}"))) {
+      LOG.warn(
+          "troupe.node-id is not set, so this node stores nothing in troupe.data-dir = {}, and only"
+              + " calls other nodes. If it is one of {} or is to take shards, set troupe.node-id,"
+              + " and any variable that this refers to. If not, leave troupe.data-dir out",
+          directory,
+          founders);
+    } else {
+      LOG.info("Node {} is not a founding node: it can reach all shards, and stores none", self);
+    }
+  }
+
   /**
    * Seed nodes are not chosen to hold data, and may be too few. A spare needs a lasting name. A
    * single seed node gets no spare: two replicas stop when either does, and a third may never come.
    */
-  private static Role role(Config config, NodeId self) {
-    RingSettings settings = RingSettings.read(config, new Joined(self, Role.GUEST), true);
+  private static Role role(Config config, RingSettings settings, NodeId self) {
     if (settings.nodes().contains(self)) {
       return Role.HOLDER;
     }

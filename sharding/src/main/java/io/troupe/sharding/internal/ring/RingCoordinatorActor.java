@@ -226,6 +226,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private Behavior<Event> onTick() {
     found();
+    if (!state.hasFounding() && !setup.hasReplica()) {
+      founder.waitForOthers();
+    }
     if (state.hasTable()) {
       join();
       absentNodes.tick(state, leadership).forEach(this::write);

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.protocols.ring.Rack;
@@ -69,7 +70,7 @@ record RingSettings(
   static RingSettings read(Config config, LocalNode.Joined self, boolean hasNetwork) {
     try {
       List<RingMember> members = new ArrayList<>();
-      ConfigList founding = config.getList(KEY);
+      ConfigList founding = ConfigLists.values(config, KEY);
       for (ConfigValue entry : founding) {
         members.add(member(entry));
       }
@@ -77,7 +78,9 @@ record RingSettings(
       if (founding.isEmpty() && (isTemporary || !hasNetwork)) {
         members.add(RingMember.of(self.temporaryFounder().orElse(self.node())));
       } else if (founding.isEmpty() && config.hasPath(SEED_NODES)) {
-        config.getStringList(SEED_NODES).forEach(seed -> members.add(RingMember.of(named(seed))));
+        config
+            .getStringList(SEED_NODES)
+            .forEach(seed -> members.add(RingMember.of(namedAfterSeed(seed))));
       }
       if (members.isEmpty()) {
         throw new TroupeConfigurationException(
@@ -109,7 +112,10 @@ record RingSettings(
   /** Returns the founding nodes that a configuration lists, by name. */
   static List<NodeId> namedFounders(Config config) {
     return config.hasPath(KEY)
-        ? config.getList(KEY).stream().map(entry -> member(entry).node()).sorted().toList()
+        ? ConfigLists.values(config, KEY).stream()
+            .map(entry -> member(entry).node())
+            .sorted()
+            .toList()
         : List.of();
   }
 
@@ -147,7 +153,11 @@ record RingSettings(
 
   private static Rack rack(Config config) {
     String rack = config.getString("troupe.sharding.rack");
-    return rack.isEmpty() ? Rack.UNNAMED : new Rack(rack);
+    try {
+      return rack.isEmpty() ? Rack.UNNAMED : new Rack(rack);
+    } catch (IllegalArgumentException wrong) {
+      throw new TroupeConfigurationException("troupe.sharding.rack: " + wrong.getMessage(), wrong);
+    }
   }
 
   private static int movesAtOnce(Config config) {
@@ -180,8 +190,19 @@ record RingSettings(
             one.hasPath("rack") ? new Rack(one.getString("rack")) : Rack.UNNAMED);
       }
       return RingMember.of(named(String.valueOf(entry.unwrapped())));
-    } catch (IllegalArgumentException wrong) {
+    } catch (IllegalArgumentException | ConfigException wrong) {
       throw new TroupeConfigurationException(KEY + ": " + wrong.getMessage(), wrong);
+    }
+  }
+
+  private static NodeId namedAfterSeed(String seed) {
+    try {
+      return named(seed);
+    } catch (IllegalArgumentException wrong) {
+      throw new TroupeConfigurationException(
+          "%s is empty, and no node can be named after the seed node %s. Give each node a troupe.node-id, and list the first ones there"
+              .formatted(KEY, seed),
+          wrong);
     }
   }
 
@@ -199,8 +220,7 @@ record RingSettings(
    * @param address with host and port
    */
   static NodeId nameOf(Address address) {
-    return new NodeId(
-        (address.getHost().orElseThrow() + "-" + address.getPort().orElseThrow())
-            .replace(':', '-'));
+    String name = address.getHost().orElseThrow() + "-" + address.getPort().orElseThrow();
+    return new NodeId(name.replace(':', '-'));
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.group.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
@@ -8,6 +10,7 @@ import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.Replies;
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
@@ -79,7 +82,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   @Override
   public <T> void write(
       C command, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt) {
-    write(command, outcome -> replyTo.tell(adapt.apply(outcome)));
+    write(command, Replies.to(replyTo, adapt));
   }
 
   @Override
@@ -99,7 +102,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   @Override
   public <T> void read(
       Q query, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt) {
-    read(query, 0, outcome -> replyTo.tell(adapt.apply(outcome)));
+    read(query, 0, Replies.to(replyTo, adapt));
   }
 
   @Override
@@ -139,7 +142,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public void watchLeader(Consumer<Leadership> watcher) {
-    users.watch(watcher);
+    users.watch(requireNonNull(watcher, "watcher"));
   }
 
   @Override
@@ -160,7 +163,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public void beforeHandOver(LeaderUser user) {
-    users.add(user);
+    users.add(requireNonNull(user, "user"));
   }
 
   /** Returns the watchers and users that were registered with this handle. */
@@ -170,7 +173,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public void transferLeadership(Optional<NodeId> target) {
-    handOver(target);
+    handOver(requireNonNull(target, "target"));
   }
 
   /** Returns who leads, as far as is known here. */
@@ -198,7 +201,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public void offerLeadership(NodeId target) {
-    callers.tell(new ClientCommand.OfferLeadership(target));
+    callers.tell(new ClientCommand.OfferLeadership(requireNonNull(target, "target")));
   }
 
   @Override

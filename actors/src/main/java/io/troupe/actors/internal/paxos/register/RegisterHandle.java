@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.paxos.register;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.actors.Codec;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.RegisterOutcome;
@@ -9,6 +11,7 @@ import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.internal.common.Awaited;
 import io.troupe.actors.internal.common.Caller;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.Replies;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.paxos.register.Change;
@@ -51,12 +54,12 @@ public final class RegisterHandle<S> implements ReplicatedRegister<S> {
       UnaryOperator<Optional<S>> f,
       ActorRef<T> replyTo,
       Function<? super RegisterOutcome<S>, ? extends T> adapt) {
-    change(key, f, outcome -> replyTo.tell(adapt.apply(outcome)));
+    change(key, f, Replies.to(replyTo, adapt));
   }
 
   private void change(String key, UnaryOperator<Optional<S>> f, Consumer<RegisterOutcome<S>> done) {
-    RegisterKey name = new RegisterKey(key);
-    Change change = new Encoding<>(spec.values(), f);
+    RegisterKey name = new RegisterKey(requireNonNull(key, "key"));
+    Change change = new Encoding<>(spec.values(), requireNonNull(f, "f"));
     callers
         .admit(2 * key.length(), done)
         .map(caller -> new RegisterProposerActor.Apply(name, change, waiting(caller)))

@@ -7,6 +7,7 @@ import io.troupe.actors.SynodSpec;
 import io.troupe.actors.internal.common.Awaited;
 import io.troupe.actors.internal.common.Caller;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.Replies;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
@@ -49,7 +50,7 @@ public final class SynodHandle<V> implements Synod<V> {
   @Override
   public <T> void propose(
       V value, ActorRef<T> replyTo, Function<? super Decision<V>, ? extends T> adapt) {
-    propose(value, decision -> replyTo.tell(adapt.apply(decision)));
+    propose(value, Replies.to(replyTo, adapt));
   }
 
   private void propose(V value, Consumer<Decision<V>> done) {

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport.direct;
 
+import com.typesafe.config.Config;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;
@@ -10,7 +11,7 @@ import troupe.shaded.io.netty.handler.ssl.SslHandler;
 
 /** TLS as Artery has it: the same keys, the same checks. */
 final class Tls {
-  private static final String PROVIDER = "pekko.remote.artery.ssl.ssl-engine-provider";
+  static final String PROVIDER = "pekko.remote.artery.ssl.ssl-engine-provider";
 
   private final SSLEngineProvider engines;
 
@@ -20,8 +21,7 @@ final class Tls {
 
   /** Returns nothing if Artery encrypts nothing. */
   static Optional<Tls> of(ExtendedActorSystem system) {
-    String transport = system.settings().config().getString("pekko.remote.artery.transport");
-    if (!transport.equals("tls-tcp")) {
+    if (!isOn(system.settings().config())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -34,6 +34,10 @@ final class Tls {
                 .orElseGet(() -> configured(system))));
   }
 
+  static boolean isOn(Config system) {
+    return system.getString("pekko.remote.artery.transport").equals("tls-tcp");
+  }
+
   private static SSLEngineProvider configured(ExtendedActorSystem system) {
     String name = system.settings().config().getString(PROVIDER);
     try {
@@ -44,6 +48,11 @@ final class Tls {
     } catch (ReflectiveOperationException wrong) {
       throw new IllegalStateException(PROVIDER + " = " + name + " cannot be instantiated", wrong);
     }
+  }
+
+  /** Throws whatever the first connection would. */
+  void tryEngine(String host) {
+    engines.createServerSSLEngine(host, 0).closeOutbound();
   }
 
   SslHandler client(String host, int port) {

@@ -1,0 +1,102 @@
+package io.troupe.actors.internal.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
+import io.troupe.actors.TroupeConfigurationException;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The value of {@code troupe.data-dir}.
+ *
+ * @param doubt why the path is probably not the one that was meant, with the fix
+ */
+record DataDirSetting(Path path, Optional<String> doubt) {
+  private static final String KEY = "troupe.data-dir";
+
+  /** The character that a parser puts in the place of bytes that it cannot decode. */
+  private static final char UNDECODED = 0xFFFD;
+
+  static DataDirSetting read(Config system) {
+    String text = system.getString(KEY);
+    String setting = KEY + " = \"" + text + "\"";
+    Optional<String> doubt =
+        mistakeIn(text).map(mistake -> setting + " " + mistake).or(() -> miswrittenSection(system));
+    try {
+      return new DataDirSetting(Path.of(text), doubt);
+    } catch (InvalidPathException wrong) {
+      throw new TroupeConfigurationException(
+          doubt.orElse(setting + " is no path: " + reason(text, wrong)), wrong);
+    }
+  }
+
+  /**
+   * Returns the path for a node that is about to use it. A doubtful one is accepted only if a node
+   * has its data there already.
+   *
+   * @throws TroupeConfigurationException with the doubt
+   */
+  Path require() {
+    if (doubt.isPresent() && !hasData()) {
+      throw new TroupeConfigurationException(doubt.get());
+    }
+    return path;
+  }
+
+  /** A node without a node-id has its data in a subdirectory. */
+  private boolean hasData() {
+    File directory = path.toAbsolutePath().toFile();
+    return Stream.concat(
+            Stream.of(directory), Stream.ofNullable(directory.listFiles()).flatMap(Stream::of))
+        .anyMatch(candidate -> new File(candidate, NodeStart.INCARNATION).isFile());
+  }
+
+  private static Optional<String> mistakeIn(String text) {
+    if (text.isBlank()) {
+      return Optional.of(
+          "is empty, which is the working directory; name a directory for this node alone");
+    } else if (text.matches("(?s)['\"`\\p{Pi}].*")) {
+      return Optional.of(
+          "has quotes as part of the path; write it in plain double quotes, and without any in an"
+              + " environment variable");
+    } else if (text.startsWith("~")) {
+      return Optional.of("begins with ~, which only a shell replaces; write ${HOME}\"/path\"");
+    } else if (text.matches("(?s).*\\$[{(].*|\\$\\w.*|%\\w+%.*")) {
+      return Optional.of(
+          "has a variable that is not replaced; write it outside the quotes, as ${NAME}\"/path\"");
+    } else if (text.indexOf(UNDECODED) >= 0) {
+      return Optional.of(
+          "has bytes that could not be decoded; save the configuration as UTF-8, and run Java with"
+              + " LANG=C.UTF-8");
+    } else if (!text.equals(text.strip())) {
+      return Optional.of("begins or ends with white space; remove it");
+    }
+    return Optional.empty();
+  }
+
+  /** With {@code Troupe.data-dir}, the default stays in force. */
+  private static Optional<String> miswrittenSection(Config system) {
+    return system.root().entrySet().stream()
+        .filter(
+            entry -> entry.getKey().equalsIgnoreCase("troupe") && !entry.getKey().equals("troupe"))
+        .filter(
+            entry ->
+                entry.getValue() instanceof ConfigObject section
+                    && section.keySet().stream().anyMatch(system.getObject("troupe")::containsKey))
+        .findFirst()
+        .map(
+            entry ->
+                "the section %s (%s) has no effect; write troupe, in lower case"
+                    .formatted(entry.getKey(), entry.getValue().origin().description()));
+  }
+
+  private static String reason(String text, InvalidPathException wrong) {
+    return text.chars().allMatch(character -> character < 128)
+        ? wrong.getReason() + "; name a directory"
+        : "this JVM's locale cannot encode it. Run Java with LANG=C.UTF-8, or use only ASCII in the"
+            + " path";
+  }
+}
