@@ -2,6 +2,8 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.spi.StoreListener;
+import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -58,6 +60,15 @@ class OverloadedGuestTest {
       ReplicatedSharding.get(guest).init(Entity.of(TYPE, context -> clerk()));
       EntityRef<Object> clerk = ReplicatedSharding.get(guest).entityRefFor(TYPE, "a");
       Nodes.get(clerk.<String>ask(Question::new, Nodes.PATIENCE));
+      CompletableFuture<String> counted = new CompletableFuture<>();
+      StoreMetrics.get(guest)
+          .addListener(
+              new StoreListener() {
+                @Override
+                public void askRefused(String type) {
+                  counted.complete(type);
+                }
+              });
       CompletableFuture<Throwable> refused = new CompletableFuture<>();
 
       Cancellable overload =
@@ -67,6 +78,7 @@ class OverloadedGuestTest {
                   TICK, TICK, () -> askTenTimesTooMany(clerk, refused), guest.executionContext());
       assertThat(refused).succeedsWithin(Nodes.PATIENCE);
       overload.cancel();
+      assertThat(counted).isCompletedWithValue(clerk.getTypeKey().name());
 
       Waiting.until(
           "an ask is answered in time",

@@ -109,7 +109,13 @@ public final class StoreMetrics implements Extension {
             .filter(node -> !host.isReachable(node))
             .collect(Collectors.toSet());
     return new StoreReading(
-        placement, leaders, unreachable, lag, measurements.entities(), measurements.heldMessages());
+        placement,
+        leaders,
+        unreachable,
+        lag,
+        measurements.entities(),
+        measurements.heldMessages(),
+        store.backups().ageOfLastGood());
   }
 
   private Map<NodeId, Long> lagOf(Shard shard) {

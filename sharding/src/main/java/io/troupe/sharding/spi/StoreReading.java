@@ -2,6 +2,7 @@ package io.troupe.sharding.spi;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ring.Placement;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.Set;
  *     that this node leads
  * @param entities in memory on this node, for each type that was started here
  * @param heldMessages that wait on this node for their shard's leader, for the same types
+ * @param backupAge of the cluster's last good backup; empty if there was none
  */
 public record StoreReading(
     Optional<Placement> placement,
@@ -23,7 +25,8 @@ public record StoreReading(
     Set<NodeId> unreachable,
     Map<NodeId, Long> lag,
     Map<String, Integer> entities,
-    Map<String, Integer> heldMessages) {
+    Map<String, Integer> heldMessages,
+    Optional<Duration> backupAge) {
   public StoreReading {
     leaders = Map.copyOf(leaders);
     unreachable = Set.copyOf(unreachable);

@@ -1,6 +1,11 @@
 package io.troupe.management.internal.node;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.troupe.management.internal.dashboard.Dashboard;
 import io.troupe.management.internal.jobs.Jobs;
+import io.troupe.management.internal.metrics.MetricsRoute;
+import io.troupe.management.internal.metrics.NodeMeters;
 import io.troupe.management.internal.routes.DataRoutes;
 import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
@@ -24,6 +29,11 @@ final class AllRoutes {
     new JobRoutes(store, jobs).addTo(router);
     new DataRoutes(store, jobs, locations).addTo(router);
     new EntityRoutes(system, store).addTo(router);
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Dashboard dashboard = new Dashboard(system, registry);
+    NodeMeters.start(system, registry, dashboard::onSample);
+    MetricsRoute.addTo(router, registry);
+    dashboard.addTo(router, store);
     return router;
   }
 }

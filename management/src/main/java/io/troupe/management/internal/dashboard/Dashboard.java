@@ -1,0 +1,137 @@
+package io.troupe.management.internal.dashboard;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.troupe.management.internal.metrics.Sample;
+import io.troupe.management.internal.routes.Router;
+import io.troupe.management.internal.routes.Store;
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Problem;
+import io.troupe.sharding.spi.StoreMetrics;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the last minutes of a node, and sends them and all that follows to the page, as server-sent
+ * events. They hold no data of users. Thread-safe.
+ */
+public final class Dashboard {
+  /** One a second. */
+  private static final int MAX_POINTS = 300;
+
+  private static final int MAX_CHANGES = 50;
+  private static final int SAMPLES_BETWEEN_LEADER_SEARCHES = 3;
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  /**
+   * A message to the page. The first has all that is kept; later ones only what is new.
+   *
+   * @param cluster null if it has not changed
+   */
+  private record Message(
+      @Nullable ClusterView cluster,
+      Figures.@Nullable Now now,
+      List<Figures.Point> points,
+      List<Change> changes) {}
+
+  private final ActorSystem<?> system;
+  private final Figures figures;
+  private final DashboardFiles files = new DashboardFiles();
+  private final Viewers viewers = new Viewers();
+  private Message all = new Message(null, null, List.of(), List.of());
+  private long samples;
+
+  /** Creates the dashboard of the meters in a registry. */
+  public Dashboard(ActorSystem<?> system, PrometheusMeterRegistry registry) {
+    this.system = system;
+    this.figures = new Figures(registry);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseServiceUnbind(),
+            "troupe-dashboard",
+            () -> {
+              viewers.endAll(); // or the server would wait for them
+              return CompletableFuture.completedStage(Done.getInstance());
+            });
+  }
+
+  public void addTo(Router router, Store store) {
+    router.get("/troupe/", Access.OPEN, call -> now(files.get(DashboardFiles.PAGE)));
+    router.get("/troupe/dashboard/events", Access.OPEN, call -> now(events(store)));
+    router.get(
+        "/troupe/dashboard/{file}", Access.OPEN, call -> now(files.get(call.segment("file"))));
+  }
+
+  private static CompletionStage<HttpResponse> now(HttpResponse response) {
+    return CompletableFuture.completedStage(response);
+  }
+
+  private HttpResponse events(Store store) {
+    store.admin(); // refuses the request if the application has no store
+    if (viewers.isFull()) {
+      String detail =
+          "This node shows its dashboard to %d pages already. Close one, or ask another node."
+              .formatted(Viewers.MAX_VIEWERS);
+      return new Problem(503, "Too many viewers", detail).toResponse();
+    }
+    return HttpResponse.create()
+        .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
+        .withEntity(
+            HttpEntities.createChunked(
+                ContentTypes.parse("text/event-stream"), viewers.stream(() -> encode(all))));
+  }
+
+  /** Takes the sample of this second. One thread at a time may call it. */
+  public void onSample(Sample sample) {
+    long time = System.currentTimeMillis();
+    ClusterView cluster = ClusterView.of(system.name(), sample);
+    Figures.Now now = figures.next(sample, time, System.nanoTime());
+    synchronized (viewers) { // a viewer that joins gets each message once: in its first, or later
+      ClusterView before = all.cluster();
+      List<Change> changes = before == null ? List.of() : Change.between(before, cluster, time);
+      List<Figures.Point> point = List.of(now.point());
+      all =
+          new Message(
+              cluster,
+              now,
+              newest(all.points(), point, MAX_POINTS),
+              newest(all.changes(), changes, MAX_CHANGES));
+      if (viewers.isEmpty()) {
+        return;
+      }
+      viewers.publish(
+          encode(new Message(cluster.equals(before) ? null : cluster, now, point, changes)));
+    }
+    if (samples++ % SAMPLES_BETWEEN_LEADER_SEARCHES == 0) {
+      StoreMetrics.get(system).findLeaders();
+    }
+  }
+
+  private static <T> List<T> newest(List<T> old, List<T> added, int max) {
+    return Stream.concat(old.stream(), added.stream())
+        .skip(Math.max(0, old.size() + added.size() - max))
+        .toList();
+  }
+
+  /** JSON has no line break, which would end the event. */
+  private static ByteString encode(Message message) {
+    try {
+      return ByteString.fromString("data: " + MAPPER.writeValueAsString(message) + "\n\n");
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

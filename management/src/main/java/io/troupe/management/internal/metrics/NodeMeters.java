@@ -1,0 +1,112 @@
+package io.troupe.management.internal.metrics;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.StoreMetrics;
+import io.troupe.sharding.spi.StorePresence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the meters of one node in one registry, from the start of its store to the end of its
+ * ActorSystem. Gauges show the last sample, so that reading them waits for nothing. Thread-safe.
+ */
+public final class NodeMeters {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMeters.class);
+
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration DISK_INTERVAL = Duration.ofSeconds(15);
+
+  /** Not one of the application's, which it may block. */
+  private static final DispatcherSelector DISPATCHER =
+      DispatcherSelector.fromConfig("troupe.io-dispatcher");
+
+  private final ActorSystem<?> system;
+  private final MeterRegistry registry;
+  private final Consumer<Sample> onSample;
+  private final List<Cancellable> timers = new ArrayList<>();
+  private @Nullable Meters meters;
+  private @Nullable EventMeters events;
+  private @Nullable LevelMeters levels;
+  private boolean hasWarned;
+  private boolean isClosed;
+
+  private NodeMeters(ActorSystem<?> system, MeterRegistry registry, Consumer<Sample> onSample) {
+    this.system = system;
+    this.registry = registry;
+    this.onSample = onSample;
+  }
+
+  /**
+   * Starts the meters, but not the store.
+   *
+   * @param onSample is called each second once the store runs, by one thread at a time
+   */
+  public static NodeMeters start(
+      ActorSystem<?> system, MeterRegistry registry, Consumer<Sample> onSample) {
+    NodeMeters meters = new NodeMeters(system, registry, onSample);
+    meters.every(SAMPLE_INTERVAL, meters::update);
+    system.getWhenTerminated().thenRun(meters::close);
+    return meters;
+  }
+
+  private synchronized void every(Duration interval, Runnable task) {
+    timers.add(
+        system
+            .scheduler()
+            .scheduleWithFixedDelay(
+                Duration.ZERO, interval, task, system.dispatchers().lookup(DISPATCHER)));
+  }
+
+  /** An exception would end the timer, and leave gauges that look well for ever. */
+  private synchronized void update() {
+    try {
+      if (!isClosed && StorePresence.isStarted(system)) {
+        update(StoreMetrics.get(system), ShardingAdmin.get(system));
+      }
+    } catch (RuntimeException failure) {
+      if (!hasWarned) {
+        hasWarned = true;
+        LOG.warn("the metrics could not be updated; that is tried again each second", failure);
+      }
+    }
+  }
+
+  private void update(StoreMetrics store, ShardingAdmin admin) {
+    Sample now = new Sample(admin.self(), store.read(), admin.health(), admin.readiness());
+    if (meters == null) {
+      meters = new Meters(registry, admin.self());
+      every(DISK_INTERVAL, new DiskMeters(meters, store.dataDirectory())::update);
+    }
+    if (events == null) {
+      events = new EventMeters(meters);
+      store.addListener(events);
+    }
+    if (levels == null) {
+      levels = new LevelMeters(meters, now);
+    }
+    events.update(now.reading());
+    levels.update(now);
+    onSample.accept(now);
+  }
+
+  /** Removes the meters from the registry. May be called again. */
+  public synchronized void close() {
+    isClosed = true;
+    timers.forEach(Cancellable::cancel);
+    if (events != null) {
+      StoreMetrics.get(system).removeListener(events);
+    }
+    if (meters != null) {
+      meters.close();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// Shows the nodes, the problems, what has changed, and the entity types.
+
+import {byId, bytes, clock, colorOf, count, el, plural} from './dom.js';
+import {pointAt} from './ring.js';
+
+const rows = new Map();
+let layout = '';
+let typeNames = '';
+
+function newRow(name) {
+  const row = el('li', '', el('i', 'dot'), el('div', 'facts'));
+  row.dataset.node = name;
+  row.addEventListener('pointerenter', event => pointAt(event.pointerType === 'mouse' ? name : null));
+  row.addEventListener('pointerleave', () => pointAt(null));
+  return row;
+}
+
+function fillRow(node, cluster) {
+  const share = (className, shards) => {
+    const bar = el('i', className);
+    bar.style.width = `${100 * shards / Math.max(1, cluster.shards.length)}%`;
+    return bar;
+  };
+  const leads = cluster.shards.filter(shard => shard.leader === node.name).length;
+  const holds = cluster.shards.filter(shard => shard.nodes.includes(node.name)).length;
+  const tags = [
+    node.name === cluster.node && el('span', 'tag', 'this node'),
+    !node.reachable && el('span', 'tag bad', 'away'),
+    node.drained && el('span', 'tag', 'draining')].filter(Boolean);
+  const row = rows.get(node.name);
+  row.className = `node ${colorOf(node.name)} ${node.reachable ? '' : 'is-away'}`;
+  row.querySelector('.facts').replaceChildren(
+    el('p', '', el('strong', 'name', node.name), ...tags, el('span', 'note', `leads ${leads} of ${holds}`)),
+    el('div', 'bar', share('holds', holds), share('leads', leads)));
+}
+
+/** A node keeps its row, so that the pointer and the focus stay where they are. */
+export function showNodes(cluster) {
+  const wanted = JSON.stringify(cluster.nodes.map(node => [node.name, node.rack]));
+  if (wanted !== layout) {
+    layout = wanted;
+    const kept = new Map(rows);
+    rows.clear();
+    cluster.nodes.forEach(node => rows.set(node.name, kept.get(node.name) ?? newRow(node.name)));
+    const racks = [...new Set(cluster.nodes.map(node => node.rack))].sort();
+    byId('nodes').replaceChildren(...racks.map(rack => el('div', 'rack',
+      racks.join() === '' ? '' : el('h3', '', rack === '' ? 'no rack' : `rack ${rack}`),
+      el('ul', '', ...cluster.nodes.filter(node => node.rack === rack).map(node => rows.get(node.name))))));
+  }
+  cluster.nodes.forEach(node => fillRow(node, cluster));
+}
+
+/** A problem names commands between backticks. */
+const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
+
+export function showProblems(cluster) {
+  const notReady = cluster.notReady.filter(reason => !cluster.problems.includes(reason));
+  const lines = [...cluster.problems, ...notReady.map(reason => `not ready: ${reason}`)];
+  byId('problems').replaceChildren(...(lines.length > 0
+    ? lines.map(line => el('li', 'problem', ...words(line)))
+    : [el('li', 'fine', `No problems. ${plural(cluster.shards.length, 'shard')} on ${plural(cluster.nodes.length, 'node')}, all served.`)]));
+}
+
+export function showChanges(changes) {
+  byId('changes').replaceChildren(...(changes.length > 0
+    ? [...changes].reverse().map(change => el('li', change.kind, el('time', '', clock(change.time)), el('span', '', change.text)))
+    : [el('li', 'note', 'Nothing has changed since this node started.')]));
+}
+
+export function showTypes(now) {
+  const types = now.types.filter(type => type.name !== '(other)' || Object.values(type).some(value => value > 0));
+  const cell = (value, isBad) => el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', count(value));
+  byId('types').replaceChildren(...types.map(type => el('tr', '', el('th', '', type.name),
+    cell(type.entities), cell(type.messages), cell(type.events), cell(type.held, true), cell(type.dropped, true), cell(type.refused, true))));
+  byId('disk').textContent = now.dataBytes === null ? '' : `${bytes(now.dataBytes)} on disk, ${bytes(now.freeBytes)} free`;
+
+  const names = now.types.map(type => type.name).filter(name => name !== '(other)');
+  if (JSON.stringify(names) !== typeNames) {
+    typeNames = JSON.stringify(names);
+    byId('type-names').replaceChildren(...names.map(name => new Option(name, name)));
+    if (names.length === 1 && byId('entity-type').value === '') byId('entity-type').value = names[0];
+  }
+}

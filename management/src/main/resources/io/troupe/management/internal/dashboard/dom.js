@@ -1,0 +1,50 @@
+// Makes elements and formats numbers. A text becomes a text node, and never markup.
+
+export const byId = id => document.getElementById(id);
+
+export function el(tag, className, ...children) {
+  const element = document.createElement(tag);
+  if (className) element.className = className;
+  element.append(...children);
+  return element;
+}
+
+export function svg(tag, attributes, ...children) {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));
+  element.append(...children);
+  return element;
+}
+
+/** Replaces an element's text only if it differs, so that a screen reader does not repeat it. */
+export function setText(element, text) {
+  if (element.textContent !== text) element.textContent = text;
+}
+
+const COLORS = 8;
+const colors = new Map();
+
+/** Returns the class with a node's color, which it keeps for as long as the page is open. */
+export function colorOf(node) {
+  if (!colors.has(node)) colors.set(node, `color-${colors.size % COLORS}`);
+  return colors.get(node);
+}
+
+export const plural = (n, word) => `${count(n)} ${word}${n === 1 ? '' : 's'}`;
+
+export const count = n => Math.round(n).toLocaleString('en');
+
+export const short = n => n.toLocaleString('en', {notation: 'compact', maximumFractionDigits: 1});
+
+export function millis(ms) {
+  const digits = {maximumSignificantDigits: ms < 100 ? 2 : 3};
+  return ms < 1000 ? `${ms.toLocaleString('en', digits)} ms` : `${(ms / 1000).toLocaleString('en', digits)} s`;
+}
+
+export function bytes(n) {
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, n)) / 10));
+  return `${(n / 1024 ** power).toLocaleString('en', {maximumFractionDigits: 1})} ${units[power]}`;
+}
+
+export const clock = time => new Date(time).toLocaleTimeString('en-GB');

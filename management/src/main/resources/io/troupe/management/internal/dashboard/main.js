@@ -1,0 +1,67 @@
+// Keeps what the node has told, and hands it to the parts of the page.
+
+import {showCharts} from './charts.js';
+import {showChanges, showNodes, showProblems, showTypes} from './cluster.js';
+import {byId, clock, colorOf, plural, setText} from './dom.js';
+import './entity.js';
+import {showRing} from './ring.js';
+import {follow} from './stream.js';
+
+const KEPT_MILLIS = 300_000;
+const MAX_CHANGES = 50;
+
+let cluster = null;
+let points = [];
+let changes = [];
+let heard = null;
+
+/** Keeps what is older than the news. So the charts go on over a restart of the node, with a gap. */
+const merged = (kept, news) => [...kept.filter(it => news.length === 0 || it.time < news[0].time), ...news];
+
+function showVerdict(kind, text) {
+  byId('verdict').className = `pill ${kind}`;
+  setText(byId('verdict'), text);
+  document.title = `${text} · ${cluster?.node ?? 'Troupe'}`;
+}
+
+function showCluster() {
+  cluster.nodes.forEach(node => colorOf(node.name));
+  byId('where').textContent = `${cluster.system}, as ${cluster.node} sees it`;
+  showRing(cluster);
+  showNodes(cluster);
+  showProblems(cluster);
+  const down = cluster.shards.filter(shard => !shard.served).length;
+  if (down > 0) showVerdict('bad', `${plural(down, 'shard')} not served`);
+  else if (cluster.problems.length > 0) showVerdict('warn', plural(cluster.problems.length, 'problem'));
+  else if (cluster.notReady.length > 0) showVerdict('warn', 'Not ready');
+  else showVerdict('good', 'Healthy');
+}
+
+function onMessage(message, isFirst) {
+  if (message.now === null) return; // the store is just starting
+  heard = Date.now();
+  document.body.classList.remove('is-lost');
+  byId('lost').hidden = true;
+  if (message.cluster !== null) {
+    cluster = message.cluster;
+    showCluster();
+  }
+  if (isFirst || message.changes.length > 0) {
+    changes = merged(changes, message.changes).slice(-MAX_CHANGES);
+    showChanges(changes);
+  }
+  points = merged(points, message.points).filter(point => point.time > message.now.point.time - KEPT_MILLIS);
+  showCharts(points);
+  showTypes(message.now);
+}
+
+function onLost(reason) {
+  const what = reason || `${cluster?.node ?? 'The node'} does not answer.`;
+  const shown = heard === null ? '' : ` This is what it knew at ${clock(heard)}.`;
+  setText(byId('lost'), `${what}${shown} The page keeps trying.`);
+  byId('lost').hidden = false;
+  document.body.classList.add('is-lost');
+  showVerdict('bad', 'No connection');
+}
+
+follow('dashboard/events', onMessage, onLost);
