@@ -1,0 +1,139 @@
+package io.troupe.demo.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.management.TroupeManagement;
+import io.troupe.sharding.ReplicatedSharding;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The dashboard's look into an entity. Needs {@code apt install chromium chromium-driver}. */
+@Tag("soak")
+class DashboardEntityTest {
+  private static final String MARKUP = "<img src=x onerror=\"document.title='run'\"></pre>&amp; #?";
+  private static final String TOKEN = "the-token-of-this-test";
+
+  private Browser browser;
+  private URI page;
+  private ActorSystem<Void> system;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    browser = new Browser(directory);
+    page = startNodeWithMarkup();
+  }
+
+  @AfterEach
+  void stop() {
+    if (system != null) {
+      system.terminate();
+    }
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  /** Stores markup as twelve events and their tag. */
+  private static final class Markup extends EventSourcedBehavior<ActorRef<String>, String, String> {
+    private Markup() {
+      super(PersistenceId.of(MARKUP, MARKUP));
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<ActorRef<String>, String, String> commandHandler() {
+      return (state, replyTo) ->
+          Effect().persist(Collections.nCopies(12, MARKUP)).thenReply(replyTo, it -> it);
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return (state, event) -> event;
+    }
+
+    @Override
+    public Set<String> tagsFor(String event) {
+      return Set.of(MARKUP);
+    }
+  }
+
+  @Test
+  void the_page_asks_for_the_token_and_shows_markup_in_types_ids_and_events_as_text()
+      throws IOException {
+    browser.emulate(1280, 900, "dark");
+    browser.open(page);
+    browser.await("#types", Pattern.quote(MARKUP));
+    browser.type("#entity-type", MARKUP);
+    browser.type("#entity-id", MARKUP);
+    assertThat(browser.text("#token-field")).isEmpty();
+
+    browser.click("#look button");
+    browser.await("#token-field", "token");
+    browser.type("#token", "not-" + TOKEN);
+    browser.click("#look button");
+    browser.await("#found", "does not accept this token");
+    browser.type("#token", TOKEN);
+    browser.click("#look button");
+    browser.await("#found", "Event 12.*Event 3.*Older events");
+    browser.click("#found button");
+    browser.await("#found", "Event 3.*Event 2.*Event 1");
+
+    assertThat(browser.text(".place strong")).isEqualTo(MARKUP + "|" + MARKUP);
+    assertThat(browser.text(".record .tag").lines()).hasSize(12).containsOnly(MARKUP);
+    assertThat(browser.text(".record pre").lines()).hasSize(12).allMatch(it -> it.contains("<img"));
+    assertThat(browser.count("main img")).isZero();
+    browser.checkLayouts("entity");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @SuppressWarnings("unchecked")
+  private URI startNodeWithMarkup() {
+    String settings =
+        """
+        pekko.persistence.journal.plugin = troupe.sharding.journal
+        pekko.management.http.port = 0
+        troupe.sharding.shards = 3
+        troupe.management { token = %s, trust-loopback = off }
+        """
+            .formatted(TOKEN);
+    system =
+        ActorSystem.create(
+            Behaviors.empty(), "markup", ConfigFactory.load(ConfigFactory.parseString(settings)));
+    EntityTypeKey<ActorRef<String>> type =
+        EntityTypeKey.create((Class<ActorRef<String>>) (Class<?>) ActorRef.class, MARKUP);
+    ClusterSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(Entity.of(type, context -> new Markup()));
+    sharding
+        .entityRefFor(type, MARKUP)
+        .<String>ask(replyTo -> replyTo, Program.TIMEOUT)
+        .toCompletableFuture()
+        .join();
+    int port =
+        TroupeManagement.get(system).address().toCompletableFuture().join().orElseThrow().getPort();
+    return URI.create("http://127.0.0.1:" + port + "/troupe/");
+  }
+}
