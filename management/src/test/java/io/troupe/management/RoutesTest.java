@@ -97,6 +97,14 @@ class RoutesTest {
   }
 
   @Test
+  void a_bar_in_a_query_needs_no_encoding() throws IOException {
+    String end = " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+
+    assertThat(node.raw("GET /troupe/entity?persistence-id=A|1" + end)).contains("\"A|1\"");
+    assertThat(node.raw("GET /troupe/entity?persistence-id=100%" + end)).startsWith("HTTP/1.1 400");
+  }
+
+  @Test
   void events_and_snapshots_come_in_pages() {
     Notes.add(node, "paged", "one", "snap", "three", "snap", "snap", "six");
     String events = "/troupe/entity/events?persistence-id=paged&limit=3";

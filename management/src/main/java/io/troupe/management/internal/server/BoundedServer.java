@@ -65,6 +65,7 @@ public final class BoundedServer {
         parsing {
           error-handler = "%s"
           max-uri-length = 16k
+          uri-parsing-mode = relaxed
           max-content-length = infinite
           max-chunk-size = %d
           modeled-header-parsing = off
