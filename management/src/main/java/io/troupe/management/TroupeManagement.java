@@ -1,8 +1,6 @@
 package io.troupe.management;
 
-import com.typesafe.config.Config;
 import io.troupe.management.internal.node.ManagementNode;
-import io.troupe.management.internal.node.ManagementSettings;
 import io.troupe.management.internal.server.BoundedServer;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -18,16 +16,6 @@ public final class TroupeManagement {
 
   private TroupeManagement(ManagementNode node) {
     this.node = node;
-  }
-
-  /**
-   * Checks the settings of {@code troupe.management} before an ActorSystem is made of them, and so
-   * before any port is bound. The start of the system does the same.
-   *
-   * @throws io.troupe.actors.TroupeConfigurationException if one is wrong; the message names it
-   */
-  public static void check(Config config) {
-    ManagementSettings.read(config);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.troupe.management.internal.server.Exchanges;
 import io.troupe.management.spi.HttpLimits;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +181,7 @@ class RoutesTest {
           POST; /troupe/export;  {"target": "x"};              400; is relative
           POST; /troupe/backup;  {"target": "/not/allowed"};   403; troupe.management.locations
           POST; /troupe/restore; {"source": "s3://elsewhere"}; 403; troupe.management.locations
+          POST; /troupe/erase;   {"type": "A"};                400; "id" must be a text
           POST; /troupe/import;  {"source": "/not/allowed"};   403; troupe.management.locations
           """)
   void bad_input_is_refused_with_the_fix(
@@ -210,6 +213,46 @@ class RoutesTest {
       assertThat(restore.get("result")).as(restore.toString()).isEqualTo(backup.get("result"));
       empty.await(() -> empty.get(events).body(), body -> body.contains("kept"));
     }
+  }
+
+  @Test
+  void an_entity_is_exported_and_imported_under_another_id() throws IOException {
+    Notes.add(node, "Moved|old", "one", "two");
+    Path exported = files.resolve("old.jsonl");
+    Path renamed = files.resolve("new.jsonl");
+
+    JsonNode export =
+        node.job(
+            "/troupe/export",
+            "{\"target\": \"%s\", \"type\": \"Moved\", \"id\": \"old\"}".formatted(exported));
+    assertThat(export.at("/result/events").asInt()).as(export.toString()).isEqualTo(2);
+    Files.writeString(renamed, Files.readString(exported).replace("Moved|old", "Moved|new"));
+    JsonNode imported =
+        node.job("/troupe/import", "{\"source\": \"%s\"}".formatted(renamed.toUri()));
+
+    assertThat(imported.get("result")).as(imported.toString()).isEqualTo(export.get("result"));
+    assertThat(node.get("/troupe/entity/events?type=Moved&id=new").body()).contains("two");
+  }
+
+  @Test
+  void a_copy_into_a_plugin_that_does_not_exist_is_refused() {
+    JsonNode copy = node.job("/troupe/copy", "{\"journal\": \"no-such-journal\"}");
+
+    assertThat(copy.get("state").asText()).isEqualTo("refused");
+    assertThat(copy.get("message").asText()).contains("no-such-journal");
+  }
+
+  @Test
+  @Tag("soak")
+  void an_erased_entity_has_no_events_and_no_job_names_it() {
+    Notes.add(node, "Person|erika", "one");
+
+    JsonNode erase = node.job("/troupe/erase", "{\"type\": \"Person\", \"id\": \"erika\"}");
+
+    assertThat(erase.get("result").toString()).as(erase.toString()).isEqualTo("{\"away\":[]}");
+    assertThat(node.get("/troupe/entity/events?type=Person&id=erika").json().get("events"))
+        .isEmpty();
+    assertThat(node.get("/troupe/jobs").body()).doesNotContain("erika");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,7 @@ class SettingsTest {
     Config config =
         ConfigFactory.load(ConfigFactory.parseString("troupe.management { " + wrong + " }"));
 
-    assertThatThrownBy(() -> TroupeManagement.check(config))
+    assertThatThrownBy(() -> Troupe.check("test", config))
         .isInstanceOf(TroupeConfigurationException.class)
         .hasMessageContaining("troupe.management." + message)
         .hasMessageNotContaining("hunter2");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Troupe;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpClient;
@@ -59,7 +60,7 @@ class TlsTest {
     }
     String wrong = settings + "troupe.management.tls.key-store-password = another";
     assertThatThrownBy(
-            () -> TroupeManagement.check(ConfigFactory.load(ConfigFactory.parseString(wrong))))
+            () -> Troupe.check("test", ConfigFactory.load(ConfigFactory.parseString(wrong))))
         .hasMessageContaining("troupe.management.tls.key-store-password");
   }
 

@@ -13,7 +13,6 @@ import io.troupe.app.kv.KvCodec;
 import io.troupe.app.kv.KvCommand;
 import io.troupe.app.kv.KvQuery;
 import io.troupe.app.kv.KvReply;
-import io.troupe.management.TroupeManagement;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -64,7 +63,6 @@ public final class AppNode implements AutoCloseable {
     try {
       HttpSettings http = HttpSettings.from(config);
       Troupe.check(SYSTEM_NAME, config);
-      TroupeManagement.check(config);
       system = ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, config);
       return start(system, http);
     } catch (RuntimeException | ExecutionException | TimeoutException e) {

@@ -1,8 +1,8 @@
 package io.troupe.sharding.spi;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.sharding.internal.node.StoreNode;
-import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -14,8 +14,7 @@ public final class StorePresence {
 
   /** Returns whether a configuration names founding nodes, or makes the store a default plugin. */
   public static boolean isConfigured(Config config) {
-    Object founders = config.hasPath(FOUNDERS) ? config.getAnyRef(FOUNDERS) : "";
-    return !(founders.equals("") || founders.equals(List.of()))
+    return !ConfigLists.values(config, FOUNDERS).isEmpty()
         || Stream.of("pekko.persistence.journal.plugin", "pekko.persistence.state.plugin")
             .filter(config::hasPath)
             .anyMatch(key -> config.getString(key).startsWith("troupe.sharding."));

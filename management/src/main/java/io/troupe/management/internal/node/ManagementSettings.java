@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param server whether Troupe serves the port; empty for auto
  */
-public record ManagementSettings(
+record ManagementSettings(
     Section section,
     Optional<Boolean> server,
     boolean isReadOnly,
@@ -28,7 +28,7 @@ public record ManagementSettings(
    *
    * @throws io.troupe.actors.TroupeConfigurationException if one is wrong
    */
-  public static ManagementSettings read(Config config) {
+  static ManagementSettings read(Config config) {
     Section section = new Section(config);
     section.requireKnownKeys();
     // Pekko's default protects routes that have no guard. Whoever switched it off for Troupe's

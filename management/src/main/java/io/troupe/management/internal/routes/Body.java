@@ -9,10 +9,11 @@ import io.troupe.management.spi.Problem;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 
@@ -22,6 +23,8 @@ final class Body {
       new ObjectMapper()
           .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+  private static final String TEXTS = "a list of texts";
 
   private final JsonNode object;
 
@@ -83,16 +86,16 @@ final class Body {
   }
 
   List<String> texts(String name) {
-    String kind = "a list of texts";
-    List<String> texts = new ArrayList<>();
-    for (JsonNode item :
-        field(name, JsonNode::isArray, kind).orElseThrow(() -> wrong(name, kind))) {
-      if (!item.isTextual()) {
-        throw wrong(name, kind);
-      }
-      texts.add(item.asText());
-    }
-    return texts;
+    return optionalTexts(name).orElseThrow(() -> wrong(name, TEXTS));
+  }
+
+  Optional<List<String>> optionalTexts(String name) {
+    return field(name, it -> it.isArray() && itemsOf(it).allMatch(JsonNode::isTextual), TEXTS)
+        .map(it -> itemsOf(it).map(JsonNode::asText).toList());
+  }
+
+  private static Stream<JsonNode> itemsOf(JsonNode array) {
+    return StreamSupport.stream(array.spliterator(), false);
   }
 
   private Optional<JsonNode> field(String name, Predicate<JsonNode> isRight, String kind) {

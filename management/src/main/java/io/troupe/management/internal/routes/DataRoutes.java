@@ -11,6 +11,8 @@ import io.troupe.sharding.ShardingAdmin;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Starts the jobs that move users' data into or out of the store. */
+/** Starts the jobs that move users' data into or out of the store, or erase it. */
 public final class DataRoutes {
   private final Store store;
   private final Jobs jobs;
@@ -44,6 +46,7 @@ public final class DataRoutes {
     router.post("/troupe/export", this::export);
     router.post("/troupe/import", this::importFile);
     router.post("/troupe/copy", this::copy);
+    router.post("/troupe/erase", this::erase);
   }
 
   private CompletionStage<HttpResponse> backup(Call call) {
@@ -119,6 +122,25 @@ public final class DataRoutes {
             .flatMap(Optional::stream)
             .collect(Collectors.joining(",")),
         progress -> admin.copyTo(journal, snapshots, states, progress));
+  }
+
+  /** The job outlives the data, so its subject leaves the id out. */
+  private CompletionStage<HttpResponse> erase(Call call) {
+    Body body = Body.of(call, "type", "id", "persistenceIds");
+    String type = body.text("type");
+    String id = body.text("id");
+    Optional<List<String>> persistenceIds = body.optionalTexts("persistenceIds");
+    ShardingAdmin admin = store.admin();
+    return JobRoutes.begun(
+        call,
+        jobs.start(
+            "erase",
+            type,
+            progress ->
+                persistenceIds.isPresent()
+                    ? admin.erase(type, id, persistenceIds.get(), progress)
+                    : admin.erase(type, id, progress),
+            away -> Map.of("away", GroupView.names(away))));
   }
 
   private CompletionStage<HttpResponse> startBackup(
