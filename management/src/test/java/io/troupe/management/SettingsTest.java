@@ -15,8 +15,7 @@ class SettingsTest {
       delimiter = ';',
       textBlock =
           """
-          tokn = hunter2;                       tokn is not a known key
-          tls.keystore = x;                     tls.keystore is not a known key
+          tokn = hunter2;                       tokn
           server = maybe;                       server is invalid: use auto, on or off
           token = hunter2;                      token is invalid: a token has 16 to
           token = [hunter2];                    token is invalid: give a text

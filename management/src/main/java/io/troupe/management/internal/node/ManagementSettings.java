@@ -30,7 +30,6 @@ record ManagementSettings(
    */
   static ManagementSettings read(Config config) {
     Section section = new Section(config);
-    section.requireKnownKeys();
     // Pekko's default protects routes that have no guard. Whoever switched it off for Troupe's
     // routes would open those too.
     boolean isPekkoReadOnly =

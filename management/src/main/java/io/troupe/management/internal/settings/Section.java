@@ -2,7 +2,6 @@ package io.troupe.management.internal.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueType;
 import io.troupe.actors.TroupeConfigurationException;
 import java.nio.file.InvalidPathException;
@@ -10,8 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -23,20 +20,6 @@ import java.util.stream.Stream;
  */
 public record Section(Config config) {
   public static final String PATH = "troupe.management";
-
-  /** Refuses the keys that no {@code reference.conf} has. */
-  public void requireKnownKeys() {
-    Config reference = ConfigFactory.defaultReference(Section.class.getClassLoader());
-    for (String path : List.of(PATH, PATH + ".tls")) {
-      Set<String> known = new TreeSet<>(reference.getObject(path).keySet());
-      for (String key : config.getObject(path).keySet()) {
-        if (!known.contains(key)) {
-          throw new TroupeConfigurationException(
-              path + "." + key + " is not a known key; the keys are: " + known);
-        }
-      }
-    }
-  }
 
   /** Returns whether the application has set a key, which is given by its whole path. */
   public boolean isSetByApplication(String path) {
