@@ -97,7 +97,7 @@ final class RegionQueries {
     } else if (query instanceof ShardRegion.GetCurrentRegions$) {
       replyTo.tell(new ShardRegion.CurrentRegions(immutable(nodes())), region);
     } else if (RegionStatus.isQuery(query)) {
-      replyTo.tell(RegionStatus.reply(type, store.shardsNow().isPresent()), region);
+      replyTo.tell(RegionStatus.reply(type, store.shards().toCompletableFuture().isDone()), region);
     }
   }
 

@@ -30,6 +30,7 @@ final class LoadedRecords {
   private final OffsetIndex offsetIndex;
   private final StateIndex stateIndex;
   private final Purge purge;
+  private final LoadedIds ids;
 
   LoadedRecords(
       ShardKeys keys,
@@ -39,7 +40,7 @@ final class LoadedRecords {
       Events events,
       OffsetIndex offsetIndex,
       StateIndex stateIndex,
-      Purge purge) {
+      Purge purge, LoadedIds ids) {
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -48,6 +49,11 @@ final class LoadedRecords {
     this.offsetIndex = offsetIndex;
     this.stateIndex = stateIndex;
     this.purge = purge;
+    this.ids = ids;
+  }
+
+  LoadedIds ids() {
+    return ids;
   }
 
   /**
@@ -71,7 +77,7 @@ final class LoadedRecords {
       return;
     }
     String id = history.getPersistenceId();
-    StreamRecord before = events.stream(id);
+    StreamRecord before = ids.add(id) ? StreamRecord.getDefaultInstance() : events.stream(id);
     StreamRecord.Builder stream =
         before.toBuilder()
             .setNewest(Math.max(before.getNewest(), history.getHighest()))
@@ -108,7 +114,8 @@ final class LoadedRecords {
   private void load(SavedSnapshot saved, boolean replacesNothing) {
     Snapshot snapshot = saved.getSnapshot();
     if (!replacesNothing) {
-      deleteSnapshots(saved.getPersistenceId(), number -> number == snapshot.getSequenceNr());
+      deleteSnapshots(
+          ShardKeys.numbered(keys.snapshots(saved.getPersistenceId()), snapshot.getSequenceNr()), number -> true);
     }
     byte[] key =
         keys.snapshot(saved.getPersistenceId(), snapshot.getSequenceNr(), snapshot.getTimestamp());
@@ -119,13 +126,13 @@ final class LoadedRecords {
   private void load(DeletedSnapshots deleted) {
     Set<Long> kept = new HashSet<>(deleted.getKeptList());
     deleteSnapshots(
-        deleted.getPersistenceId(),
+        keys.snapshots(deleted.getPersistenceId()),
         number ->
             number >= deleted.getFrom() && number <= deleted.getTo() && !kept.contains(number));
   }
 
-  private void deleteSnapshots(String persistenceId, LongPredicate sequenceNrs) {
-    for (byte[] key : overlay.startingWith(keys.snapshots(persistenceId)).keySet()) {
+  private void deleteSnapshots(byte[] prefix, LongPredicate sequenceNrs) {
+    for (byte[] key : overlay.startingWith(prefix).keySet()) {
       if (sequenceNrs.test(ShardKeys.lastLongButOne(key))) {
         overlay.get(ShardKeys.content(key)).ifPresent(value -> overlay.freed(value.remaining()));
         overlay.delete(key);

@@ -27,11 +27,11 @@ public final class RestoredOffsets {
     long now = Counters.ticksAt(TimeUnit.MILLISECONDS.toMicros(nowMillis));
     // Ticks that are ahead of the clock grow by one for each event, so never faster than the clock.
     long oldTicksThen =
-        Math.max(backup.getPassedOffset() / backup.getShards(), then + backup.getClockShift());
-    long oldTicksNow = oldTicksThen + Math.max(0, now - then) + MAX_SKEW_TICKS;
+        Math.max(backup.getPassedOffset() / backup.getShards(), Math.addExact(then, backup.getClockShift()));
+    long oldTicksNow = Math.addExact(oldTicksThen, Math.max(0, now - then) + MAX_SKEW_TICKS);
     long passed = Math.multiplyExact(oldTicksNow, backup.getShards());
-    long shift = Math.max(0, passed / shards - now + MAX_SKEW_TICKS);
-    if (Counters.ticksAt(Long.MAX_VALUE) + shift >= Long.MAX_VALUE / shards) {
+    long shift = Math.max(0, Math.addExact(passed / shards, MAX_SKEW_TICKS - now));
+    if (shift >= Long.MAX_VALUE / shards - Counters.ticksAt(Long.MAX_VALUE)) {
       throw new ArithmeticException("offsets would overflow");
     }
     return Opening.newBuilder().setPassedOffset(passed).setClockShift(shift).build();

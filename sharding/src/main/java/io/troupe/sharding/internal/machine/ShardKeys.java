@@ -35,10 +35,10 @@ public record ShardKeys(int shard) {
 
   /**
    * Returns the prefixes of which a shard that was never used has no key: of streams, states,
-   * snapshots, remembered entities and cuts.
+   * snapshots, remembered entities, cuts and erased ids.
    */
   Stream<byte[]> kindsOfData() {
-    return Stream.of('s', 'd', 'p', 'r', 'b').map(kind -> of(kind, 0).array());
+    return Stream.of('s', 'd', 'p', 'r', 'b', 'z').map(kind -> of(kind, 0).array());
   }
 
   /** The number of {@link Counters#shift}. */

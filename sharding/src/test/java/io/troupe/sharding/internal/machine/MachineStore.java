@@ -62,6 +62,9 @@ final class MachineStore implements Destination, AutoCloseable {
   static final List<String> TAGS = List.of("red", "blue");
   static final List<String> TYPES = List.of("a", "b", "");
 
+  /** The entities of each type whose snapshots a {@link #view} has. */
+  static final int ENTITIES = 8;
+
   private final KeySpace keys;
   private final long founded;
   private final StateDatabase database;
@@ -238,7 +241,7 @@ final class MachineStore implements Destination, AutoCloseable {
       for (Item id : whole(shard, Query.newBuilder().setIds(ReadIds.getDefaultInstance()))) {
         view.put("highest of " + id.getPersistenceId(), newest(id.getPersistenceId()));
         view.put("events of " + id.getPersistenceId(), events(id.getPersistenceId()));
-        view.put("snapshots of " + id.getPersistenceId(), snapshots(id.getPersistenceId()));
+
       }
       for (Item state :
           whole(shard, Query.newBuilder().setStateIds(ReadStateIds.getDefaultInstance()))) {
@@ -259,8 +262,18 @@ final class MachineStore implements Destination, AutoCloseable {
         }
       }
     }
+    for (String type : TYPES) {
+      for (int entity = 0; entity < ENTITIES; entity++) {
+        view.put("snapshots of " + idOf(type, entity), snapshots(idOf(type, entity)));
+      }
+    }
+    view.values().removeIf(List.of()::equals);
     selections().forEach(which -> view.put("by offset: " + which, byOffset(which, 0)));
     return view;
+  }
+
+  static String idOf(String type, int entity) {
+    return type.isEmpty() ? String.valueOf(entity) : type + "|" + entity;
   }
 
   /** Returns queries for events and for states, by each tag and by halves of the slices. */

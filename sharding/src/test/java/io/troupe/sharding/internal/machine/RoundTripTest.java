@@ -119,10 +119,11 @@ class RoundTripTest {
   private void change(MachineStore store, int commands) {
     for (int i = 0; i < commands; i++) {
       String type = TYPES.get(random.nextInt(TYPES.size()));
-      String entity = String.valueOf(random.nextInt(8));
-      String id = type.isEmpty() ? entity : type + "|" + entity;
+      int number = random.nextInt(MachineStore.ENTITIES);
+      String entity = String.valueOf(number);
+      String id = MachineStore.idOf(type, number);
       long newest = store.newest(id);
-      switch (random.nextInt(14)) {
+      switch (random.nextInt(15)) {
         case 0 -> store.write(id, deleteEvents(id, newest - random.nextInt(10)));
         case 1, 2 ->
             store.write(
@@ -139,6 +140,12 @@ class RoundTripTest {
         case 8 ->
             store.write(
                 id, random.nextInt(4) == 0 ? indexStates() : claim(id, random.nextLong(), 1));
+        case 9 -> {
+          if (random.nextInt(3) == 0) {
+            store.write(id, Commands.erase(id));
+            store.write(type + "|" + entity, Commands.eraseEntity(type, entity));
+          }
+        }
         default ->
             append(
                 store,

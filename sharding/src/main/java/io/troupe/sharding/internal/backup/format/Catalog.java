@@ -211,13 +211,18 @@ public final class Catalog {
       throw new UnreadableBackupException(
           name, "belongs to another backup, " + BackupId.of(manifest));
     }
+    if (!Manifests.isWellFormed(manifest)) {
+      throw new UnreadableBackupException(name, "is damaged: it has impossible values");
+    }
     return manifest;
   }
 
   byte[] read(String name, int maxBytes) throws IOException {
-    try (InputStream in =
-        target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"))) {
+    InputStream in = target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"));
+    try (in) {
       return in.readNBytes(maxBytes);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + name + " in " + target + ": " + e.getMessage(), e);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.backup.format;
 
+import java.util.stream.LongStream;
+import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Piece;
@@ -33,6 +35,16 @@ public final class Manifests {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM has SHA-256", e);
     }
+  }
+
+  /** A right checksum shows that the bytes are as they were written, not that Troupe wrote them. */
+  static boolean isWellFormed(Manifest manifest) {
+    Moment moment = manifest.getMoment();
+    return BackupId.ofPiece(attempt(manifest).piece(0)).isPresent()
+        && moment.getShards() > 0
+        && LongStream.of(moment.getMillis(), moment.getPassedOffset(), moment.getClockShift()).allMatch(it -> it >= 0)
+        && manifest.getPiecesList().stream()
+            .allMatch(piece -> piece.getBytes() > 0 && piece.getBytes() < Integer.MAX_VALUE);
   }
 
   static BackupId.Attempt attempt(Manifest manifest) {

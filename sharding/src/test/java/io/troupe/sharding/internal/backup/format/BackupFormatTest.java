@@ -264,6 +264,19 @@ class BackupFormatTest {
   }
 
   @Test
+  void a_manifest_with_a_right_checksum_and_impossible_values_is_damaged() throws IOException {
+    Manifest good = backups.full(1);
+    for (Manifest.Builder bad :
+        List.of(
+            good.toBuilder().setAttempt("/../../elsewhere"),
+            good.toBuilder().clearMoment(),
+            good.toBuilder().setPieces(0, Piece.newBuilder().setBytes(-2)))) {
+      Files.write(backups.manifest(good), Envelope.wrap(bad.build()));
+      assertThat(backups.problems()).singleElement().asString().endsWith("impossible values");
+    }
+  }
+
+  @Test
   void a_record_of_a_later_release_is_not_left_out() throws IOException {
     BackupWriter writer = BackupWriter.full(backups.target, STORE, backups.random);
     writer.add(BackupRecord.parseFrom(new byte[] {15 << 3 | 2, 0}));
