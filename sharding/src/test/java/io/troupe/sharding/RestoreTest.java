@@ -51,7 +51,8 @@ import troupe.shaded.protobuf.ByteString;
 /** A backup is restored into nodes on which the application runs already. */
 class RestoreTest {
   private static final String REMEMBER = "pekko.cluster.sharding.remember-entities = on\n";
-  private static final String AWAIT = "troupe.sharding.await-restore = on\n";
+  private static final String AWAIT =
+      "troupe.sharding { await-restore = on, entities.max-held-time = 10m }\n";
   private static final List<String> NAMES = List.of("anna", "ben", "carl", "dora", "emil");
 
   private final Path directory;
@@ -125,7 +126,7 @@ class RestoreTest {
                 return Behaviors.ignore();
               });
       CompletionStage<Long> early =
-          fresh.account(0, "anna").ask(to -> new Deposit(1, to), PATIENCE.multipliedBy(2));
+          fresh.account(0, "anna").ask(to -> new Deposit(1, to), Duration.ofMinutes(10));
       CompletionStage<List<Long>> resumed =
           offsetsAfter(fresh, offsets.get(2)).take(4).runWith(Sink.seq(), fresh.system(0));
       awaitProblem(fresh, 0, "serves nothing until a backup is restored");

@@ -1,13 +1,13 @@
 package io.troupe.sharding.internal.machine;
 
-
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells that a persistence id has not been loaded yet, without asking the database: to find that a key
- * is missing, LevelDB reads a block of each level, and compacts more. It is a Bloom filter with one
- * hash, in memory only. A replica that did not see the restore begin asks the database for all ids.
+ * Tells that a persistence id has not been loaded yet, without asking the database: to find that a
+ * key is missing, LevelDB reads a block of each level, and compacts more. It is a Bloom filter with
+ * one hash, in memory only. A replica that did not see the restore begin asks the database for all
+ * ids.
  */
 final class LoadedIds {
   /** For all shards of a node together: 4 MiB, with which 3 % of a million ids are looked up. */

@@ -40,7 +40,8 @@ final class LoadedRecords {
       Events events,
       OffsetIndex offsetIndex,
       StateIndex stateIndex,
-      Purge purge, LoadedIds ids) {
+      Purge purge,
+      LoadedIds ids) {
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -115,7 +116,8 @@ final class LoadedRecords {
     Snapshot snapshot = saved.getSnapshot();
     if (!replacesNothing) {
       deleteSnapshots(
-          ShardKeys.numbered(keys.snapshots(saved.getPersistenceId()), snapshot.getSequenceNr()), number -> true);
+          ShardKeys.numbered(keys.snapshots(saved.getPersistenceId()), snapshot.getSequenceNr()),
+          number -> true);
     }
     byte[] key =
         keys.snapshot(saved.getPersistenceId(), snapshot.getSequenceNr(), snapshot.getTimestamp());

@@ -86,7 +86,7 @@ final class Loading {
 
   private boolean isInUse() {
     return status.getStage() == LoadStatus.Stage.EMPTY
-        && keys.kindsOfData().anyMatch(overlay::hasAny);
+        && keys.kindsOfData().anyMatch(kind -> overlay.firstKey(kind, kind).isPresent());
   }
 
   Reply apply(Load load) {

@@ -4,7 +4,9 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -99,26 +101,6 @@ final class Overlay {
     return first != null && ShardKeys.hasPrefix(first, prefix);
   }
 
-  /** Returns whether any key begins with a prefix. */
-  boolean hasAny(byte[] prefix) {
-    for (Map.Entry<byte[], Optional<ByteBuffer>> change : changed.tailMap(prefix).entrySet()) {
-      if (!ShardKeys.hasPrefix(change.getKey(), prefix)) {
-        break;
-      } else if (change.getValue().isPresent()) {
-        return true;
-      }
-    }
-    boolean[] isFound = {false};
-    database.scan(
-        prefix,
-        (key, value) -> {
-          boolean belongs = ShardKeys.hasPrefix(key, prefix);
-          isFound[0] = belongs && !changed.containsKey(key);
-          return belongs && !isFound[0];
-        });
-    return isFound[0];
-  }
-
   /** Returns about how many bytes of memory the changes take. */
   long bytes() {
     return bytes;
@@ -149,20 +131,28 @@ final class Overlay {
     return found;
   }
 
-  /**
-   * Returns the first key from a key on, among those with a prefix, of which none is ever deleted.
-   */
+  /** Returns the first key from a key on, among those with a prefix. */
   Optional<byte[]> firstKey(byte[] from, byte[] prefix) {
-    byte[][] first = {changed.ceilingKey(from)};
+    List<byte[]> firsts = new ArrayList<>(2);
+    for (Map.Entry<byte[], Optional<ByteBuffer>> change : changed.tailMap(from).entrySet()) {
+      if (!ShardKeys.hasPrefix(change.getKey(), prefix)) {
+        break;
+      } else if (change.getValue().isPresent()) {
+        firsts.add(change.getKey());
+        break;
+      }
+    }
     database.scan(
         from,
         (key, value) -> {
-          if (first[0] == null || Arrays.compareUnsigned(key, first[0]) < 0) {
-            first[0] = key;
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          boolean isCurrent = !changed.containsKey(key);
+          if (belongs && isCurrent) {
+            firsts.add(key);
           }
-          return false;
+          return belongs && !isCurrent;
         });
-    return Optional.ofNullable(first[0]).filter(key -> ShardKeys.hasPrefix(key, prefix));
+    return firsts.stream().min(Arrays::compareUnsigned);
   }
 
   /** Returns all entries as they are now, without writing any. Close it. */

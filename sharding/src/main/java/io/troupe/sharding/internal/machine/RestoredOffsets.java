@@ -27,7 +27,9 @@ public final class RestoredOffsets {
     long now = Counters.ticksAt(TimeUnit.MILLISECONDS.toMicros(nowMillis));
     // Ticks that are ahead of the clock grow by one for each event, so never faster than the clock.
     long oldTicksThen =
-        Math.max(backup.getPassedOffset() / backup.getShards(), Math.addExact(then, backup.getClockShift()));
+        Math.max(
+            backup.getPassedOffset() / backup.getShards(),
+            Math.addExact(then, backup.getClockShift()));
     long oldTicksNow = Math.addExact(oldTicksThen, Math.max(0, now - then) + MAX_SKEW_TICKS);
     long passed = Math.multiplyExact(oldTicksNow, backup.getShards());
     long shift = Math.max(0, Math.addExact(passed / shards, MAX_SKEW_TICKS - now));

@@ -91,7 +91,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             digest,
             recent,
             new LoadedRecords(
-                keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge, new LoadedIds(shards)));
+                keys,
+                overlay,
+                counters,
+                digest,
+                events,
+                offsetIndex,
+                stateIndex,
+                purge,
+                new LoadedIds(shards)));
     this.erasedEvents = new ErasedEvents(keys, database, overlay, offsetIndex);
     this.eraser =
         new Eraser(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);

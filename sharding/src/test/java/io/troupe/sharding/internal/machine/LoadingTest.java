@@ -282,15 +282,21 @@ class LoadingTest {
 
   /** The two ids have the same hash code. */
   @Test
-  void an_id_keeps_one_history_also_on_a_replica_that_did_not_see_the_restore_begin() throws IOException {
+  void an_id_keeps_one_history_also_on_a_replica_that_did_not_see_the_restore_begin()
+      throws IOException {
     fresh.load(0, Load.newBuilder().setBegin("1-1.0").build());
     List<BackupRecord> records =
-        List.of(history("Aa", 1, 1, 1), history("BB", 1, 1, 1), history("Aa", 2, 2, 1), history("BB", 2, 2, 1));
+        List.of(
+            history("Aa", 1, 1, 1),
+            history("BB", 1, 1, 1),
+            history("Aa", 2, 2, 1),
+            history("BB", 2, 2, 1));
     for (int sent = 0; sent < records.size(); sent++) {
       if (sent == 3) {
         fresh.reload();
       }
-      Batch.Builder batch = Batch.newBuilder().setAfter(sent).addRecords(records.get(sent).toByteString());
+      Batch.Builder batch =
+          Batch.newBuilder().setAfter(sent).addRecords(records.get(sent).toByteString());
       fresh.load(0, Load.newBuilder().setBatch(batch).build());
     }
 

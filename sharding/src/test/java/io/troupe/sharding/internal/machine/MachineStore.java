@@ -241,7 +241,6 @@ final class MachineStore implements Destination, AutoCloseable {
       for (Item id : whole(shard, Query.newBuilder().setIds(ReadIds.getDefaultInstance()))) {
         view.put("highest of " + id.getPersistenceId(), newest(id.getPersistenceId()));
         view.put("events of " + id.getPersistenceId(), events(id.getPersistenceId()));
-
       }
       for (Item state :
           whole(shard, Query.newBuilder().setStateIds(ReadStateIds.getDefaultInstance()))) {

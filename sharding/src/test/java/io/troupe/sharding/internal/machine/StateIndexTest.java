@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Slices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,6 +58,27 @@ class StateIndexTest {
           .extracting(Item::getPersistenceId)
           .doesNotHaveDuplicates()
           .containsAll(IntStream.range(0, IDS).mapToObj(i -> "a|" + i).toList());
+    }
+  }
+
+  @Test
+  void a_state_that_was_erased_just_before_is_passed_over(@TempDir Path directory)
+      throws IOException {
+    try (OneShard shard = new OneShard(directory, 7)) {
+      shard.applyAll(List.of(putState("a|1", 0, 1, "old"), putState("a|2", 0, 2, "old")));
+      shard.content(); // writes them
+
+      shard.applyAll(
+          List.of(request(1, 1, 1, Commands.erase("a|1")), request(1, 2, 2, indexStates())));
+
+      ReadByOffset.Builder all =
+          ReadByOffset.newBuilder()
+              .setOfStates(true)
+              .setSlices(Slices.newBuilder().setEntityType("a").setMax(1023))
+              .setTo(Long.MAX_VALUE);
+      assertThat(shard.read(Query.newBuilder().setByOffset(all)).getItemsList())
+          .extracting(Item::getPersistenceId)
+          .containsExactly("a|2");
     }
   }
 }

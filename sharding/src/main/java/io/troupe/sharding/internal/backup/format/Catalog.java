@@ -218,7 +218,8 @@ public final class Catalog {
   }
 
   byte[] read(String name, int maxBytes) throws IOException {
-    InputStream in = target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"));
+    InputStream in =
+        target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"));
     try (in) {
       return in.readNBytes(maxBytes);
     } catch (IOException e) {

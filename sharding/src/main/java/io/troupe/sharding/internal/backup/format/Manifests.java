@@ -1,13 +1,13 @@
 package io.troupe.sharding.internal.backup.format;
 
-import java.util.stream.LongStream;
-import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.backup.Piece;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.stream.LongStream;
 import troupe.shaded.protobuf.ByteString;
 
 /** Values that follow from a manifest. */
@@ -42,7 +42,8 @@ public final class Manifests {
     Moment moment = manifest.getMoment();
     return BackupId.ofPiece(attempt(manifest).piece(0)).isPresent()
         && moment.getShards() > 0
-        && LongStream.of(moment.getMillis(), moment.getPassedOffset(), moment.getClockShift()).allMatch(it -> it >= 0)
+        && LongStream.of(moment.getMillis(), moment.getPassedOffset(), moment.getClockShift())
+            .allMatch(it -> it >= 0)
         && manifest.getPiecesList().stream()
             .allMatch(piece -> piece.getBytes() > 0 && piece.getBytes() < Integer.MAX_VALUE);
   }
