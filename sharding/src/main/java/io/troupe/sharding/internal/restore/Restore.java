@@ -14,12 +14,14 @@ import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
 import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * One call of a restore. It verifies the backup, closes all shards, loads them, compares what they
@@ -96,7 +98,8 @@ public final class Restore {
     if (begun.isPresent()) {
       requireSame(backup, begun.get());
     }
-    opening(backup); // refuses now what could not be opened
+    List<Manifest> later = catalog.lastSince(backup);
+    opening(backup, later); // refuses now what could not be opened
     ChainReader records = ChainReader.verified(catalog, backup, progress);
 
     mayHaveChanged = true;
@@ -113,7 +116,7 @@ public final class Restore {
                 + START_AGAIN);
       }
     }
-    open(backup);
+    open(backup, opening(backup, later));
     return backup;
   }
 
@@ -170,9 +173,9 @@ public final class Restore {
   }
 
   /** The first shard decides the offsets for all. */
-  private void open(Manifest backup) throws IOException, InterruptedException, Refusal {
+  private void open(Manifest backup, Opening opening) throws IOException, InterruptedException {
     Load.Builder open = Load.newBuilder().setBackup(Manifests.hash(backup));
-    LoadStatus first = Answers.await(destination.load(0, open.setOpen(opening(backup)).build()));
+    LoadStatus first = Answers.await(destination.load(0, open.setOpen(opening).build()));
     Load same = open.setOpen(first.getOpening()).build();
     if (!first.hasOpening()
         || !Answers.ofAll(destination.shards(), shard -> destination.load(shard, same)).stream()
@@ -181,12 +184,17 @@ public final class Restore {
     }
   }
 
-  private Opening opening(Manifest backup) throws Refusal {
+  /** Later backups know more of the offsets that were given out, such as after a clock's jump. */
+  private Opening opening(Manifest backup, List<Manifest> later) throws Refusal {
+    long now = nowMillis.getAsLong();
     try {
-      return RestoredOffsets.of(backup.getMoment(), destination.shards(), nowMillis.getAsLong());
+      return Stream.concat(Stream.of(backup), later.stream())
+          .map(each -> RestoredOffsets.of(each.getMoment(), destination.shards(), now))
+          .max(Comparator.comparingLong(Opening::getPassedOffset))
+          .orElseThrow();
     } catch (ArithmeticException e) {
       throw new Refusal(
-          "the offsets of this backup are too large for "
+          "the offsets of this backup, or of a later one in its target, are too large for "
               + destination.shards()
               + " shards: restore it into a cluster with a lower troupe.sharding.shards");
     }

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** A restore on state machines: what it refuses, and what others get meanwhile. */
@@ -304,6 +305,20 @@ class LoadingTest {
     assertThat(fresh.keysOfKind('e')).isEqualTo(4);
   }
 
+  /** Store 1 is the old one, whose clock has jumped. Store 9 was restored from it before. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 9})
+  void new_offsets_lie_beyond_those_that_later_backups_tell_of(long store) throws IOException {
+    backUp();
+    long yearsAhead = 10 * old.passed();
+    BackupWriter.full(target, store, random)
+        .complete(
+            Moment.newBuilder().setMillis(NOW).setShards(2).setPassedOffset(yearsAhead).build());
+
+    assertThat(restore(BackupChoice.withId("1-1.0"))).isInstanceOf(AdminResult.Done.class);
+    assertThat(fresh.passed()).isGreaterThan(yearsAhead);
+  }
+
   @Test
   void offsets_that_would_overflow_are_refused() throws IOException {
     BackupWriter.full(target, 1, random)
@@ -314,7 +329,7 @@ class LoadingTest {
                 .setPassedOffset(Long.MAX_VALUE - 9)
                 .build());
 
-    assertRefused(restore(BackupChoice.newest())).contains("offsets of this backup are too large");
+    assertRefused(restore(BackupChoice.newest())).contains("are too large for 3 shards");
     assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
   }
 }

@@ -145,6 +145,24 @@ public final class Catalog {
     return ofStores.values().iterator().next();
   }
 
+  /**
+   * Returns the last readable backup of a backup's store, and that of each store that was founded
+   * later, and so may have been restored from it.
+   */
+  public List<Manifest> lastSince(Manifest backup) throws IOException {
+    Map<Long, Manifest> ofStores = new TreeMap<>();
+    for (BackupId id : ids("").tailSet(BackupId.of(backup), false).descendingSet()) {
+      try {
+        if (!ofStores.containsKey(id.store())) {
+          ofStores.put(id.store(), manifest(id));
+        }
+      } catch (UnreadableBackupException e) {
+        // It may be the reason why an earlier one is restored.
+      }
+    }
+    return List.copyOf(ofStores.values());
+  }
+
   /** Returns the manifests that a restore of a backup needs, from the full backup to that one. */
   public List<Manifest> chainTo(Manifest last) throws IOException {
     List<Manifest> chain = new ArrayList<>(List.of(last));
