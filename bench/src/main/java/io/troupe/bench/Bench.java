@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,
+      BackupBenchmark.class,
       CellCommand.class,
       EventsCellCommand.class,
       GroupsCellCommand.class,

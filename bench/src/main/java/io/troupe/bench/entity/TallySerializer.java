@@ -11,7 +11,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
 
 /** Makes bytes of what a {@link Tally} gets, answers and stores, as quickly as possible. */
 public final class TallySerializer extends SerializerWithStringManifest {
-  private static final int IDENTIFIER = 1742998;
+  static final int IDENTIFIER = 1742998;
 
   private final ActorRefResolver references;
 
