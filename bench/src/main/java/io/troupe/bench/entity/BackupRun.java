@@ -44,7 +44,8 @@ public final class BackupRun {
       """
       | entities | MB | backup s | restore s | events/s without | beside it | kept \
       | longest wait without, ms | beside it | increment s | its KB |
-      |--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|""";
+      |--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|\
+      """;
 
   private static final int NODES = 3;
   private static final int EVENT_BYTES = 1_024;
@@ -65,7 +66,8 @@ public final class BackupRun {
     }
   }
 
-  private final HttpClient http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
   private final Path directory;
   private final int entities;
   private final String maxRate;
@@ -181,7 +183,13 @@ public final class BackupRun {
     List<Integer> ports = free.subList(0, NODES);
     httpPorts = free.subList(NODES, 2 * NODES);
     List<String> options = new ArrayList<>();
-    options.addAll(List.of("-Xmx512m", "-XX:+UseG1GC", "-XX:MetaspaceSize=128m", "--add-opens=java.base/java.nio=ALL-UNNAMED", "-Dtroupe.sharding.await-restore=on"));
+    options.addAll(
+        List.of(
+            "-Xmx512m",
+            "-XX:+UseG1GC",
+            "-XX:MetaspaceSize=128m",
+            "--add-opens=java.base/java.nio=ALL-UNNAMED",
+            "-Dtroupe.sharding.await-restore=on"));
     if (!maxRate.isEmpty()) {
       options.add("-Dtroupe.sharding.backup.max-rate=" + maxRate);
     }
@@ -231,7 +239,8 @@ public final class BackupRun {
   private long[] ask(int node, String command, Object argument) {
     try {
       URI uri =
-          new URI("http", null, "127.0.0.1", httpPorts.get(node), "/" + command, "" + argument, null);
+          new URI(
+              "http", null, "127.0.0.1", httpPorts.get(node), "/" + command, "" + argument, null);
       HttpResponse<String> answer =
           http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
       if (answer.statusCode() != 200) {

@@ -186,7 +186,8 @@ class BankBackupTest {
   /** A transfer without an answer may be in a backup or not. */
   private void make(Bank bank, Transfer transfer) {
     bank.transfer(transfer.from(), transfer.id(), transfer.to(), transfer.amount())
-        .handle((receipt, failure) -> failure == null && receipt.isDone() && acknowledged.add(transfer))
+        .handle(
+            (receipt, failure) -> failure == null && receipt.isDone() && acknowledged.add(transfer))
         .toCompletableFuture()
         .join();
   }
@@ -238,7 +239,8 @@ class BankBackupTest {
     Files.writeString(
         file,
         cluster(ports.get(number - 1))
-            + "troupe { node-id = %s, data-dir = \"%s\" }".formatted(name, directory.resolve(name)));
+            + "troupe { node-id = %s, data-dir = \"%s\" }"
+                .formatted(name, directory.resolve(name)));
     return JvmSpec.of(name, BankNode.class, directory.resolve(name + ".log"))
         .withOptions(
             "-Xmx256m",
@@ -266,7 +268,9 @@ class BankBackupTest {
 
   private static ActorSystem<?> start(String settings) {
     return ActorSystem.create(
-        Behaviors.empty(), BankNode.SYSTEM, ConfigFactory.load(ConfigFactory.parseString(settings)));
+        Behaviors.empty(),
+        BankNode.SYSTEM,
+        ConfigFactory.load(ConfigFactory.parseString(settings)));
   }
 
   private static <T> T answerOf(Supplier<CompletionStage<T>> question) {

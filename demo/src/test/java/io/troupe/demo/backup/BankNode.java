@@ -31,7 +31,8 @@ public final class BankNode {
             Behaviors.empty(),
             SYSTEM,
             ActorSystemSetup.create(
-                BootstrapSetup.create(ConfigFactory.load(ConfigFactory.parseFile(new File(args[0])))),
+                BootstrapSetup.create(
+                    ConfigFactory.load(ConfigFactory.parseFile(new File(args[0])))),
                 new SurroundingsSetup(own -> new WrongClock(own, error))));
     Bank.start(system, args[0]);
   }

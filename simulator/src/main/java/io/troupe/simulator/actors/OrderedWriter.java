@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
+import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
@@ -59,6 +60,7 @@ final class OrderedWriter {
   private final RandomGenerator random;
   private final Runnable onAcknowledged;
   private final List<Subject> subjects;
+  private final Queue<String> erasable = new ArrayDeque<>();
   private @Nullable Open open;
   private @Nullable NodeProcess busyAt;
   private int attempts;
@@ -131,8 +133,23 @@ final class OrderedWriter {
               ? append(subject)
               : remember(subject, subject.entities.remove(), true);
       case 5, 6 -> changeState(subject);
+      case 7 -> random.nextBoolean() ? appendOrErase(subject) : append(subject);
       default -> append(subject);
     };
+  }
+
+  /** Gives a new id an event, or erases the last such id. */
+  private Open appendOrErase(Subject neighbour) {
+    String id = erasable.poll();
+    if (id == null) {
+      Open first = append(new Subject(neighbour.id + "-" + history.now()));
+      return new Open(first.id(), first.command(), first.write(), () -> erasable.add(first.id()));
+    }
+    return new Open(
+        id,
+        Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build(),
+        history.made("highest of " + id, in -> in.highest(id), 0),
+        () -> {});
   }
 
   private Open append(Subject subject) {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.backup;
 
-import com.typesafe.config.Config;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
@@ -72,16 +71,6 @@ public final class NodeBackups {
             () -> isStopped);
     this.age = new BackupAge(host.surroundings());
     Adapter.toClassic(system).registerOnTermination(this::stop);
-  }
-
-  /**
-   * Checks the settings.
-   *
-   * @throws io.troupe.actors.TroupeConfigurationException if one is wrong
-   */
-  public static void check(Config system) {
-    BackupSettings.read(system);
-    CutSettings.read(system);
   }
 
   /**

@@ -23,6 +23,7 @@ record Eraser(
     StreamRecord stream = events.stream(id);
     boolean hadSnapshots = snapshots.erase(id);
     boolean hadState = states.erase(id);
+    changes.erased(id); // it lists an id also after its last snapshot is deleted
     if (!hadSnapshots && !hadState && stream.equals(StreamRecord.getDefaultInstance())) {
       return Replies.done(events.erasedNumber(id).isPresent() ? 1 : 0);
     }
@@ -34,7 +35,6 @@ record Eraser(
     overlay.putLongs(
         keys.erasedId(id), Math.max(stream.getNumber(), events.erasedNumber(id).orElse(0L)));
     uploads.dropAll();
-    changes.erased(id);
     return Replies.done(1);
   }
 

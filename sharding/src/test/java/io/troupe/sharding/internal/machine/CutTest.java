@@ -15,6 +15,7 @@ import static io.troupe.sharding.internal.proto.store.CutStep.Kind.END;
 import static io.troupe.sharding.internal.proto.store.CutStep.Kind.HOLD;
 import static io.troupe.sharding.internal.proto.store.CutStep.Kind.KEEP;
 import static io.troupe.sharding.internal.proto.store.CutStep.Kind.RELEASE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -197,6 +198,35 @@ class CutTest {
   }
 
   @Test
+  void an_erasure_reaches_the_increment_as_a_hash_and_leaves_no_text_in_the_shard() {
+    shard.applyAll(List.of(WRITER.append("secret", 1, 3), remember("type", false, "secret")));
+    BaseCut base = cut();
+    CutContent chain = new CutContent().add(all(base));
+    shard.applyAll(
+        List.of(
+            WRITER.append("secret", 4, 4),
+            saveSnapshot("secret too", 1, 1, "state"),
+            deleteSnapshots("secret too", 1)));
+    cut();
+    shard.applyAll(
+        List.of(
+            Commands.erase("secret"),
+            Commands.erase("secret too"),
+            Commands.eraseEntity("type", "secret")));
+    shard.freeSpace();
+
+    assertThat(since(base, cut())).hasSize(3).allMatch(BackupRecord::hasErased);
+    assertThat(shard.content().values())
+        .noneMatch(value -> ISO_8859_1.decode(value.duplicate()).toString().contains("secret"));
+
+    shard.apply(new Writer("next", 1).append("secret", 1, 2));
+    BaseCut next = cut();
+    assertThat(chain.add(since(base, next)).facts())
+        .hasSize(3)
+        .isEqualTo(new CutContent().add(all(next)).facts());
+  }
+
+  @Test
   void a_shard_that_has_not_seen_the_base_says_so() {
     BaseCut seen = cut();
     BaseCut lostWithItsReplicas = seen.toBuilder().setCut(42).build();
@@ -229,7 +259,7 @@ class CutTest {
       ReadCut.Builder request = ReadCut.newBuilder();
       for (int round = 0; round < 20; round++) {
         for (int left = random.nextInt(40); left > 0; left--) {
-          List<Command> batch = commands.next();
+          List<Command> batch = random.nextInt(25) > 0 ? commands.next() : erasure(random);
           shard.applyAll(batch);
           other.applyAll(batch);
         }
@@ -247,6 +277,11 @@ class CutTest {
         }
       }
     }
+  }
+
+  private static List<Command> erasure(Random random) {
+    String id = "id " + random.nextInt(3);
+    return List.of(Commands.erase(id), Commands.eraseEntity("type 0", id));
   }
 
   private static boolean isOfFirstId(BackupRecord record) {
