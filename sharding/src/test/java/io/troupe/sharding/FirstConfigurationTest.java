@@ -66,7 +66,8 @@ class FirstConfigurationTest {
       kits.get(0).shutdownTestKit();
       stopAll(); // a last node without a majority would rightly warn
 
-      assertThat(warnings.lines()).isEmpty();
+      // Nodes that all stop rightly say that the store stops with them.
+      assertThat(warnings.lines()).allMatch(line -> line.contains("stops although"));
       assertThat(deadLetters).isEmpty();
     }
   }

@@ -122,6 +122,19 @@ class StoreSettingsTest {
         .contains(risk, TroupeDowningProvider.class.getName());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, on, 1", "2, off, 1", "2, on, 0"})
+  void cluster_bootstrap_is_warned_of_if_a_minority_may_form_a_cluster(
+      int required, String all, int warnings) {
+    String discovery =
+        "pekko.management.cluster.bootstrap.contact-point-discovery { required-contact-point-nr ="
+            + " %d, contact-with-all-contact-points = %s }";
+
+    assertThat(new StoreModule().check(config(discovery.formatted(required, all))))
+        .hasSize(warnings)
+        .allMatch(warning -> warning.contains("required-contact-point-nr = 2"));
+  }
+
   private static void assertRefused(String line, String... parts) {
     assertThatExceptionOfType(TroupeConfigurationException.class)
         .isThrownBy(() -> Troupe.check("bank", config(line)))

@@ -41,6 +41,7 @@ final class Downing {
 
   private final int downAfterRounds;
   private final BooleanSupplier maySingletonRun;
+  private final BooleanSupplier doReplicasCount;
 
   /** The nodes that members were when they were heard, by uid. */
   private final Map<Long, NodeId> nodesOfMembers = new HashMap<>();
@@ -53,8 +54,11 @@ final class Downing {
 
   /**
    * @param maySingletonRun tells whether this member may run an actor that must not run twice
+   * @param doReplicasCount tells whether the groups can rely on all replicas of this node. If not,
+   *     it reports no node, so that it is not taken for a part of a quorum
    */
-  Downing(int downAfterRounds, BooleanSupplier maySingletonRun) {
+  Downing(int downAfterRounds, BooleanSupplier maySingletonRun, BooleanSupplier doReplicasCount) {
+    this.doReplicasCount = doReplicasCount;
     this.downAfterRounds = downAfterRounds;
     this.maySingletonRun = maySingletonRun;
   }
@@ -78,7 +82,7 @@ final class Downing {
     store.ifPresent(view -> observe(members, view));
     Map<Member, String> down = new LinkedHashMap<>();
     Optional<Set<NodeId>> report =
-        store.filter(view -> view.isQuorum(view::hears)).map(view -> silentNodes());
+        store.filter(view -> view.isQuorum(view::hears)).map(view -> nodesToReport());
     if (store.isPresent()) {
       report.ifPresent(silent -> onReport(store.get().self(), silent));
       for (Member member : members) {
@@ -158,6 +162,11 @@ final class Downing {
   private boolean hasReported(NodeId from, NodeId silent) {
     Report report = reports.get(from);
     return report != null && report.silent().contains(silent);
+  }
+
+  private Set<NodeId> nodesToReport() {
+    Set<NodeId> silent = silentNodes();
+    return silent.isEmpty() || doReplicasCount.getAsBoolean() ? silent : Set.of();
   }
 
   private Set<NodeId> silentNodes() {

@@ -41,7 +41,10 @@ public final class DowningActor extends AbstractActorWithTimers {
 
   private DowningActor(Duration downAfter) {
     this.downing =
-        new Downing((int) downAfter.dividedBy(ROUND), () -> Singletons.mayRunOn(cluster));
+        new Downing(
+            (int) downAfter.dividedBy(ROUND),
+            () -> Singletons.mayRunOn(cluster),
+            store::doReplicasCount);
   }
 
   public static Props props(Duration downAfter) {

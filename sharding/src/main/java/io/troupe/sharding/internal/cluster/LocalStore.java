@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.ring.Placement;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
@@ -30,6 +31,7 @@ public final class LocalStore implements Extension {
 
   private volatile Optional<ReplicaHost> host = Optional.empty();
   private volatile Supplier<Optional<Placement>> placement = Optional::empty;
+  private volatile BooleanSupplier doReplicasCount = () -> false;
 
   private LocalStore() {}
 
@@ -42,9 +44,18 @@ public final class LocalStore implements Extension {
     this.host = Optional.of(host);
   }
 
-  /** Called when the store starts. */
-  public void setPlacement(Supplier<Optional<Placement>> placement) {
+  /**
+   * Called when the store starts. Neither supplier may block.
+   *
+   * @param doReplicasCount tells whether the groups can rely on all replicas of this node
+   */
+  public void setStore(Supplier<Optional<Placement>> placement, BooleanSupplier doReplicasCount) {
+    this.doReplicasCount = doReplicasCount;
     this.placement = placement;
+  }
+
+  boolean doReplicasCount() {
+    return doReplicasCount.getAsBoolean();
   }
 
   /** Returns the store; empty until it has started and knows where the shards are. */

@@ -13,13 +13,14 @@ import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.ClusterSettings;
 
 /**
  * Finds the nodes of the store that run, and have not been reachable members of this node's Pekko
  * Cluster for longer than joining takes. Thread-safe.
  */
 public final class OutsideNodes {
-  private static final int TIMEOUTS = 6;
+  private static final int ATTEMPTS = 2;
 
   private final long graceNanos;
   private final Map<NodeId, Long> outsideSince = new HashMap<>();
@@ -32,14 +33,21 @@ public final class OutsideNodes {
   public static Supplier<List<String>> problems(ActorSystem system, LongSupplier clock) {
     Cluster cluster = Cluster.get(system);
     LocalStore store = LocalStore.get(system);
-    OutsideNodes outside =
-        new OutsideNodes(
-            Duration.ofMillis(TIMEOUTS * cluster.settings().SeedNodeTimeout().toMillis()));
+    OutsideNodes outside = new OutsideNodes(timeToJoin(cluster.settings()));
     return () ->
         store
             .view()
             .map(view -> outside.check(view, reachableMembers(cluster), clock.getAsLong()))
             .orElse(List.of());
+  }
+
+  /**
+   * A node that is back at its address joins at its second attempt, after the old one is removed.
+   */
+  private static Duration timeToJoin(ClusterSettings settings) {
+    boolean retries = settings.RetryUnsuccessfulJoinAfter().isFinite();
+    long retry = retries ? settings.RetryUnsuccessfulJoinAfter().toMillis() : 0;
+    return Duration.ofMillis(ATTEMPTS * (settings.SeedNodeTimeout().toMillis() + retry));
   }
 
   private static Set<String> reachableMembers(Cluster cluster) {

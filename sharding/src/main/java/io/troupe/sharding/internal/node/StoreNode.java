@@ -142,8 +142,13 @@ public final class StoreNode implements Extension {
     LocalNode.whenFoundersAreKnown(system, self, this::startRing);
   }
 
+  private boolean doReplicasCount() {
+    return monitor.nodes().stream()
+        .noneMatch(node -> node.node().equals(self()) && node.notCounting() > 0);
+  }
+
   private void followCluster() {
-    LocalStore.get(Adapter.toClassic(system)).setPlacement(this::placement);
+    LocalStore.get(Adapter.toClassic(system)).setStore(this::placement, this::doReplicasCount);
     problems.add("Pekko Cluster", OutsideNodes.problems(Adapter.toClassic(system), clock()));
     if (self.temporaryFounder().isEmpty()) {
       ProviderRisk.of(system.settings().config())

@@ -12,6 +12,7 @@ import java.util.Set;
 /** Checks the {@link RingSettings} before the store starts. */
 public final class RingCheck {
   private static final Set<String> KEYS_OF_FOUNDER = Set.of("node", "weight", "rack");
+  private static final String BOOTSTRAP = "pekko.management.cluster.bootstrap.";
 
   private RingCheck() {}
 
@@ -57,6 +58,27 @@ public final class RingCheck {
                 + " only node, weight and rack are read. Correct the other keys");
       }
     }
+    ofBootstrap(config, settings.members().size()).ifPresent(warnings::add);
     return warnings;
+  }
+
+  /** Troupe cannot keep Cluster Bootstrap from forming a cluster; only its settings can. */
+  private static Optional<String> ofBootstrap(Config config, int founders) {
+    String required = BOOTSTRAP + "contact-point-discovery.required-contact-point-nr";
+    String all = BOOTSTRAP + "contact-point-discovery.contact-with-all-contact-points";
+    int majority = founders / 2 + 1;
+    boolean mayForm =
+        config.hasPath(required)
+            && config.getList(RingSettings.SEED_NODES).isEmpty()
+            && !isOff(config, BOOTSTRAP + "new-cluster-enabled");
+    return mayForm && founders > 1 && (config.getInt(required) < majority || isOff(config, all))
+        ? Optional.of(
+            "Cluster Bootstrap may form a second Pekko Cluster while nodes of the store run. Set %s = %d, and keep %s on"
+                .formatted(required, majority, all))
+        : Optional.empty();
+  }
+
+  private static boolean isOff(Config config, String key) {
+    return config.hasPath(key) && !config.getBoolean(key);
   }
 }

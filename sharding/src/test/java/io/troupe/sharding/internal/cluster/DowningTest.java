@@ -84,6 +84,16 @@ class DowningTest {
   }
 
   @Test
+  void a_node_is_spared_while_the_replicas_of_another_do_not_count() {
+    DowningWorld world = new DowningWorld(THREE, "abc", "");
+    world.wiped.add(B);
+
+    assertThat(world.cut("c", "ab").run(LONG).downed).isEmpty();
+    world.wiped.clear();
+    assertThat(world.run(2).downed).containsOnlyKeys(C);
+  }
+
+  @Test
   void a_node_to_which_a_shard_is_moving_is_needed_too() {
     Placement moving =
         new Placement(
@@ -103,7 +113,7 @@ class DowningTest {
 
   @Test
   void a_former_address_is_downed_without_a_majority_once_the_node_has_joined_again() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false);
+    Downing downing = new Downing(DOWN_AFTER, () -> false, () -> true);
     Downing.Member former = new Downing.Member(1, Stores.address(B), true);
     Optional<StoreView> moved =
         Optional.of(new StoreView(A, Stores.placement("abcde", "abc", "cde"), Map.of(B, "new")));
@@ -118,7 +128,7 @@ class DowningTest {
 
   @Test
   void a_member_that_this_node_never_met_is_spared_while_another_node_hears_it() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false);
+    Downing downing = new Downing(DOWN_AFTER, () -> false, () -> true);
     List<Downing.Member> members = List.of(new Downing.Member(1, Stores.address(C), true));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B)));
 

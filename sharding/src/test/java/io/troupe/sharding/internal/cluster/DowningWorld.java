@@ -22,6 +22,7 @@ final class DowningWorld {
 
   final Set<NodeId> downedItself = new HashSet<>();
   final Set<NodeId> ended = new HashSet<>();
+  final Set<NodeId> wiped = new HashSet<>();
   int round;
 
   private final Placement placement;
@@ -33,7 +34,12 @@ final class DowningWorld {
     this.placement = placement;
     this.members = Stores.nodes(members);
     for (NodeId node : this.members) {
-      downings.put(node, new Downing(DOWN_AFTER, () -> singletonHosts.contains(node.value())));
+      downings.put(
+          node,
+          new Downing(
+              DOWN_AFTER,
+              () -> singletonHosts.contains(node.value()),
+              () -> !wiped.contains(node)));
     }
     run(2);
   }
