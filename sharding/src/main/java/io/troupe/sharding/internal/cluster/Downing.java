@@ -49,7 +49,8 @@ final class Downing {
   private final Map<Long, Long> lastReachable = new HashMap<>();
   private final Map<NodeId, Long> lastHeard = new HashMap<>();
   private final Map<NodeId, Report> reports = new HashMap<>();
-  private Optional<Long> lastReport = Optional.empty();
+  private boolean hasHadReport;
+  private long lastReport;
   private long round;
 
   /**
@@ -65,7 +66,8 @@ final class Downing {
 
   /** Takes the {@link Decision#report} of another node. */
   void onReport(NodeId from, Set<NodeId> silent) {
-    lastReport = Optional.of(round);
+    hasHadReport = true;
+    lastReport = round;
     if (lastHeard.containsKey(from)) {
       reports.put(from, new Report(Set.copyOf(silent), round));
     }
@@ -93,7 +95,7 @@ final class Downing {
         members.stream().anyMatch(Member::isUnreachable)
             && store
                 .map(view -> view.mayBeQuorum(silentNodes()::contains))
-                .orElseGet(() -> lastReport.filter(this::isLongAgo).isPresent());
+                .orElseGet(() -> hasHadReport && isLongAgo(lastReport));
     Optional<String> downSelf =
         mayBeDowned && maySingletonRun.getAsBoolean()
             ? Optional.of(

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.ring.Placement;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -9,6 +10,7 @@ import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows this node's store to the actors that start with Pekko Cluster, and so before Troupe. The
@@ -29,7 +31,7 @@ public final class LocalStore implements Extension {
 
   private static final int LEVEL_OF_REPORTS = 2;
 
-  private volatile Optional<ReplicaHost> host = Optional.empty();
+  private volatile @Nullable ReplicaHost host;
   private volatile Supplier<Optional<Placement>> placement = Optional::empty;
   private volatile BooleanSupplier doReplicasCount = () -> false;
 
@@ -41,7 +43,7 @@ public final class LocalStore implements Extension {
 
   /** Called when Troupe starts. */
   public void setHost(ReplicaHost host) {
-    this.host = Optional.of(host);
+    this.host = host;
   }
 
   /**
@@ -65,12 +67,13 @@ public final class LocalStore implements Extension {
 
   /** Returns the store with a given placement; empty until the node runs. */
   Optional<StoreView> viewOf(Placement known) {
-    return host.flatMap(
-        node -> node.self().map(self -> new StoreView(self, known, node.reachablePeers())));
+    return Optional.ofNullable(host)
+        .flatMap(
+            node -> node.self().map(self -> new StoreView(self, known, node.reachablePeers())));
   }
 
   /** Call it only while there is a {@link #view}. */
   boolean maySendReports() {
-    return host.orElseThrow().compatibility().level() >= LEVEL_OF_REPORTS;
+    return Objects.requireNonNull(host).compatibility().level() >= LEVEL_OF_REPORTS;
   }
 }
