@@ -126,6 +126,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- With -Dmaven.test.skip, as in ./troupe, Maven still resolves it for other modules. -->
+              <skip>false</skip>
               <includes>
                 <include>io/troupe/persistence/contract/**</include>
               </includes>

@@ -141,16 +141,6 @@ await status_shows 'no problems'
 troupe status
 anna_is_whole
 
-step "Back up, export and erase"
-troupe backup create "$work/backups/bank"
-troupe backup list backups/bank
-troupe backup verify backups/bank
-troupe export "$work/backups/anna.jsonl" --type BankAccount --entity anna
-exits 2 erase BankAccount ben
-troupe erase BankAccount ben --yes
-exits 1 entity BankAccount ben
-troupe jobs
-
 step "Recover from a lost majority"
 stop KILL 4
 stop KILL 5
@@ -164,5 +154,15 @@ start 5 -Dtroupe.raft.begin-groups=off
 await status_shows 'no problems'
 troupe status
 anna_is_whole
+
+step "Back up, export and erase"
+troupe backup create "$work/backups/bank"
+troupe backup list backups/bank
+troupe backup verify backups/bank
+troupe export "$work/backups/anna.jsonl" --type BankAccount --entity anna
+exits 2 erase BankAccount ben
+troupe erase BankAccount ben --yes
+exits 1 entity BankAccount ben
+troupe jobs
 
 step "All procedures have worked"
