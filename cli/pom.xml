@@ -122,10 +122,11 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- The Apache License, once in each of some thirty jars. -->
+                  <!-- Copies of the licences that Jackson brings too. -->
                   <artifact>software.amazon.*:*</artifact>
                   <excludes>
                     <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/*-LICENSE</exclude>
                   </excludes>
                 </filter>
               </filters>

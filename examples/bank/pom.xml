@@ -35,12 +35,6 @@
       <artifactId>troupe-sharding</artifactId>
       <version>${troupe.version}</version>
     </dependency>
-    <!-- Routes, probes, metrics and a dashboard on port 7626; the operator's command asks there. -->
-    <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-management</artifactId>
-      <version>${troupe.version}</version>
-    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_2.13</artifactId>
@@ -48,6 +42,15 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-serialization-jackson_2.13</artifactId>
+    </dependency>
+    <!--
+      Routes, probes, metrics and a dashboard on port 7626. It stands after Pekko's Jackson module, so
+      that all of Jackson has the version which that one brings.
+    -->
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <version>${troupe.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

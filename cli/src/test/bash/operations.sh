@@ -44,6 +44,9 @@ exits() {
 await() {
   local end=$((SECONDS + 180))
   until "$@" > /dev/null 2>&1; do
+    for pid in "${pids[@]}"; do
+      kill -0 "$pid" 2> /dev/null || { echo "a node has ended by itself"; return 1; }
+    done
     [ $SECONDS -lt $end ] || { echo "waited in vain for: $*"; cat last.txt; return 1; }
     sleep 2
   done
@@ -80,6 +83,7 @@ cd "$work"
 mkdir bank backups
 cp -r "$checkout"/examples/bank/{pom.xml,src} bank
 cp "$checkout/cli/target/troupe.jar" .
+touch last.txt
 mvn -B -ntp -q -f bank compile org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
   -DincludeScope=runtime -Dmdep.outputFile=target/classpath
 head -c 24 /dev/urandom | base64 > token

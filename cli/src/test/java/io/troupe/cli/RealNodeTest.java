@@ -84,6 +84,21 @@ class RealNodeTest {
   }
 
   @Test
+  void an_entity_is_exported_and_imported() {
+    Path file = files.resolve("ben.jsonl");
+    node.add("ben", "a text");
+
+    assertThat(node.run("export", file.toString(), "--type", "Notes", "--entity", "ben").done())
+        .contains("events 1");
+    try (NotesNode next = new NotesNode(directory.resolve("other"), files, "")) {
+      next.run("import", file.toString()).done();
+
+      assertThat(next.run("entity", "Notes", "ben").done()).contains("a text");
+      assertThat(next.run("jobs").done()).containsPattern("import .* done");
+    }
+  }
+
+  @Test
   void a_backup_is_listed_and_verified_without_pekko_and_restored() throws Exception {
     String target = files.resolve("backups").toString();
     JarClasses jar = new JarClasses();

@@ -17,6 +17,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one node's key-value store. Its exit codes tell a write that was not done from one
@@ -33,12 +35,14 @@ final class KvClient {
           .connectTimeout(CONNECT_TIMEOUT)
           .build();
   private final NodeAddress node;
+  private final @Nullable String token;
 
   /**
    * @param node the node's URL, such as http://127.0.0.1:8081
    * @throws CommandFailure if that is none
    */
-  KvClient(String node) throws CommandFailure {
+  KvClient(String node, Optional<String> token) throws CommandFailure {
+    this.token = token.orElse(null);
     this.node = NodeAddress.parse("--url", node, "http");
   }
 
@@ -48,7 +52,9 @@ final class KvClient {
   }
 
   HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(node.resolve("/" + path)).timeout(REQUEST_TIMEOUT);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(node.resolve("/" + path)).timeout(REQUEST_TIMEOUT);
+    return token == null ? request : request.header("Authorization", "Bearer " + token);
   }
 
   static HttpRequest.BodyPublisher body(byte[] value) {

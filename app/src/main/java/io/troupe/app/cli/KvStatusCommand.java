@@ -7,6 +7,7 @@ import io.troupe.cli.store.StatusCommand;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -74,7 +75,7 @@ final class KvStatusCommand extends StatusCommand {
   }
 
   private int show(String url, PrintWriter out) throws CommandFailure {
-    KvClient client = new KvClient(url);
+    KvClient client = new KvClient(url, Optional.empty());
     try {
       JsonNode status = client.json("status");
       if (isJson()) {

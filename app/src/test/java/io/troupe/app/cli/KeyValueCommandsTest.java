@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.app.http.OneNode;
 import io.troupe.app.node.AppNode;
+import io.troupe.cli.client.Credentials;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,8 +16,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -120,6 +124,16 @@ class KeyValueCommandsTest {
       assertThat(put.join().exitCode()).isEqualTo(4);
       assertThat(put.join().err()).contains("may have happened or not");
     }
+  }
+
+  @Test
+  void a_token_is_sent_with_the_request(@TempDir Path directory) throws IOException {
+    Path token = Files.writeString(directory.resolve("token"), "the-token\n");
+    HttpRequest request =
+        new KvClient(url, Credentials.token(token.toString(), Map.of())).key("key").build();
+
+    assertThat(request.headers().firstValue("Authorization")).contains("Bearer the-token");
+    assertThat(run("get", "key", "--token-file", "no-such-file").exitCode()).isEqualTo(2);
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class ConnectionOptions {
       names = "--token-file",
       paramLabel = "FILE",
       scope = ScopeType.INHERIT,
-      description = "A file with the token. Default: $TROUPE_TOKEN_FILE, else $TROUPE_TOKEN.")
+      description = Credentials.TOKEN_HELP)
   private @Nullable String tokenFile;
 
   @Option(
@@ -94,7 +94,7 @@ public final class ConnectionOptions {
     }
     String command = topLevelCommand();
     return new NodeClient(
-        new Exchange(http.build(), token()),
+        new Exchange(http.build(), Credentials.token(tokenFile, program().environment())),
         addresses,
         request -> program().substitute(command, request),
         Duration.ofSeconds(retrySeconds));
@@ -111,15 +111,6 @@ public final class ConnectionOptions {
       addresses.add(NodeAddress.parse(at == null ? "TROUPE_AT" : "--at", text, scheme));
     }
     return List.copyOf(addresses);
-  }
-
-  private Optional<String> token() throws CommandFailure {
-    Optional<String> file = setting(tokenFile, "TROUPE_TOKEN_FILE");
-    Optional<String> text = setting(null, "TROUPE_TOKEN");
-    if (file.isPresent()) {
-      return Optional.of(Credentials.tokenIn(file.get()));
-    }
-    return text.isEmpty() ? text : Optional.of(Credentials.token(text.get(), "TROUPE_TOKEN"));
   }
 
   private SSLContext tls(Optional<String> trusted, Optional<String> shown) throws CommandFailure {

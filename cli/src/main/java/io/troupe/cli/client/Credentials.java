@@ -16,15 +16,18 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Reads tokens, certificates and keys. No error shows their content. */
-final class Credentials {
+public final class Credentials {
   private static final int MAX_FILE_BYTES = 4 << 20;
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END PRIVATE KEY-----");
@@ -33,12 +36,23 @@ final class Credentials {
 
   private Credentials() {}
 
-  static String tokenIn(String file) throws CommandFailure {
-    return token(text("--token-file", file), file);
+  /** The help of the option {@code --token-file}. */
+  public static final String TOKEN_HELP =
+      "A file with the token. Default: $TROUPE_TOKEN_FILE, else $TROUPE_TOKEN.";
+
+  /** Returns the token in the file that the option names, or else that of the environment. */
+  public static Optional<String> token(@Nullable String option, Map<String, String> environment)
+      throws CommandFailure {
+    String file = option != null ? option : environment.getOrDefault("TROUPE_TOKEN_FILE", "");
+    String text = environment.getOrDefault("TROUPE_TOKEN", "");
+    if (option != null || !file.isEmpty()) {
+      return Optional.of(checked(text("--token-file", file), file));
+    }
+    return text.isEmpty() ? Optional.empty() : Optional.of(checked(text, "TROUPE_TOKEN"));
   }
 
   /** Returns a token without a byte order mark and the line end that editors add. */
-  static String token(String text, String source) throws CommandFailure {
+  private static String checked(String text, String source) throws CommandFailure {
     String token = text.replaceFirst("^\uFEFF", "").strip();
     if (!token.matches("[!-~]+")) {
       throw CommandFailure.usage(
