@@ -56,6 +56,8 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+      <!-- That of pekko-serialization-jackson, whose Scala module refuses another minor version. -->
+      <version>2.21.6</version>
     </dependency>
 
     <dependency>

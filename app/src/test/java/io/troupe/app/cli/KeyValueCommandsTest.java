@@ -127,7 +127,7 @@ class KeyValueCommandsTest {
   }
 
   @Test
-  void a_token_is_sent_with_the_request(@TempDir Path directory) throws IOException {
+  void a_token_is_sent_with_the_request(@TempDir Path directory) throws Exception {
     Path token = Files.writeString(directory.resolve("token"), "the-token\n");
     HttpRequest request =
         new KvClient(url, Credentials.token(token.toString(), Map.of())).key("key").build();
