@@ -19,6 +19,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +92,30 @@ class HealthTest {
           world.lose(parcel -> false);
           world.await("n3 is not ready", () -> admin(world, 2).readiness().isYes());
           assertThat(canStop(world, N2).isYes()).isTrue();
+        });
+  }
+
+  @Test
+  void a_node_whose_shutdown_takes_long_is_not_ready_and_gets_no_shard_back() {
+    run(
+        3,
+        "troupe.sharding.shards = 3",
+        world -> {
+          ActorSystem<?> system = world.life(2).system();
+          assertThat(get(world, admin(world, 0).status()).leaders()).containsValue(N3);
+          CoordinatedShutdown.get(system)
+              .addTask(
+                  CoordinatedShutdown.PhaseServiceRequestsDone(),
+                  "slow",
+                  () -> new CompletableFuture<Done>());
+          CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.unknownReason());
+          world.runAll();
+          world.pass(Duration.ofMillis(4_500));
+
+          assertThat(admin(world, 2).readiness().reasons()).containsExactly("node n3 is stopping");
+          assertThat(get(world, admin(world, 0).status()).leaders())
+              .hasSize(3)
+              .doesNotContainValue(N3);
         });
   }
 

@@ -12,11 +12,12 @@ import org.junit.jupiter.api.Test;
  * only.
  */
 class StopSimulationTest {
+  private static final int MAX_SEEDS = 10;
   private static final String GIVEN = System.getProperty("simulation.scenario", "");
 
   @Test
   void a_stop_that_is_called_safe_costs_no_group_its_majority() {
-    run(1, 1);
+    run(3, 1);
   }
 
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
@@ -26,13 +27,16 @@ class StopSimulationTest {
     run(Integer.getInteger("simulation.from", 1), Integer.getInteger("simulation.seeds", 300));
   }
 
+  /** Goes on with further seeds until both answers were given. */
   private static void run(int from, int count) {
     if (!GIVEN.isEmpty()) {
       StopSimulation.run(Recipe.parse(GIVEN));
       return;
     }
     Coverage coverage = new Coverage();
-    for (int seed = from; seed < from + count; seed++) {
+    for (int seed = from;
+        seed < from + count || (coverage.others().size() < 2 && seed < from + MAX_SEEDS);
+        seed++) {
       coverage.add(StopSimulation.run(Recipe.of(seed)).coverage());
     }
     System.out.println("answers: " + coverage.others());

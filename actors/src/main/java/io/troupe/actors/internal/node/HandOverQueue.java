@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import scala.concurrent.ExecutionContextExecutor;
@@ -101,14 +100,15 @@ final class HandOverQueue {
   /** Returns the hand-over when the next one may begin. */
   private CompletionStage<Begun> begin(GroupHandle<?, ?, ?> group) {
     CompletableFuture<Done> handedOver = group.handOver(Optional.empty()).toCompletableFuture();
-    return handedOver
-        .thenApply(done -> true)
-        .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
-        .thenApply(
-            inTime -> {
-              waitMillis = inTime ? waitMillis : waitMillis * 3 / 4;
-              return new Begun(handedOver);
-            });
+    CompletableFuture<Boolean> isInTime = handedOver.thenApply(done -> true);
+    system
+        .scheduler()
+        .scheduleOnce(Duration.ofMillis(waitMillis), () -> isInTime.complete(false), executor);
+    return isInTime.thenApply(
+        inTime -> {
+          waitMillis = inTime ? waitMillis : waitMillis * 3 / 4;
+          return new Begun(handedOver);
+        });
   }
 
   private record Begun(CompletableFuture<Done> done) {}

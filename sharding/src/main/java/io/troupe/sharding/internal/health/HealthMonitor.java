@@ -9,6 +9,7 @@ import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.health.HealthMessage.Origin;
+import io.troupe.sharding.internal.health.HealthMessage.Question;
 import io.troupe.sharding.internal.health.NodeReport.Phase;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -130,9 +131,9 @@ public final class HealthMonitor {
     return survivors;
   }
 
-  private void tickLater() {
-    CompletionStage<Void> due = timeouts.after(INTERVAL);
-    due.thenRun(this::tick);
+  /** Returns false if the ActorSystem has ended. */
+  private boolean tickLater() {
+    return !timeouts.after(INTERVAL).thenRun(this::tick).isCompletedExceptionally();
   }
 
   private void tick() {
@@ -141,10 +142,9 @@ public final class HealthMonitor {
         .thenCompose(begun -> surveyIfDue())
         .whenComplete(
             (done, failed) -> {
-              if (failed != null && !isStopping) {
+              if (tickLater() && failed != null) {
                 LOG.warn("node {}: the health of the store could not be checked", self, failed);
               }
-              tickLater();
             });
   }
 
@@ -181,11 +181,17 @@ public final class HealthMonitor {
         && group.holders().stream().allMatch(node -> last.trouble(group, node).isEmpty());
   }
 
-  /** A node may restart between two ticks. */
-  private void onQuestion(Origin origin) {
+  /** A node may restart between two ticks, and one that reserves a stop may be stopping. */
+  private void onQuestion(Question question) {
+    Origin origin = question.origin();
     View known = view;
-    if (known != null
-        && known.now().report(origin.node()).filter(it -> it.run() != origin.run()).isPresent()) {
+    if (question.reserve().isPresent()
+        || (known != null
+            && known
+                .now()
+                .report(origin.node())
+                .filter(it -> it.run() != origin.run())
+                .isPresent())) {
       hasNews = true;
     }
   }
@@ -249,6 +255,13 @@ public final class HealthMonitor {
     return setup.placement().get().map(now -> check(now).nodes()).orElse(List.of());
   }
 
+  /** Returns whether a node has said that it is stopping. */
+  public boolean isLeaving(NodeId node) {
+    View known = view;
+    return known != null
+        && known.now().report(node).filter(it -> it.phase() == Phase.STOPPING).isPresent();
+  }
+
   public HealthAnswer readiness() {
     Optional<Placement> placement = setup.placement().get().filter(Placement::isCurrent);
     if (isStopping) {
@@ -296,14 +309,19 @@ public final class HealthMonitor {
         : new StopQuestion(node, surveyor, timeouts, clock).ask(self, readPlacement.get());
   }
 
-  /** The only node of a store has no safe time to stop, and needs no warning. */
+  /**
+   * The reservation has the others look at this node at once. The only node of a store has no safe
+   * time to stop, and needs no warning.
+   */
   private CompletionStage<Done> onStop() {
     isStopping = true;
+    Question last =
+        new Question(surveyor.newQuestion(), Optional.of(new NodeReport.Stop(self, setup.run())));
     return setup
         .placement()
         .get()
         .filter(now -> now.nodes().size() > 1)
-        .map(now -> surveyor.survey(now, LAST_SURVEY).thenAccept(this::warnOfHarm))
+        .map(now -> surveyor.survey(now, last, LAST_SURVEY).thenAccept(this::warnOfHarm))
         .orElse(CompletableFuture.completedStage(null))
         .handle((done, failed) -> Done.getInstance());
   }

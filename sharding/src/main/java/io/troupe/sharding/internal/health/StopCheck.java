@@ -108,9 +108,13 @@ final class StopCheck {
             .filter(voter -> !voter.equals(node))
             .flatMap(voter -> doubt(group, voter).stream())
             .toList();
-    return doubts.isEmpty()
+    if (!doubts.isEmpty()) {
+      return doubts;
+    }
+    List<NodeId> learners = group.next().stream().filter(it -> !group.isVoter(it)).toList();
+    return learners.isEmpty()
         ? List.of("a group with fewer than three voters needs all of them: give it more")
-        : doubts;
+        : learners.stream().map(Trouble.LEARNING::of).toList();
   }
 
   /** Returns why a group cannot rely on another node. A new member votes only when it has all. */

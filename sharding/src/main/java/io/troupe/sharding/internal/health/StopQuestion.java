@@ -29,6 +29,7 @@ final class StopQuestion {
   /** Under load a follower is always a little behind, so the last survey is repeated so long. */
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
+  private static final Duration YES_HOLDS = Duration.ofSeconds(15);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final NodeId node;
@@ -88,15 +89,24 @@ final class StopQuestion {
     Origin origin = surveyor.newQuestion();
     NodeReport.Stop stop =
         new NodeReport.Stop(node, atCall.report(node).map(NodeReport::run).orElse(0L));
+    long reservedNanos = clock.getAsLong();
     return surveyor
         .survey(atCall.placement(), new Question(origin, Optional.of(stop)), Surveyor.TIMEOUT)
         .thenCompose(reserved -> decide(atCall, reserved, clock.getAsLong() + CATCH_UP.toNanos()))
+        .thenApply(answer -> unlessLate(answer, clock.getAsLong() - reservedNanos))
         .whenComplete(
             (answer, failure) -> {
               if (failure != null || !answer.isYes()) {
                 surveyor.release(atCall.placement(), origin);
               }
             });
+  }
+
+  /** After a pause of this node, the reservation would end before the yes does. */
+  private static HealthAnswer unlessLate(HealthAnswer answer, long nanos) {
+    return answer.isYes() && nanos > Reservations.LIFETIME.minus(YES_HOLDS).toNanos()
+        ? HealthAnswer.unless(List.of("the nodes took too long to answer: ask again"))
+        : answer;
   }
 
   private CompletionStage<HealthAnswer> decide(Survey atCall, Survey reserved, long endNanos) {

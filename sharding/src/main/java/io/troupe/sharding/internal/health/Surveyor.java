@@ -53,7 +53,7 @@ final class Surveyor {
   private final ReplicaHost host;
   private final Timeouts timeouts;
   private final Reporter reporter;
-  private final Consumer<Origin> onQuestion;
+  private final Consumer<Question> onQuestion;
   private final Reservations reservations;
   private final AtomicLong lastNumber;
   private final Semaphore answering = new Semaphore(MAX_OPEN);
@@ -68,7 +68,7 @@ final class Surveyor {
       ReplicaHost host,
       Timeouts timeouts,
       Reporter reporter,
-      Consumer<Origin> onQuestion) {
+      Consumer<Question> onQuestion) {
     this.self = host.self().orElseThrow();
     this.run = run;
     this.host = host;
@@ -168,7 +168,7 @@ final class Surveyor {
   /** A node that cannot hold the reservation stays silent, and so is not counted on. */
   private void answer(Question question) {
     Origin origin = question.origin();
-    onQuestion.accept(origin);
+    onQuestion.accept(question);
     if (question.reserve().map(stop -> reservations.add(origin, stop)).orElse(true)
         && answering.tryAcquire()) {
       CompletionStage<Answer> answer =

@@ -291,7 +291,7 @@ public final class StoreNode implements Extension {
     replicas = groups.replicas();
     replicas.forEach(replica -> monitor.watch(replica.group()));
     system.systemActorOf(
-        LeaderSpreadActor.create(self.node(), groups.shards(), surroundings),
+        LeaderSpreadActor.create(self.node(), groups.shards(), monitor::isLeaving, surroundings),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     maintenance.start(system, ring, groups.shards(), groups.replicas());

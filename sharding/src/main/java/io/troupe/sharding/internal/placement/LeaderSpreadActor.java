@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -55,6 +56,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       TimerScheduler<Event> timers,
       NodeId self,
       List<Shard> shards,
+      Predicate<NodeId> isLeaving,
       Surroundings surroundings) {
     super(context);
     this.self = self;
@@ -66,7 +68,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       preferences.add(
           new LeaderPreference(
               self,
-              () -> Optional.of(shards.get(shard).preferredLeader()),
+              () -> Optional.of(shards.get(shard).preferredLeader()).filter(isLeaving.negate()),
               SETTLE.toNanos(),
               /* intervalNanos= */ 0,
               surroundings.nanoTime()));
@@ -78,11 +80,18 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     timers.startTimerWithFixedDelay(new Offer(), INTERVAL);
   }
 
-  public static Behavior<Event> create(NodeId self, List<Shard> shards, Surroundings surroundings) {
+  /**
+   * Returns the behavior.
+   *
+   * @param isLeaving says whether a node is about to stop, and so must not get its shards back
+   */
+  public static Behavior<Event> create(
+      NodeId self, List<Shard> shards, Predicate<NodeId> isLeaving, Surroundings surroundings) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new LeaderSpreadActor(context, timers, self, shards, surroundings)));
+                timers ->
+                    new LeaderSpreadActor(context, timers, self, shards, isLeaving, surroundings)));
   }
 
   @Override

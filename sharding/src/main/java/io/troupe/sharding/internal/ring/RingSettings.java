@@ -25,7 +25,7 @@ import scala.jdk.javaapi.OptionConverters;
  * @param members the founding nodes
  * @param mayFound whether this node may found the cluster
  * @param weight of this node, if it is none of them
- * @param rack of this node, if it is none of them
+ * @param rack of this node, unless the list of founding nodes gives it one
  * @param movesAtOnce how many shards may be moving
  * @param replaceAfter how long a node may be away before others take over its shards
  */
@@ -54,6 +54,8 @@ record RingSettings(
     return members.stream()
         .filter(member -> member.node().equals(self))
         .findAny()
+        .map(
+            own -> own.rack().equals(Rack.UNNAMED) ? new RingMember(self, own.weight(), rack) : own)
         .orElseGet(() -> new RingMember(self, weight, rack));
   }
 
