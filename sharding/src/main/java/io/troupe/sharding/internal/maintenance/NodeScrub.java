@@ -29,7 +29,7 @@ import scala.concurrent.ExecutionContextExecutor;
  * database and the journal rewrite their files; then the ring group is told. A round that fails or
  * is interrupted is made again. Thread-safe.
  */
-public final class NodeScrub {
+final class NodeScrub {
   private static final Logger LOG = LoggerFactory.getLogger(NodeScrub.class);
 
   private static final Duration POLL = Duration.ofMillis(250);
@@ -45,7 +45,7 @@ public final class NodeScrub {
    *
    * @param blocking runs what may wait for the disk
    */
-  public record Setup(
+  record Setup(
       NodeId self,
       ReplicaHost host,
       RingClient ring,
@@ -62,12 +62,12 @@ public final class NodeScrub {
 
   private volatile @Nullable String failure;
 
-  public NodeScrub(Setup setup) {
+  NodeScrub(Setup setup) {
     this.setup = setup;
   }
 
   /** Begins a round if one is due. Call it for each new state of the ring group. */
-  public synchronized void check() {
+  synchronized void check() {
     RingState state = setup.ring().newestState();
     long last = state.getErasures().getLast();
     List<Integer> due = ErasureRecords.dueAt(state, setup.self());
@@ -88,7 +88,7 @@ public final class NodeScrub {
   }
 
   /** Returns a line for the operator if the last round has failed. */
-  public List<String> problems() {
+  List<String> problems() {
     String why = failure;
     return why == null
         ? List.of()
