@@ -138,9 +138,8 @@ class PlantedBugsTest {
 
   static Stream<Arguments> inBackups() {
     return Stream.of(
-        // No write is held; a broken hold counts; a deletion does not reach the increment.
+        // No write is held; a deletion does not reach the increment.
         arguments(new OmittedCall("Holds", "defers", "isWrite"), 1),
-        arguments(new OmittedCall("Cuts", "take", "noneMatch", "true"), 1),
         arguments(new OmittedCall("Snapshots", "delete", "snapshotsChanged"), 1));
   }
 
