@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.export;
 
+import static java.util.Objects.requireNonNull;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.sharding.internal.pekko.SnapshotClient;
@@ -16,6 +18,7 @@ import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.journal.AsyncWriteJournal;
 import org.apache.pekko.persistence.snapshot.SnapshotStore;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
+import org.jspecify.annotations.Nullable;
 
 /** Other plugins of Pekko Persistence as the destination of a copy. */
 final class PluginDestination implements Destination {
@@ -26,9 +29,9 @@ final class PluginDestination implements Destination {
 
   private final ActorSystem system;
   private final StoredObjects objects;
-  private final Optional<OtherJournal> journal;
-  private final Optional<SnapshotClient> snapshots;
-  private final Optional<OtherStateStore> states;
+  private final @Nullable OtherJournal journal;
+  private final @Nullable SnapshotClient snapshots;
+  private final @Nullable OtherStateStore states;
   private boolean hasDeletedEvents;
   private boolean hasSnapshots;
 
@@ -50,9 +53,9 @@ final class PluginDestination implements Destination {
     journal.ifPresent(id -> check(id, "journal", AsyncWriteJournal.class));
     snapshotStore.ifPresent(id -> check(id, "snapshot store", SnapshotStore.class));
     stateStore.ifPresent(id -> check(id, "state store", DurableStateStoreProvider.class));
-    this.journal = journal.map(id -> new OtherJournal(system, id, objects));
-    this.snapshots = snapshotStore.map(id -> new SnapshotClient(system, id, TIMEOUT));
-    this.states = stateStore.map(id -> new OtherStateStore(system, id, objects));
+    this.journal = journal.map(id -> new OtherJournal(system, id, objects)).orElse(null);
+    this.snapshots = snapshotStore.map(id -> new SnapshotClient(system, id, TIMEOUT)).orElse(null);
+    this.states = stateStore.map(id -> new OtherStateStore(system, id, objects)).orElse(null);
   }
 
   /** Pekko would start a plugin of the wrong kind, which then never answers. */
@@ -90,53 +93,53 @@ final class PluginDestination implements Destination {
   public boolean takes(BackupRecord record) {
     hasDeletedEvents |= record.getHistory().getDeletedTo() > 0;
     hasSnapshots |= record.hasSnapshot();
-    if (hasDeletedEvents && hasSnapshots && journal.isPresent() && snapshots.isEmpty()) {
+    if (hasDeletedEvents && hasSnapshots && journal != null && snapshots == null) {
       throw new IllegalArgumentException(
           "events were deleted, so entities need their snapshots: name a snapshot store, too");
     }
-    return (record.hasHistory() && journal.isPresent())
-        || (record.hasSnapshot() && snapshots.isPresent())
-        || (record.hasState() && states.isPresent());
+    return (record.hasHistory() && journal != null)
+        || (record.hasSnapshot() && snapshots != null)
+        || (record.hasState() && states != null);
   }
 
   @Override
   public boolean wouldReplay(String id, EventRecord event) {
-    return !journal.orElseThrow().replayOf(id, event).isEmpty();
+    return !requireNonNull(journal).replayOf(id, event).isEmpty();
   }
 
   @Override
   public long highest(String id) {
-    return journal.map(it -> it.highest(id)).orElse(0L);
+    return journal == null ? 0 : journal.highest(id);
   }
 
   @Override
   public boolean has(String id, EventRecord event) {
-    return journal.orElseThrow().has(id, event);
+    return requireNonNull(journal).has(id, event);
   }
 
   @Override
   public void skipDeleted(History history, long stored) {
     if (history.getDeletedTo() == history.getHighest() && stored < history.getHighest()) {
-      journal.orElseThrow().appendPlaceholder(history.getPersistenceId(), history.getHighest());
+      requireNonNull(journal).appendPlaceholder(history.getPersistenceId(), history.getHighest());
     }
   }
 
   @Override
   public void append(String id, long after, List<EventRecord> events) {
-    journal.orElseThrow().append(id, events);
+    requireNonNull(journal).append(id, events);
   }
 
   @Override
   public void finish(History history, long replayed) {
-    journal.orElseThrow().finish(history, replayed);
+    requireNonNull(journal).finish(history, replayed);
   }
 
   @Override
   public boolean save(BackupRecord record) {
     String id = Scope.idOf(record);
     return record.hasState()
-        ? states.orElseThrow().save(id, record.getState().getState())
-        : save(snapshots.orElseThrow(), id, record.getSnapshot().getSnapshot());
+        ? requireNonNull(states).save(id, record.getState().getState())
+        : save(requireNonNull(snapshots), id, record.getSnapshot().getSnapshot());
   }
 
   private boolean save(SnapshotClient store, String id, Snapshot snapshot) {
