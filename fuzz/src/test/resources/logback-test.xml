@@ -1,0 +1,4 @@
+<configuration>
+  <!-- Decoders may warn of each input. -->
+  <root level="OFF"/>
+</configuration>
