@@ -146,7 +146,7 @@
                   <properties>
                     <pekko.version>1.1.5</pekko.version>
                     <!-- Queries, and so EventCopy, need Pekko 1.2. -->
-                    <test>*Test,!CopyEventsTest</test>
+                    <test>*Test,!CopyEventsTest,!ThereAndBackTest</test>
                   </properties>
                 </configuration>
               </execution>
@@ -159,7 +159,7 @@
                   <cloneProjectsTo>${project.build.directory}/it/queries</cloneProjectsTo>
                   <properties>
                     <pekko.version>1.2.1</pekko.version>
-                    <test>CopyEventsTest</test>
+                    <test>CopyEventsTest,ThereAndBackTest</test>
                   </properties>
                 </configuration>
               </execution>

@@ -1,5 +1,6 @@
 package bank;
 
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
@@ -35,6 +36,16 @@ public final class BankAccount
 
   public static Behavior<Command> create(String id) {
     return new BankAccount(PersistenceId.of(TYPE.name(), id));
+  }
+
+  /** Returns the tags by which projections find an event. */
+  public static Set<String> tagsOf(Object event) {
+    return Set.of(((Changed) event).cents() < 0 ? "withdrawal" : "deposit");
+  }
+
+  @Override
+  public Set<String> tagsFor(Changed event) {
+    return tagsOf(event);
   }
 
   @Override

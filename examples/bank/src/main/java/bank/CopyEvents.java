@@ -2,7 +2,6 @@ package bank;
 
 import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
@@ -17,6 +16,6 @@ public final class CopyEvents {
     JdbcReadJournal database =
         PersistenceQuery.get(system)
             .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier());
-    return EventCopy.run(system, database, event -> Set.of()); // this bank's events have no tags
+    return EventCopy.run(system, database, BankAccount::tagsOf);
   }
 }
