@@ -67,6 +67,7 @@ final class Copy {
   static Copied run(
       Staging staging, Destination destination, Refusals refusals, Consumer<Progress> progress)
       throws IOException {
+    staging.flush();
     try (OrderedTasks tasks = new OrderedTasks()) {
       return new Copy(destination, refusals, tasks).copy(staging, progress);
     }

@@ -142,10 +142,14 @@ final class PluginDestination implements Destination {
         : save(requireNonNull(snapshots), id, record.getSnapshot().getSnapshot());
   }
 
+  /** An actor may have replaced its snapshot since an earlier copy. */
   private boolean save(SnapshotClient store, String id, Snapshot snapshot) {
     long number = snapshot.getSequenceNr();
     String what = "snapshot " + number;
-    if (Blocking.await(store.has(id, number))) {
+    Object state = objects.payload(what, snapshot.getState());
+    if (Blocking.await(store.load(id, number))
+        .filter(it -> objects.areSame(it, state))
+        .isPresent()) {
       return false;
     }
     SnapshotMetadata metadata = new SnapshotMetadata(id, number, snapshot.getTimestamp());
@@ -154,8 +158,8 @@ final class PluginDestination implements Destination {
             snapshot.hasMetadata()
                 ? metadata.withMetadata(objects.payload(what, snapshot.getMetadata()))
                 : metadata,
-            objects.payload(what, snapshot.getState())));
-    if (!Blocking.await(store.has(id, number))) {
+            state));
+    if (Blocking.await(store.load(id, number)).isEmpty()) {
       throw new RefusedIdException("the snapshot store does not return its " + what);
     }
     return true;

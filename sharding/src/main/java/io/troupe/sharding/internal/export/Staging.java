@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.export;
 
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.export.StagedRecord;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.io.Closeable;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps all that is to be copied in temporary files, so that nothing is written before all was
@@ -30,6 +32,7 @@ final class Staging implements RecordSink, Closeable {
   private long previous;
 
   private long replayed;
+  private @Nullable SavedSnapshot lastSnapshot;
 
   Staging(Destination destination, Refusals refusals) throws IOException {
     this.destination = destination;
@@ -40,10 +43,35 @@ final class Staging implements RecordSink, Closeable {
   public void add(BackupRecord record) throws IOException {
     if (!destination.takes(record)) {
       return;
-    } else if (!record.hasHistory()) {
+    } else if (record.hasHistory()) {
+      addHistory(record);
+    } else if (record.hasSnapshot()) {
+      addSnapshot(record.getSnapshot());
+    } else {
       addOther(StagedRecord.newBuilder().setRecord(record));
-      return;
     }
+  }
+
+  /** A shard at level 1 keeps several snapshots with one number, of which the last counts. */
+  private void addSnapshot(SavedSnapshot next) throws IOException {
+    if (lastSnapshot != null
+        && !(lastSnapshot.getPersistenceId().equals(next.getPersistenceId())
+            && lastSnapshot.getSnapshot().getSequenceNr() == next.getSnapshot().getSequenceNr())) {
+      flush();
+    }
+    lastSnapshot = next;
+  }
+
+  /** Call it after the last record. */
+  void flush() throws IOException {
+    if (lastSnapshot != null) {
+      addOther(
+          StagedRecord.newBuilder().setRecord(BackupRecord.newBuilder().setSnapshot(lastSnapshot)));
+      lastSnapshot = null;
+    }
+  }
+
+  private void addHistory(BackupRecord record) throws IOException {
     History bare = record.getHistory().toBuilder().clearEvents().build();
     previous = Math.max(previous, bare.getDeletedTo());
     for (EventRecord event : record.getHistory().getEventsList()) {

@@ -2,15 +2,18 @@ package io.troupe.sharding.internal.pekko;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
+import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import scala.jdk.javaapi.OptionConverters;
 
 /** Sends any snapshot store the internal messages of a persistent actor. Thread-safe. */
 public final class SnapshotClient {
@@ -24,15 +27,15 @@ public final class SnapshotClient {
     this.store = Persistence.get(system).snapshotStoreFor(pluginId, ConfigFactory.empty());
   }
 
-  /** Returns whether a snapshot with this sequence number can be loaded. */
-  public CompletionStage<Boolean> has(String id, long number) {
+  /** Returns the state in the newest snapshot with this sequence number. */
+  public CompletionStage<Optional<Object>> load(String id, long number) {
     SnapshotSelectionCriteria upToIt = SnapshotSelectionCriteria.create(number, Long.MAX_VALUE);
     return ask(new SnapshotProtocol.LoadSnapshot(id, upToIt, number))
         .thenApply(
             answer ->
-                answer instanceof SnapshotProtocol.LoadSnapshotResult loaded
-                    && loaded.snapshot().isDefined()
-                    && loaded.snapshot().get().metadata().sequenceNr() == number);
+                OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) answer).snapshot())
+                    .filter(found -> found.metadata().sequenceNr() == number)
+                    .map(SelectedSnapshot::snapshot));
   }
 
   /** Pekko gives the snapshot a new timestamp. */

@@ -132,11 +132,23 @@ class CopyToPluginsTest {
     assertThat(store.replay(OTHER_JOURNAL, "some")).containsExactly("3:event", "7:event");
     assertThat(store.replay(OTHER_JOURNAL, "none")).isEmpty();
     assertThat(store.highest(OTHER_JOURNAL, "none")).isEqualTo(7);
-    assertThat(await(snapshots(OTHER_SNAPSHOTS).has("some", 2))).isTrue();
+    assertThat(await(snapshots(OTHER_SNAPSHOTS).load("some", 2))).contains("state");
 
     await(store.journal(JOURNAL).deleteTo("some", 3));
     assertThat(copy().snapshots()).isZero();
     assertThat(store.replay(OTHER_JOURNAL, "some")).containsExactly("7:event");
+  }
+
+  @Test
+  void a_snapshot_that_was_replaced_under_its_number_is_copied_again() {
+    for (String state : new String[] {"first", "second"}) {
+      await(
+          snapshots("troupe.sharding.snapshot-store")
+              .save(new SnapshotMetadata("replaced", 0, 1), state));
+      copy();
+
+      assertThat(await(snapshots(OTHER_SNAPSHOTS).load("replaced", 0))).contains(state);
+    }
   }
 
   @Test

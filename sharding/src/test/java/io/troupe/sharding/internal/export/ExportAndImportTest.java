@@ -119,6 +119,18 @@ class ExportAndImportTest {
         .containsOnlyKeys("Twin|berta");
   }
 
+  /** A shard at level 1 keeps them all. */
+  @Test
+  void of_snapshots_with_one_number_the_last_is_imported() throws IOException {
+    Path in = golden("Again");
+    Files.writeString(in, Files.readString(in).replace("\"sequenceNr\":2,", "\"sequenceNr\":4,"));
+    Path out = files.resolve("out.jsonl");
+
+    assertThat(done(store.admin().importFrom(in, UNSEEN))).isEqualTo(counts(3, 4, 1, 2));
+    done(store.admin().export(out, "Again", UNSEEN));
+    assertThat(Files.readString(out)).contains("at 4").doesNotContain("at 2");
+  }
+
   @Test
   void a_wrong_last_line_is_found_before_anything_is_written() throws IOException {
     Path in = golden("Wrong");
