@@ -46,8 +46,12 @@ public enum FuzzTarget {
     return decoder.get();
   }
 
-  public static void fuzzerInitialize(String[] name) {
+  /** Loads the decoder's classes, whose instrumentation would else use up the fuzzer's time. */
+  public static void fuzzerInitialize(String[] name) throws IOException {
     fuzzed = valueOf(name[0]).newDecoder();
+    for (byte[] seed : fuzzed.seeds()) {
+      check(fuzzed, seed);
+    }
   }
 
   public static void fuzzerTestOneInput(byte[] input) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,9 +22,12 @@ class FuzzTest {
   private static final int SECONDS = Integer.getInteger("fuzz.seconds", 15);
   private static final int SPARE_SECONDS = 300;
 
+  /** The code that protobuf generates is large, and not Troupe's. */
+  private static final String GENERATED = "io.troupe.**.proto.**";
+
   static List<FuzzTarget> targets() {
     String wanted = System.getProperty("fuzz.targets", ".*");
-    return List.of(FuzzTarget.values()).stream().filter(it -> it.name().matches(wanted)).toList();
+    return Stream.of(FuzzTarget.values()).filter(it -> it.name().matches(wanted)).toList();
   }
 
   @ParameterizedTest
@@ -50,6 +54,8 @@ class FuzzTest {
                 "--target_args=" + target,
                 "--instrumentation_includes=io.troupe.**",
                 "--custom_hook_includes=io.troupe.**",
+                "--instrumentation_excludes=" + GENERATED,
+                "--custom_hook_excludes=" + GENERATED,
                 "--reproducer_path=" + directory,
                 "-artifact_prefix=" + directory + "/",
                 "-max_total_time=" + SECONDS,
@@ -67,7 +73,7 @@ class FuzzTest {
     List<String> output = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
     String end = String.join("\n", output.subList(Math.max(0, output.size() - 40), output.size()));
     assertThat(jazzer.exitValue()).as(end).isZero();
-    assertThat(end).containsPattern("Done \\d+ runs");
+    assertThat(end).as("more than the seeds were tried").containsPattern("Done \\d{3,} runs");
     output.stream()
         .filter(line -> line.startsWith("Done "))
         .forEach(line -> System.out.println(target + ": " + line));

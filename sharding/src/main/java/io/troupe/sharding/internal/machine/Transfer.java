@@ -6,6 +6,7 @@ import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,6 +18,7 @@ import java.util.Arrays;
  */
 public final class Transfer {
   private static final int BATCH_BYTES = 1 << 20;
+  private static final int END = -1;
 
   private final ShardKeys keys;
   private final StateDatabase database;
@@ -51,11 +53,10 @@ public final class Transfer {
     DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, BATCH_BYTES));
     Changes last = new Changes();
     Changes batch = new Changes();
-    for (int length = in.readInt(); length >= 0; length = in.readInt()) {
-      byte[] key = ByteBuffer.allocate(Integer.BYTES + length).putInt(keys.shard()).array();
-      in.readFully(key, Integer.BYTES, length);
-      byte[] value = new byte[in.readInt()];
-      in.readFully(value);
+    for (int length = in.readInt(); length != END; length = in.readInt()) {
+      byte[] inShard = read(in, length);
+      byte[] key = ByteBuffer.allocate(Integer.BYTES + length).put(keys.all()).put(inShard).array();
+      byte[] value = read(in, in.readInt());
       if (Arrays.equals(key, keys.applied())) {
         last.put(key, value);
       } else {
@@ -65,6 +66,20 @@ public final class Transfer {
     }
     database.write(batch);
     database.write(last);
+  }
+
+  /** Takes memory only for bytes that are there, whatever the length says. */
+  private byte[] read(InputStream in, int length) throws IOException {
+    byte[] bytes = in.readNBytes(Math.max(0, length));
+    if (bytes.length != length) {
+      throw new EOFException(
+          "a snapshot of shard "
+              + keys.shard()
+              + " is damaged: it has no entry of "
+              + length
+              + " bytes");
+    }
+    return bytes;
   }
 
   /** Returns whether there is anything, be it what a deletion that was interrupted has left. */
