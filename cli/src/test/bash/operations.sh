@@ -5,7 +5,8 @@
 #
 #   mvn -B -ntp -DskipTests install && cli/src/test/bash/operations.sh
 #
-# MAVEN_OPTS=-Dmaven.repo.local=DIR names another repository.
+# MAVEN_OPTS=-Dmaven.repo.local=DIR names another repository. NODE_OPTS are further options of the
+# nodes' JVMs, such as fewer shards and longer timeouts for a busy machine.
 set -euo pipefail
 
 checkout=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
@@ -13,6 +14,7 @@ work=$(mktemp -d)
 # Each node has an address of its own, and so the usual ports.
 net=127.$((RANDOM % 200 + 20)).$((RANDOM % 250))
 jvm=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1)
+read -ra node_options <<< "${NODE_OPTS:-}"
 declare -A pids
 
 finish() {
@@ -48,7 +50,7 @@ await() {
       kill -0 "$pid" 2> /dev/null || { echo "a node has ended by itself"; return 1; }
     done
     [ $SECONDS -lt $end ] || { echo "waited in vain for: $*"; cat last.txt; return 1; }
-    sleep 2
+    sleep 3
   done
 }
 
@@ -56,7 +58,7 @@ status_shows() { troupe status && printed "$1"; }
 
 # start NUMBER [OPTION..] [bank.Node's arguments after --]
 start() {
-  local n=$1 options=()
+  local n=$1 options=("${node_options[@]}")
   shift
   while [ $# -gt 0 ] && [ "$1" != -- ]; do options+=("$1") && shift; done
   "${jvm[@]}" -Xmx192m -cp "bank/target/classes:$(cat bank/target/classpath)" \
