@@ -33,10 +33,12 @@ final class HttpRouter {
 
   /** Whatever is not known to be harmless needs credentials. */
   static Access accessOf(HttpRequest request) {
-    if (!request.method().name().equals("GET")) {
+    String path = request.getUri().getPathString();
+    if (path.startsWith("/kv/") || path.startsWith("/accounts/")) {
+      return Access.APPLICATION;
+    } else if (!request.method().name().equals("GET") && !request.method().name().equals("HEAD")) {
       return Access.CHANGE;
     }
-    String path = request.getUri().getPathString();
     return path.matches("/(status|digest|shards|groups(/[^/]+)?)") ? Access.OPEN : Access.DATA;
   }
 

@@ -24,11 +24,11 @@ public final class Guard {
 
   /** Returns why a request is not accepted; empty if it is. */
   public Optional<Problem> refusal(HttpRequest request, Endpoints endpoints, Access access) {
+    boolean isOpen =
+        access == Access.OPEN || (access == Access.APPLICATION && !credentials.areConfigured());
     return origins
         .refusal(request, access == Access.OPEN)
-        .or(
-            () ->
-                access == Access.OPEN ? Optional.empty() : credentials.refusal(request, endpoints));
+        .or(() -> isOpen ? Optional.empty() : credentials.refusal(request, endpoints));
   }
 
   /** Answers with the refusal, or else with the handler. */
@@ -49,7 +49,8 @@ public final class Guard {
     } else if (!credentials.areConfigured()) {
       return Optional.of(
           start
-              + ", and refuses whatever changes something or shows data. To allow that, set"
+              + ", and has no credentials: it refuses operators' changes and looks into entities,"
+              + " and the application's own routes on this port are open to all. Set"
               + " troupe.management.token-file");
     }
     return hasTls

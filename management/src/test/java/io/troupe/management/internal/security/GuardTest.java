@@ -62,6 +62,15 @@ class GuardTest {
   }
 
   @Test
+  void routes_of_the_application_need_a_token_only_where_there_is_one() {
+    assertThat(status(guard(""), request("localhost"), REMOTE, Access.APPLICATION)).isEqualTo(200);
+    assertThat(status(guard(""), request("evil.example"), REMOTE, Access.APPLICATION))
+        .isEqualTo(403);
+    assertThat(status(guard("token = " + TOKEN), request("localhost"), REMOTE, Access.APPLICATION))
+        .isEqualTo(401);
+  }
+
+  @Test
   void the_token_may_be_the_password_of_basic_authentication() {
     String pair = Base64.getEncoder().encodeToString(("anyone:" + TOKEN).getBytes(UTF_8));
 
