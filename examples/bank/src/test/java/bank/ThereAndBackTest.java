@@ -75,7 +75,9 @@ class ThereAndBackTest {
             + " numThreads = 2, minConnections = 2, maxConnections = 2 } }")
         .formatted(
             isH2 ? "H2" : "Postgres",
-            isH2 ? "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1" : postgres.create(name),
+            isH2
+                ? "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;DATABASE_TO_UPPER=false"
+                : postgres.create(name),
             isH2 ? "org.h2.Driver" : "org.postgresql.Driver");
   }
 
