@@ -1,11 +1,15 @@
 package io.troupe.bench;
 
 import io.troupe.bench.entity.EntityReport;
+import io.troupe.bench.entity.MetricsCost;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Kills the nodes of entities, Troupe's and those of Pekko's Cluster Sharding. */
 @Command(
@@ -32,9 +36,33 @@ final class EntityBenchmark implements Callable<Integer> {
           "Stop the nodes with SIGSTOP, and let them go on later, instead of killing them.")
   private boolean isFreezing;
 
+  @Option(
+      names = "--metrics",
+      description =
+          "Kill nothing: measure the rate of events in turns with and without metrics. Takes two"
+              + " and a half minutes.")
+  private boolean measuresMetrics;
+
+  @Option(names = "--pairs", description = "With --metrics: pairs of turns of one second.")
+  private int pairs = 56;
+
+  @Option(names = "--warm-up", description = "With --metrics: seconds of load before them.")
+  private int warmUp = 14;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Override
   public Integer call() throws Exception {
+    if (pairs < 2) {
+      throw Session.wrong(spec, "--pairs", pairs, "must be at least 2");
+    }
     Path scratch = ForkedJvm.scratch("entities");
+    if (measuresMetrics) {
+      try (MetricsCost benchmark = new MetricsCost(scratch)) {
+        benchmark.run(Duration.ofSeconds(warmUp), pairs);
+      }
+      return CommandLine.ExitCode.OK;
+    }
     return new EntityReport(scratch, isFreezing).run(kills, rivalKills)
         ? CommandLine.ExitCode.OK
         : CommandLine.ExitCode.SOFTWARE;

@@ -92,6 +92,10 @@ public final class StoredEvents implements AutoCloseable {
     }
   }
 
+  List<ActorSystem<Void>> nodes() {
+    return nodes;
+  }
+
   /** Has each entity store events until {@code meter} is stopping, one after the other. */
   public void write(int entities, Meter meter) {
     IntStream.range(0, entities).forEach(entity -> next(entity, meter));
