@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -36,6 +37,12 @@ final class LocalCluster implements AutoCloseable {
    * @param settings lines of HOCON for every node
    */
   static LocalCluster of(int size, Path home, Path directory, String... settings) {
+    return of(size, home, directory, node -> List.of(settings));
+  }
+
+  /** Does the same with lines of HOCON for each node, by its name. */
+  static LocalCluster of(
+      int size, Path home, Path directory, Function<String, List<String>> settings) {
     List<Integer> ports = FreePorts.take(size);
     List<Endpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < size; i++) {
@@ -59,7 +66,7 @@ final class LocalCluster implements AutoCloseable {
         home,
         directory,
         jvm -> jvm.withDiskFaults("io.troupe.persistence"),
-        settings);
+        node -> List.of(settings));
   }
 
   private static LocalCluster of(
@@ -67,7 +74,7 @@ final class LocalCluster implements AutoCloseable {
       Path home,
       Path directory,
       UnaryOperator<JvmSpec> change,
-      String... settings) {
+      Function<String, List<String>> settings) {
     Path common = home.resolve("conf").resolve("common.conf").toAbsolutePath();
     if (!Files.isRegularFile(common)) {
       throw new TrialFailure(
@@ -81,7 +88,7 @@ final class LocalCluster implements AutoCloseable {
     }
     try {
       for (NodeConf conf : confs) {
-        conf.write(common, endpoints, settings);
+        conf.write(common, endpoints, settings.apply(conf.name()).toArray(String[]::new));
       }
     } catch (IOException e) {
       throw new TrialFailure("cannot write the nodes' configuration: " + e.getMessage(), e);

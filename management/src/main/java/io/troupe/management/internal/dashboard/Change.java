@@ -55,7 +55,7 @@ record Change(long time, String kind, String text) {
     moves.forEach((how, shards) -> changes.add(new Change(time, "move", name(shards) + how)));
     before.nodes().stream()
         .filter(node -> find(now, node.name()).isEmpty())
-        .forEach(node -> changes.add(new Change(time, "member", node.name() + " left the ring")));
+        .forEach(node -> changes.add(new Change(time, "away", node.name() + " left the ring")));
     return changes;
   }
 

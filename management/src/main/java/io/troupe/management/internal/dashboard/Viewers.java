@@ -23,6 +23,8 @@ final class Viewers {
 
   private final Set<BoundedSourceQueue<ByteString>> queues = ConcurrentHashMap.newKeySet();
 
+  private boolean hasEnded;
+
   boolean isEmpty() {
     return queues.isEmpty();
   }
@@ -46,7 +48,7 @@ final class Viewers {
       BoundedSourceQueue<ByteString> queue,
       Supplier<ByteString> first,
       CompletionStage<Done> ended) {
-    if (isFull()) {
+    if (hasEnded || isFull()) {
       queue.complete();
     } else {
       queue.offer(first.get());
@@ -64,8 +66,9 @@ final class Viewers {
     }
   }
 
-  /** Ends all streams, when they have sent what waits. */
+  /** Ends all streams when they have sent what waits, and later ones at once. */
   synchronized void endAll() {
+    hasEnded = true;
     queues.forEach(BoundedSourceQueue::complete);
     queues.clear();
   }

@@ -83,7 +83,7 @@ function draw() {
     chart.top.textContent = chart.axis(top);
     chart.when.textContent = pointedShare === null ? `${Math.round(span / 60_000)} min` : clock(shown.time);
 
-    const named = chart.isRanked ? [...lines].sort((a, b) => b.value(shown) - a.value(shown)).slice(0, 2) : lines;
+    const named = chart.isRanked ? lines.filter(it => it.value(shown) !== null).sort((a, b) => b.value(shown) - a.value(shown)).slice(0, 2) : lines;
     chart.values.replaceChildren(named.length === 0 ? el('span', 'note', 'There is no other node.') : '', ...named.map(({label, color, value}) => el('span', color,
       el('strong', '', value(shown) === null ? '–' : chart.format(value(shown))),
       el('span', 'note', el('i', 'dot'), label))));

@@ -8,10 +8,11 @@ let layout = '';
 let typeNames = '';
 
 function newRow(name) {
-  const row = el('li', '', el('i', 'dot'), el('div', 'facts'));
+  const facts = el('div', 'facts');
+  const row = el('li', '', el('i', 'dot'), facts);
   row.dataset.node = name;
-  row.addEventListener('pointerenter', event => pointAt(event.pointerType === 'mouse' ? name : null));
-  row.addEventListener('pointerleave', () => pointAt(null));
+  facts.addEventListener('pointerenter', event => pointAt(event.pointerType === 'mouse' ? name : null));
+  facts.addEventListener('pointerleave', () => pointAt(null));
   return row;
 }
 
@@ -69,9 +70,14 @@ export function showChanges(changes) {
 
 export function showTypes(now) {
   const types = now.types.filter(type => type.name !== '(other)' || Object.values(type).some(value => value > 0));
-  const cell = (value, isBad) => el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', count(value));
+  const cell = (label, value, isBad) => {
+    const element = el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', count(value));
+    element.dataset.label = label; // a phone has no room for the table's head
+    return element;
+  };
   byId('types').replaceChildren(...types.map(type => el('tr', '', el('th', '', type.name),
-    cell(type.entities), cell(type.messages), cell(type.events), cell(type.held, true), cell(type.dropped, true), cell(type.refused, true))));
+    cell('Active', type.entities), cell('Messages/s', type.messages), cell('Events/s', type.events),
+    cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true))));
   byId('disk').textContent = now.dataBytes === null ? '' : `${bytes(now.dataBytes)} on disk, ${bytes(now.freeBytes)} free`;
 
   const names = now.types.map(type => type.name).filter(name => name !== '(other)');

@@ -29,7 +29,7 @@ function arc(shard, shards, outer, inner) {
 /** Returns the cells of a shard from the outside in. The first has no node while no leader is known. */
 function cellsOf(shard) {
   const isAway = name => cluster.nodes.some(node => node.name === name && !node.reachable);
-  const others = [...new Set([...shard.nodes, ...shard.movingTo])].filter(node => node !== shard.leader);
+  const others = [...new Set([...[...shard.nodes].sort(), ...shard.movingTo])].filter(node => node !== shard.leader);
   const kindOf = node => isAway(node) ? 'away' : shard.nodes.includes(node) ? 'follower' : 'arriving';
   const first = shard.leader === null ? {kind: shard.served ? 'unled' : 'down'} : {kind: 'leader', node: shard.leader};
   return [first, ...others.map(node => ({kind: kindOf(node), node}))];

@@ -61,6 +61,17 @@ class ViewersTest {
   }
 
   @Test
+  void a_page_that_connects_again_does_not_hold_up_a_node_that_stops() {
+    SinkQueueWithCancel<ByteString> viewer = join();
+
+    viewers.endAll();
+
+    assertThat(next(viewer)).contains(FIRST);
+    assertThat(next(viewer)).isEmpty();
+    assertThat(next(join())).isEmpty();
+  }
+
+  @Test
   void a_stream_that_is_never_run_takes_no_place() {
     viewers.stream(() -> FIRST);
 

@@ -1,0 +1,110 @@
+# Alerts for Prometheus. They expect one job for each cluster, with a name that begins with "troupe".
+groups:
+  - name: troupe
+    rules:
+      - alert: TroupeShardsUnavailable
+        # A node that is cut off leads nothing, and takes all its shards for unavailable.
+        expr: >-
+          max by (job) (troupe_shards_unavailable and troupe_shards_led > 0) > 0
+          or max by (job) (troupe_shards_led) == 0
+          or max by (job) (up{job=~"troupe.*"}) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "Shards of {{ $labels.job }} are not served"
+          description: "They have no majority. Start the nodes that are away; `troupe status` names them."
+
+      - alert: TroupeNodeDown
+        expr: up{job=~"troupe.*"} == 0
+        for: 30s
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer"
+          description: "Start it again, and stop no other node until it is ready."
+
+      - alert: TroupeNodeNotReady
+        expr: troupe_ready == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} of {{ $labels.job }} is not ready"
+          description: "Its route /troupe/ready says what it waits for."
+
+      - alert: TroupeHealthProblems
+        expr: max by (job) (troupe_health_problems) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} problems"
+          description: "`troupe status` and the dashboard name each, and say what to do."
+
+      - alert: TroupePersistsFail
+        expr: sum by (job, type) (increase(troupe_persist_failures_total[5m])) > 10
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Writes of {{ $labels.type }} in {{ $labels.job }} fail"
+          description: "The entities log the cause. A few failures are normal when a node dies."
+
+      - alert: TroupePersistsSlow
+        expr: histogram_quantile(0.99, sum by (job, node, le) (rate(troupe_persist_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "One write in a hundred takes over {{ $value | humanizeDuration }} on {{ $labels.node }}"
+          description: "Look at the times of syncs, the CPU and the network."
+
+      - alert: TroupeMessagesDropped
+        expr: sum by (job, type) (increase(troupe_dropped_messages_total[5m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Messages to {{ $labels.type }} in {{ $labels.job }} were dropped"
+          description: "The nodes log the reason."
+
+      - alert: TroupeOverloaded
+        expr: sum by (job, type) (rate(troupe_refused_asks_total[2m])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Asks to {{ $labels.type }} in {{ $labels.job }} are refused"
+          description: "Send less, or add nodes."
+
+      - alert: TroupeLeadersUnstable
+        expr: sum by (job) (increase(troupe_elections_total[10m])) > 2 * max by (job) (troupe_shards)
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The shards of {{ $labels.job }} keep changing their leaders"
+          description: "Unless nodes are being restarted, look for pauses of a JVM, a stalling disk or a lossy network."
+
+      - alert: TroupeFollowerLags
+        expr: sum by (job, peer) (troupe_replica_lag_entries) > 10000
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.peer }} of {{ $labels.job }} lacks {{ $value | humanize }} entries"
+          description: "Stop no other node until it has caught up."
+
+      - alert: TroupeSyncsSlow
+        expr: histogram_quantile(0.99, sum by (job, node, le) (rate(troupe_journal_sync_seconds_bucket[5m]))) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The disk of {{ $labels.node }} takes up to {{ $value | humanizeDuration }} to sync"
+          description: "Every write waits for the disks of a majority. Give the node a disk of its own."
+
+      - alert: TroupeDiskFilling
+        expr: troupe_disk_free_bytes / troupe_disk_size_bytes < 0.15
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The disk of {{ $labels.node }} has {{ $value | humanizePercentage }} left"
+          description: "Enlarge it, delete events, or add nodes."
+
+      - alert: TroupeBackupOld
+        expr: min by (job) (troupe_backup_age_seconds) > 26 * 3600
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last good backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          description: "Run `troupe backup create TARGET`, and see why it fails."
