@@ -1,6 +1,7 @@
 package io.troupe.demo.trial;
 
 import io.troupe.cli.console.Screen;
+import io.troupe.testkit.multijvm.TrialFailure;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
@@ -9,6 +10,8 @@ public final class Watch {
   private final Screen screen;
   private final Path directory = TrialDirectory.create("watch");
   private final WatchedCluster cluster;
+  private volatile boolean isEnding;
+  private volatile boolean keepsLogs;
 
   /**
    * Makes the cluster in a fresh directory.
@@ -23,12 +26,11 @@ public final class Watch {
   /**
    * Runs until this JVM ends, and then leaves no process and no file behind.
    *
-   * @throws io.troupe.testkit.multijvm.TrialFailure if the nodes do not start; their logs are kept
+   * @throws TrialFailure if the nodes do not start; their logs are kept
    */
   public void run() throws InterruptedException {
     screen.say("Four nodes on this machine, one JVM each; data and logs in " + directory);
-    Thread cleanUp = new Thread(this::cleanUp, "clean-up");
-    Runtime.getRuntime().addShutdownHook(cleanUp);
+    Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp, "clean-up"));
     try (cluster;
         WatchPage page = new WatchPage(cluster)) {
       screen.begin(() -> "starting three nodes");
@@ -42,13 +44,19 @@ public final class Watch {
           "Kill a node there. If it stays away for %d s, its shards move. Ctrl-C ends all."
               .formatted(WatchedCluster.REPLACE_AFTER_SECONDS));
       new CountDownLatch(1).await();
-    } finally {
-      Runtime.getRuntime().removeShutdownHook(cleanUp);
+    } catch (TrialFailure failure) {
+      if (!isEnding) { // else Ctrl-C has ended the nodes while they started
+        keepsLogs = true;
+        throw failure;
+      }
     }
   }
 
   private void cleanUp() {
+    isEnding = true;
     cluster.close();
-    TrialDirectory.delete(directory);
+    if (!keepsLogs) {
+      TrialDirectory.delete(directory);
+    }
   }
 }
