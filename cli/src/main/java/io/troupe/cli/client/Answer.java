@@ -40,7 +40,7 @@ public record Answer(NodeAddress from, int status, JsonNode body) {
               .formatted(from, request.path(), status));
     } else if (status == 401) {
       throw new CommandFailure(
-          ExitCode.NO, detail + " (give --token-file, set TROUPE_TOKEN, or give --cert)");
+          ExitCode.NO, detail + " This command takes --token-file, TROUPE_TOKEN or --cert.");
     }
     throw new CommandFailure(ExitCode.NO, detail);
   }
