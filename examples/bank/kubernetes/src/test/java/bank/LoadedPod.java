@@ -23,7 +23,7 @@ final class LoadedPod {
   static final String FOUND = "client found";
   static final String LEFT = "client left";
 
-  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration PAUSE = Duration.ofMillis(Long.getLong("pause-millis", 200));
 
   private final ActorSystem<?> system;

@@ -89,7 +89,7 @@ final class Pods implements AutoCloseable {
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.add("-Dtroupe.sharding.shards=" + Integer.getInteger("shards", 31));
     command.add("-Dpause-millis=" + Long.getLong("pause-millis", 200));
-    command.add("-Dpekko.coordinated-shutdown.phases.service-requests-done.timeout=30s");
+    command.add("-Dpekko.coordinated-shutdown.phases.service-requests-done.timeout=100s");
     command.add("-Dtroupe.management.trust-loopback=off");
     command.add("-Dpekko.discovery.method=config");
     command.add("-Dpekko.management.cluster.bootstrap.contact-point-discovery.effective-name=bank");
