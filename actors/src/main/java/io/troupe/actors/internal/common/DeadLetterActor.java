@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.common;
 
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.AllDeadLetters;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.UnhandledMessage;
@@ -20,6 +21,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class DeadLetterActor {
   private static final Logger LOG = LoggerFactory.getLogger(DeadLetterActor.class);
+
+  /** Not those of the demo's entities: a persistent actor that is stopping handles no command. */
+  private static final Pattern OWN_MESSAGE =
+      Pattern.compile("io\\.troupe\\.(actors|protocols|sharding)\\.");
 
   private DeadLetterActor() {}
 
@@ -46,7 +51,7 @@ public final class DeadLetterActor {
   private static void onLetter(AllDeadLetters letter, String path) {
     Object message = letter.message();
     if (letter instanceof UnhandledMessage) {
-      if (message.getClass().getName().startsWith("io.troupe.")) {
+      if (OWN_MESSAGE.matcher(message.getClass().getName()).lookingAt()) {
         LOG.error("{} does not handle {}: this is a defect", letter.recipient().path(), message);
         giveUp(message, "the actor that got the request does not handle it");
       }
