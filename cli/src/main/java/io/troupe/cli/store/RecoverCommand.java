@@ -103,11 +103,13 @@ public final class RecoverCommand implements Callable<Integer> {
         if (e.exitCode() != ExitCode.UNAVAILABLE) {
           throw e;
         }
-        out.warning("no survivor: " + e.getMessage());
+        out.warning(client.address() + " does not answer, and is taken for lost");
       }
     }
     if (views.isEmpty()) {
-      throw new CommandFailure(ExitCode.UNAVAILABLE, "no node answers: start the survivors");
+      throw new CommandFailure(
+          ExitCode.UNAVAILABLE,
+          "no node answers: start the survivors, or see `troupe status` for why");
     }
     List<String> unnamed =
         views.stream()
