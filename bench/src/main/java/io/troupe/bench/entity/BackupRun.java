@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.JvmGroup;
+import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
@@ -95,7 +96,7 @@ public final class BackupRun {
     try (JvmGroup nodes = nodes("first")) {
       nodes.startAll();
       generate(generated);
-      awaitPlaced();
+      awaitPlaced(nodes);
       ask(0, "restore", generated);
       Directories.deleteAll(generated);
       IntStream.range(0, NODES).forEach(node -> ask(node, "write", writers));
@@ -132,7 +133,7 @@ public final class BackupRun {
   private long restore(Path backups) throws IOException {
     try (JvmGroup nodes = nodes("second")) {
       nodes.startAll();
-      awaitPlaced();
+      awaitPlaced(nodes);
       long beganNanos = System.nanoTime();
       ask(0, "restore", backups);
       long tookNanos = System.nanoTime() - beganNanos;
@@ -187,6 +188,7 @@ public final class BackupRun {
         List.of(
             "-Xmx512m",
             "-XX:+UseG1GC",
+            "-Dpekko.remote.artery.bind.bind-timeout=60s",
             "-XX:MetaspaceSize=128m",
             "--add-opens=java.base/java.nio=ALL-UNNAMED",
             "-Dtroupe.sharding.await-restore=on"));
@@ -205,13 +207,15 @@ public final class BackupRun {
     return JvmGroup.of(specs);
   }
 
-  private void awaitPlaced() {
+  private void awaitPlaced(JvmGroup nodes) {
     for (int node : IntStream.range(0, NODES).toArray()) {
-      Waiting.until("node " + node + " knows the shards", TallyCluster.UP, () -> placed(node));
+      Waiting.until(
+          "node " + node + " knows the shards", TallyCluster.UP, () -> placed(nodes, node));
     }
   }
 
-  private Optional<long[]> placed(int node) {
+  private Optional<long[]> placed(JvmGroup nodes, int node) {
+    nodes.members().forEach(JvmProcess::requireAlive);
     try {
       return Optional.of(ask(node, "placed", ""));
     } catch (UncheckedIOException notListeningYet) {
