@@ -122,8 +122,7 @@ final class FrozenShard {
   }
 
   JournalException.Damaged missing(String what) {
-    return new JournalException.Damaged(
-        what + " of shard " + keys.shard() + " is missing in this node's state database");
+    return keys.missing(what);
   }
 
   void close() {

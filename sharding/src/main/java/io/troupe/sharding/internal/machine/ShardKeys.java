@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.persistence.JournalException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -300,5 +301,15 @@ public record ShardKeys(int shard) {
   private ByteBuffer sized(char kind, String text, int moreBytes) {
     byte[] bytes = text.getBytes(UTF_8);
     return of(kind, Integer.BYTES + bytes.length + moreBytes).putInt(bytes.length).put(bytes);
+  }
+
+  /**
+   * Returns the failure for a key that must exist.
+   *
+   * @param what names no id: health shows the message to callers without credentials
+   */
+  JournalException.Damaged missing(String what) {
+    return new JournalException.Damaged(
+        what + " of shard " + shard() + " is missing in this node's state database");
   }
 }

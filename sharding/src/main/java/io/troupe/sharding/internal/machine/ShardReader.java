@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.machine;
 
-import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.machine.OffsetIndex.Position;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -120,36 +119,29 @@ final class ShardReader {
     database.scan(
         keys.event(stream.getNumber(), from),
         (key, value) -> {
+          if (!ShardKeys.hasPrefix(key, keys.events(stream.getNumber()))) {
+            return false;
+          }
           long number = ShardKeys.lastLong(key);
-          boolean belongs =
-              ShardKeys.hasPrefix(key, keys.events(stream.getNumber())) && number <= to;
+          boolean belongs = number <= to;
           if (belongs) {
-            requireNext(id, last[0], from, value);
+            requireNext(last[0], from, value);
             last[0] = number;
             isEnd[0] = page.add(id, number, 0, value);
           }
           return belongs && isEnd[0] && number < to; // many deleted keys may follow
         });
     if (isEnd[0] && to == stream.getNewest() && last[0] != to) {
-      throw missing(id, to);
+      throw keys.missing("event " + to + " of an entity");
     }
     return page.build(isEnd[0]).setCompleteTo(isEnd[0] ? to : 0);
   }
 
-  private static void requireNext(String id, long last, long from, ByteBuffer value) {
+  private void requireNext(long last, long from, ByteBuffer value) {
     long previous = Overlay.parse(value.duplicate(), EventRecord.parser()).getPrevious();
     if (last == 0 ? previous >= from : previous != last) {
-      throw missing(id, previous);
+      throw keys.missing("event " + previous + " of an entity");
     }
-  }
-
-  private static JournalException.Damaged missing(String persistenceId, long number) {
-    return new JournalException.Damaged(
-        "event "
-            + number
-            + " of persistence id "
-            + persistenceId
-            + " is missing in this node's state database");
   }
 
   private Page.Builder byOffset(ReadByOffset query, PageBuilder page) {
@@ -194,7 +186,9 @@ final class ShardReader {
       return true;
     }
     ByteBuffer value =
-        database.get(keys.event(stream, number)).orElseThrow(() -> missing(id, number));
+        database
+            .get(keys.event(stream, number))
+            .orElseThrow(() -> keys.missing("event " + number + " of an entity"));
     return page.add(id, number, position.offset(), value);
   }
 
@@ -276,12 +270,7 @@ final class ShardReader {
         });
     for (byte[] key : matching) {
       ByteBuffer value =
-          database
-              .get(ShardKeys.content(key))
-              .orElseThrow(
-                  () ->
-                      new JournalException.Damaged(
-                          "a snapshot of " + id + " is missing in this node's state database"));
+          database.get(ShardKeys.content(key)).orElseThrow(() -> keys.missing("a snapshot"));
       page.add(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key), value);
     }
     return page.build(true);

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
@@ -86,14 +85,7 @@ final class StateIndex {
       return true;
     }
     ByteBuffer state =
-        database
-            .get(keys.state(id))
-            .orElseThrow(
-                () ->
-                    new JournalException.Damaged(
-                        "the durable state of "
-                            + id
-                            + " is missing in this node's state database"));
+        database.get(keys.state(id)).orElseThrow(() -> keys.missing("a durable state"));
     return page.add(id, 0, offset, state);
   }
 }

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -80,7 +81,12 @@ final class OneShard implements AutoCloseable {
                       return visitor.visit(key, value);
                     };
           }
-          Object result = method.invoke(database, arguments);
+          Object result;
+          try {
+            result = method.invoke(database, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
           if (result instanceof Optional<?> value) {
             value.ifPresent(bytes -> bytesMoved.add(((ByteBuffer) bytes).remaining()));
           }
