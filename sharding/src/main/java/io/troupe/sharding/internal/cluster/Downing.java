@@ -42,6 +42,7 @@ final class Downing {
   private final int downAfterRounds;
   private final BooleanSupplier maySingletonRun;
   private final BooleanSupplier doReplicasCount;
+  private final BooleanSupplier maySendReports;
 
   /** The nodes that members were when they were heard, by uid. */
   private final Map<Long, NodeId> nodesOfMembers = new HashMap<>();
@@ -57,8 +58,15 @@ final class Downing {
    * @param maySingletonRun tells whether this member may run an actor that must not run twice
    * @param doReplicasCount tells whether the groups can rely on all replicas of this node. If not,
    *     it reports no node, so that it is not taken for a part of a quorum
+   * @param maySendReports if not, a member without the store cannot tell that it is cut off, and so
+   *     only former addresses are downed. Asked only while the store is known
    */
-  Downing(int downAfterRounds, BooleanSupplier maySingletonRun, BooleanSupplier doReplicasCount) {
+  Downing(
+      int downAfterRounds,
+      BooleanSupplier maySingletonRun,
+      BooleanSupplier doReplicasCount,
+      BooleanSupplier maySendReports) {
+    this.maySendReports = maySendReports;
     this.doReplicasCount = doReplicasCount;
     this.downAfterRounds = downAfterRounds;
     this.maySingletonRun = maySingletonRun;
@@ -83,8 +91,7 @@ final class Downing {
     observe(members);
     store.ifPresent(view -> observe(members, view));
     Map<Member, String> down = new LinkedHashMap<>();
-    Optional<Set<NodeId>> report =
-        store.filter(view -> view.isQuorum(view::hears)).map(view -> nodesToReport());
+    Optional<Set<NodeId>> report = store.filter(this::mayReport).map(view -> nodesToReport());
     if (store.isPresent()) {
       report.ifPresent(silent -> onReport(store.get().self(), silent));
       for (Member member : members) {
@@ -151,7 +158,7 @@ final class Downing {
     // A member that this node has never heard may be any of those that it does not hear now.
     boolean isNeedless =
         isLongAgo(lastReachable.getOrDefault(member.uid(), round))
-            && store.isQuorum(store::hears)
+            && mayReport(store)
             && store.nodes().stream()
                 .filter(other -> node == null ? !store.hears(other) : other.equals(node))
                 .allMatch(other -> store.isQuorum(from -> hasReported(from, other)));
@@ -159,6 +166,10 @@ final class Downing {
         ? Optional.of(
             "it is unreachable, and the ring group and all shards have a majority without it")
         : Optional.empty();
+  }
+
+  private boolean mayReport(StoreView store) {
+    return maySendReports.getAsBoolean() && store.isQuorum(store::hears);
   }
 
   private boolean hasReported(NodeId from, NodeId silent) {

@@ -44,7 +44,8 @@ public final class DowningActor extends AbstractActorWithTimers {
         new Downing(
             (int) downAfter.dividedBy(ROUND),
             () -> Singletons.mayRunOn(cluster),
-            store::doReplicasCount);
+            store::doReplicasCount,
+            store::maySendReports);
   }
 
   public static Props props(Duration downAfter) {
@@ -107,9 +108,6 @@ public final class DowningActor extends AbstractActorWithTimers {
    * silent one is removed. Members without a store learn from the voters that they are not cut off.
    */
   private void send(Set<NodeId> silent, StoreView view, List<Downing.Member> members) {
-    if (!store.maySendReports()) {
-      return;
-    }
     Set<String> addresses = new HashSet<>(silent.isEmpty() ? Set.of() : view.peers().values());
     if (view.placement().ringVoters().contains(view.self())) {
       members.forEach(member -> addresses.add(member.address()));

@@ -64,6 +64,13 @@ class DowningTest {
   }
 
   @Test
+  void without_reports_a_member_is_not_downed_as_it_would_keep_its_singleton() {
+    DowningWorld world = new DowningWorld(THREE, "abcx", "x", 1);
+
+    assertThat(world.cut("x", "abc").run(LONG).downed).isEmpty();
+  }
+
+  @Test
   void a_short_cut_downs_nobody() {
     DowningWorld world = new DowningWorld(THREE, "abc", "a");
 
@@ -113,7 +120,7 @@ class DowningTest {
 
   @Test
   void a_former_address_is_downed_without_a_majority_once_the_node_has_joined_again() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false, () -> true);
+    Downing downing = new Downing(DOWN_AFTER, () -> false, () -> true, () -> true);
     Downing.Member former = new Downing.Member(1, Stores.address(B), true);
     Optional<StoreView> moved =
         Optional.of(new StoreView(A, Stores.placement("abcde", "abc", "cde"), Map.of(B, "new")));
@@ -128,7 +135,7 @@ class DowningTest {
 
   @Test
   void a_member_that_this_node_never_met_is_spared_while_another_node_hears_it() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false, () -> true);
+    Downing downing = new Downing(DOWN_AFTER, () -> false, () -> true, () -> true);
     List<Downing.Member> members = List.of(new Downing.Member(1, Stores.address(C), true));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B)));
 

@@ -31,6 +31,10 @@ final class DowningWorld {
   private final Set<Set<NodeId>> cuts = new HashSet<>();
 
   DowningWorld(Placement placement, String members, String singletonHosts) {
+    this(placement, members, singletonHosts, 2);
+  }
+
+  DowningWorld(Placement placement, String members, String singletonHosts, int level) {
     this.placement = placement;
     this.members = Stores.nodes(members);
     for (NodeId node : this.members) {
@@ -39,7 +43,8 @@ final class DowningWorld {
           new Downing(
               DOWN_AFTER,
               () -> singletonHosts.contains(node.value()),
-              () -> !wiped.contains(node)));
+              () -> !wiped.contains(node),
+              () -> level >= 2));
     }
     run(2);
   }
