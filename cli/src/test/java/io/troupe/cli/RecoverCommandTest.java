@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Five nodes, of which a and b survive. Shard 0 has both, shard 1 only a. */
 class RecoverCommandTest {
@@ -126,6 +127,24 @@ class RecoverCommandTest {
     b.on("/recover", 202, DONE);
 
     assertThat(recover("--yes").failed(1)).contains("no survivor has [shard-1]");
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void it_does_not_wait_for_ever_for_a_leader_that_the_recovery_has_not_brought() {
+    String status = status("a", "'a','c','d'", replica("shard-1", 1, 5));
+    a.on(
+        "/status",
+        200,
+        status
+            .replace("'x'", "null")
+            .replace("'replicas'", "'problems':['b is empty'],'replicas'"));
+    b.on("/status", 200, status("b", "'a','c','d'"));
+    a.on("/recover", 202, DONE);
+    b.on("/recover", 202, DONE);
+
+    assertThat(recover("--yes", "--retry-for", "0").failed(4))
+        .contains("2 shards have no leader", "b is empty");
   }
 
   @Test

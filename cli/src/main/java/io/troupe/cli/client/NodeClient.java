@@ -52,7 +52,7 @@ public final class NodeClient {
   }
 
   /** Returns how long work is followed without an answer. */
-  Duration retryFor() {
+  public Duration retryFor() {
     return retryFor;
   }
 

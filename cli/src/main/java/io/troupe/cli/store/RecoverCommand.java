@@ -79,7 +79,8 @@ public final class RecoverCommand implements Callable<Integer> {
           plan.survivors().stream().map(it -> Objects.requireNonNull(clients.get(it))).toList();
       callAll(inOrder, plan, out);
       NodeClient first = inOrder.get(0);
-      Polling.follow(first, out, () -> awaitLeaders(first.status(), plan));
+      long endNanos = System.nanoTime() + first.retryFor().toNanos();
+      Polling.follow(first, out, () -> awaitLeaders(first.status(), plan, endNanos));
       if (!plan.withoutSurvivor().isEmpty()) {
         out.line("the other groups are recovered");
         throw cannotRecover(plan);
@@ -183,10 +184,17 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private static Optional<String> awaitLeaders(StatusView status, RecoveryPlan plan) {
+  private static Optional<String> awaitLeaders(StatusView status, RecoveryPlan plan, long endNanos)
+      throws CommandFailure {
     List<StatusView.Shard> shards =
         status.table().stream().filter(it -> !plan.withoutSurvivor().contains(it.group())).toList();
     long led = shards.stream().filter(StatusView.Shard::hasLeader).count();
+    if (led < shards.size() && System.nanoTime() - endNanos >= 0) {
+      throw new CommandFailure(
+          ExitCode.UNKNOWN,
+          "%d shards have no leader yet. Stop the nodes whose disks were lost, and run this command again. Problems: %s"
+              .formatted(shards.size() - led, String.join("; ", status.problems())));
+    }
     return led == shards.size()
         ? Optional.empty()
         : Optional.of(Printer.step("shards that have a leader", led, shards.size()));

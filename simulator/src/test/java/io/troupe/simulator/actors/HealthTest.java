@@ -173,6 +173,29 @@ class HealthTest {
   }
 
   @Test
+  void a_node_that_has_lost_its_disk_is_not_taken_for_a_survivor() {
+    run(
+        3,
+        "",
+        world -> {
+          crash(world, 2);
+          world.all().get(2).wipe();
+          world.all().get(2).restart();
+          world.pass(A_WHILE);
+          crash(world, 1);
+
+          assertThat(get(world, admin(world, 0).recover(List.of(N1, N3))))
+              .isInstanceOf(AdminResult.Refused.class)
+              .asString()
+              .contains("[n3] have lost their disks");
+
+          crash(world, 2);
+          assertThat(get(world, admin(world, 0).recover(List.of(N1))))
+              .isInstanceOf(AdminResult.Done.class);
+        });
+  }
+
+  @Test
   void two_survivors_with_different_lists_do_not_both_continue_a_group() {
     run(
         5,

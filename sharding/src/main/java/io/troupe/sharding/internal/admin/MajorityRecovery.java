@@ -38,7 +38,7 @@ record MajorityRecovery(
       return Results.refused(objection.get());
     }
     SurvivorLists lists = store.monitor().survivorLists();
-    return lists.ifAgreed(survivors, () -> recoverAll(known));
+    return lists.ifAgreed(known, survivors, () -> recoverAll(known));
   }
 
   private CompletionStage<AdminResult<List<GroupId>>> recoverAll(Placement known) {

@@ -3,7 +3,9 @@ package io.troupe.sharding.internal.health;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.health.HealthMessage.Question;
+import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -44,13 +47,17 @@ public final class SurvivorLists {
     return clock.getAsLong() - usedNanos < AFTERWARDS.toNanos() ? used : List.of();
   }
 
-  /** Runs a recovery, unless another list is in use or a survivor does not answer. */
+  /**
+   * Runs a recovery, unless another list is in use, or a survivor is silent or has lost its disk.
+   */
   public CompletionStage<AdminResult<List<GroupId>>> ifAgreed(
-      List<NodeId> survivors, Supplier<CompletionStage<AdminResult<List<GroupId>>>> recovery) {
+      Placement placement,
+      List<NodeId> survivors,
+      Supplier<CompletionStage<AdminResult<List<GroupId>>>> recovery) {
     if (!begin(survivors)) {
       return refused(differs(self, shown()));
     }
-    return objection(survivors)
+    return objection(placement, survivors)
         .thenCompose(objection -> objection.map(SurvivorLists::refused).orElseGet(recovery))
         .whenComplete((result, failure) -> end(failure != null || mayHaveChanged(result)));
   }
@@ -76,7 +83,7 @@ public final class SurvivorLists {
     }
   }
 
-  private CompletionStage<Optional<String>> objection(List<NodeId> survivors) {
+  private CompletionStage<Optional<String>> objection(Placement placement, List<NodeId> survivors) {
     if (!surveyor.asksOthers()) {
       List<NodeId> sorted = survivors.stream().sorted().toList();
       String why =
@@ -87,7 +94,10 @@ public final class SurvivorLists {
     return surveyor
         .ask(survivors, new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
         .exceptionally(notAsked -> List.of())
-        .thenApply(reports -> objection(survivors, reports));
+        .thenApply(
+            reports ->
+                objection(survivors, reports)
+                    .or(() -> lostDisks(new Survey(placement, true, reports))));
   }
 
   private static Optional<String> objection(List<NodeId> survivors, List<NodeReport> reports) {
@@ -101,6 +111,35 @@ public final class SurvivorLists {
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of("the survivors " + silent + " do not answer: ask again, or see their logs");
+  }
+
+  /** A group would seem to have a majority with such a node, and so would not be recovered. */
+  private static Optional<String> lostDisks(Survey survivors) {
+    List<NodeId> named = survivors.reports().stream().map(NodeReport::node).toList();
+    List<NodeId> wiped = named.stream().filter(node -> hasLostAll(survivors, node)).toList();
+    Predicate<NodeId> hasDisk = node -> named.contains(node) && !wiped.contains(node);
+    boolean isMisleading =
+        survivors.groups().stream()
+            .filter(group -> !group.holders().isEmpty() && group.leader().isEmpty())
+            .map(GroupView::holders)
+            .anyMatch(nodes -> Majority.of(nodes, named::contains) && !Majority.of(nodes, hasDisk));
+    return isMisleading
+        ? Optional.of(
+            "the nodes " + wiped + " have lost their disks: stop them, and leave them out")
+        : Optional.empty();
+  }
+
+  private static boolean hasLostAll(Survey survey, NodeId node) {
+    List<GroupView> held =
+        survey.groups().stream().filter(group -> group.holders().contains(node)).toList();
+    return !held.isEmpty()
+        && held.stream()
+            .allMatch(
+                group ->
+                    group
+                        .trouble(node)
+                        .filter(it -> it == Trouble.EMPTY || it == Trouble.LOST_LOG)
+                        .isPresent());
   }
 
   private static String differs(NodeId node, List<NodeId> its) {
