@@ -12,7 +12,12 @@ sealed interface HealthMessage extends DeadLetterSuppression {
   /** Asks for a report, which is made after the stop is reserved. */
   record Question(Origin origin, Optional<NodeReport.Stop> reserve) implements HealthMessage {}
 
-  record Answer(long number, NodeReport report) implements HealthMessage {}
+  /**
+   * A report, or one of its {@linkplain ReportParts parts}.
+   *
+   * @param otherReplicas the number of replicas in the other parts
+   */
+  record Answer(long number, NodeReport report, int otherReplicas) implements HealthMessage {}
 
   /** Ends the reservation that a question has made. */
   record Release(Origin origin) implements HealthMessage {}

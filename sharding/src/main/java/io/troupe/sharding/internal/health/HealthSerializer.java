@@ -50,7 +50,8 @@ public final class HealthSerializer extends SerializerWithStringManifest {
       NodeReport report = answer.report();
       envelope =
           envelope(new Origin(report.node(), report.run(), answer.number()))
-              .setReport(record(report));
+              .setReport(record(report))
+              .setOtherReplicas(answer.otherReplicas());
     } else {
       envelope = envelope(((Release) message).origin());
     }
@@ -68,7 +69,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
     return StopRecord.newBuilder().setNode(stop.node().value()).setRun(stop.run()).build();
   }
 
-  /** Names each node and each set once, so that thousands of groups fit into a frame of Artery. */
+  /** Names each node and each set once, so that a replica takes few bytes. */
   private static NodeRecord record(NodeReport report) {
     NodeRecord.Builder record =
         NodeRecord.newBuilder()
@@ -120,7 +121,8 @@ public final class HealthSerializer extends SerializerWithStringManifest {
             new Question(
                 origin,
                 read.hasReserve() ? Optional.of(stop(read.getReserve())) : Optional.empty());
-        case "A" -> new Answer(origin.number(), report(origin, read.getReport()));
+        case "A" ->
+            new Answer(origin.number(), report(origin, read.getReport()), read.getOtherReplicas());
         case "R" -> new Release(origin);
         default ->
             throw new IllegalArgumentException(

@@ -30,6 +30,21 @@ record NodeReport(
     List<String> problems,
     List<NodeId> survivors,
     SortedMap<GroupId, ReplicaReport> replicas) {
+  NodeReport with(SortedMap<GroupId, ReplicaReport> others) {
+    return new NodeReport(
+        node,
+        run,
+        phase,
+        isDamaged,
+        disk,
+        unreachable,
+        entityTypes,
+        reserved,
+        problems,
+        survivors,
+        others);
+  }
+
   enum Phase {
     /** It has not been ready in this run. */
     STARTING,

@@ -57,8 +57,7 @@ final class Surveyor {
   private final Reservations reservations;
   private final AtomicLong lastNumber;
   private final Semaphore answering = new Semaphore(MAX_OPEN);
-  private final Map<Long, Map<NodeId, CompletableFuture<NodeReport>>> open =
-      new ConcurrentHashMap<>();
+  private final Map<Long, Map<NodeId, ReportParts>> open = new ConcurrentHashMap<>();
 
   /**
    * @param onQuestion hears of each question, and must return at once
@@ -117,18 +116,19 @@ final class Surveyor {
       return CompletableFuture.failedStage(
           new IllegalStateException("node " + self + " has too many questions to answer"));
     }
-    Map<NodeId, CompletableFuture<NodeReport>> answers = new TreeMap<>();
-    nodes.forEach(node -> answers.put(node, new CompletableFuture<>()));
+    Map<NodeId, ReportParts> answers = new TreeMap<>();
+    nodes.forEach(node -> answers.put(node, new ReportParts()));
+    List<CompletableFuture<NodeReport>> reports =
+        answers.values().stream().map(ReportParts::whole).toList();
     long number = question.origin().number();
     open.put(number, answers);
     answers.keySet().forEach(node -> send(node, question));
     return timeouts
-        .atMost(
-            limit, CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
+        .atMost(limit, CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new)))
         .whenComplete((ended, failure) -> open.remove(number))
         .thenApply(
             ended ->
-                answers.values().stream()
+                reports.stream()
                     .filter(CompletableFuture::isDone)
                     .map(CompletableFuture::join)
                     .toList());
@@ -159,7 +159,7 @@ final class Surveyor {
     } else if (message instanceof Answer answer) {
       Optional.ofNullable(open.get(answer.number()))
           .map(answers -> answers.get(answer.report().node()))
-          .ifPresent(awaited -> awaited.complete(answer.report()));
+          .ifPresent(awaited -> awaited.add(answer));
     } else if (message instanceof Release release) {
       reservations.release(release.origin());
     }
@@ -171,12 +171,13 @@ final class Surveyor {
     onQuestion.accept(question);
     if (question.reserve().map(stop -> reservations.add(origin, stop)).orElse(true)
         && answering.tryAcquire()) {
-      CompletionStage<Answer> answer =
+      CompletionStage<List<Answer>> answer =
           replicas()
               .whenComplete((replicas, failure) -> answering.release())
               .thenApply(
-                  all -> new Answer(origin.number(), reporter.report(reservations.now(), all)));
-      answer.thenAccept(done -> send(origin.node(), done));
+                  all ->
+                      ReportParts.split(origin.number(), reporter.report(reservations.now(), all)));
+      answer.thenAccept(parts -> parts.forEach(part -> send(origin.node(), part)));
     }
   }
 

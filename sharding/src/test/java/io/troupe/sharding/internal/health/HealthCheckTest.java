@@ -117,7 +117,7 @@ class HealthCheckTest {
         List.of(
             new HealthMessage.Question(origin, Optional.empty()),
             new HealthMessage.Question(origin, Optional.of(stop)),
-            new HealthMessage.Answer(2, reports.report("a")),
+            new HealthMessage.Answer(2, reports.report("a"), 0),
             new HealthMessage.Release(origin))) {
       byte[] bytes = serializer.toBinary(message);
       assertThat(serializer.fromBinary(bytes, serializer.manifest(message))).isEqualTo(message);
