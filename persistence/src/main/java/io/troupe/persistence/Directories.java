@@ -3,8 +3,6 @@ package io.troupe.persistence;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -47,25 +45,6 @@ public final class Directories {
       if (!WINDOWS) {
         throw e;
       }
-    }
-  }
-
-  /**
-   * Gives a file a name, unless that is taken; it may keep its old one, too. A link fails
-   * atomically if the name is taken. Where there are no links, a move checks that first.
-   *
-   * @return false if the name is taken
-   */
-  public static boolean nameIfFree(Path file, Path name) throws IOException {
-    try {
-      try {
-        Files.createLink(name, file);
-      } catch (UnsupportedOperationException | FileSystemException e) {
-        Files.move(file, name);
-      }
-      return true;
-    } catch (FileAlreadyExistsException e) {
-      return false;
     }
   }
 

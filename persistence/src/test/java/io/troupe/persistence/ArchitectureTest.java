@@ -69,7 +69,7 @@ class ArchitectureTest {
               "LogWriter",
               "Manifest",
               "Puts",
-              "RecentEntries",
+              "RecentEntries Scrub",
               "StateDatabase"),
           "commit",
           Set.of(

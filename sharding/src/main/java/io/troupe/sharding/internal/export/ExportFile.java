@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.export;
 
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FreeNames;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class ExportFile implements Closeable {
 
   void complete() throws IOException {
     channel.force(true);
-    if (!Directories.nameIfFree(partial, file)) {
+    if (!FreeNames.give(partial, file)) {
       throw taken(file);
     }
     Files.deleteIfExists(partial);

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.backup.format;
 
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FreeNames;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ final class DirectoryTarget implements BackupTarget {
       boolean isNew;
       try {
         write(temporary, content);
-        isNew = Directories.nameIfFree(temporary, file);
+        isNew = FreeNames.give(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
       }
