@@ -69,7 +69,8 @@ class ArchitectureTest {
               "LogWriter",
               "Manifest",
               "Puts",
-              "RecentEntries Scrub",
+              "RecentEntries",
+              "Scrub",
               "StateDatabase"),
           "commit",
           Set.of(
