@@ -25,7 +25,7 @@ record Eraser(
     boolean hadState = states.erase(id);
     changes.erased(id); // it lists an id also after its last snapshot is deleted
     if (!hadSnapshots && !hadState && stream.equals(StreamRecord.getDefaultInstance())) {
-      return Replies.done(events.erasedNumber(id).isPresent() ? 1 : 0);
+      return wasErased(id);
     }
     overlay.delete(keys.stream(id));
     if (stream.getNumber() != 0) {
@@ -36,6 +36,11 @@ record Eraser(
         keys.erasedId(id), Math.max(stream.getNumber(), events.erasedNumber(id).orElse(0L)));
     uploads.dropAll();
     return Replies.done(1);
+  }
+
+  /** Answers with 1 if anything of an id was ever erased, and else with 0. */
+  Reply wasErased(String id) {
+    return Replies.done(events.erasedNumber(id).isPresent() ? 1 : 0);
   }
 
   Reply forget(EraseEntity entity) {

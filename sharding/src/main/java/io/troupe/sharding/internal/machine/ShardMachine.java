@@ -216,6 +216,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return switch (command.getBodyCase()) {
       case CLAIM -> events.repeatedClaim(command.getClaim());
       case LOAD -> loading.status();
+      case ERASE -> eraser.wasErased(command.getErase().getPersistenceId());
       default -> Replies.DONE;
     };
   }

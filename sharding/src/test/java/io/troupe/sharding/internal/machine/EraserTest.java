@@ -106,6 +106,15 @@ class EraserTest {
   }
 
   @Test
+  void a_request_whose_answer_was_lost_gets_the_same_one_again() {
+    for (int copy = 0; copy < 2; copy++) {
+      assertThat(shard.apply(Commands.request(1, 2, 2, erase(ID))).getDone().getNewest()).isOne();
+      assertThat(shard.apply(Commands.request(1, 3, 2, erase("never"))).getDone().getNewest())
+          .isZero();
+    }
+  }
+
+  @Test
   void a_repeat_is_told_from_an_id_that_never_was() {
     assertThat(shard.apply(erase(ID)).getDone().getNewest()).isOne();
     assertThat(shard.apply(erase(ID)).getDone().getNewest()).isOne();
