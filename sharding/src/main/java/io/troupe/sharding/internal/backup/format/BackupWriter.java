@@ -8,10 +8,10 @@ import io.troupe.sharding.internal.proto.backup.Piece;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.Map;
+import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.CodedOutputStream;
@@ -133,17 +133,15 @@ public final class BackupWriter {
     if (complete.getNumber() > 0) {
       catalog.parentOf(complete);
     }
-    Map<String, Long> sizes = new HashMap<>();
-    if (complete.getPiecesCount() > 0) {
-      target.list(attempt.prefix()).forEach(entry -> sizes.put(entry.name(), entry.bytes()));
-    }
-    for (int index = 0; index < complete.getPiecesCount(); index++) {
-      if (sizes.getOrDefault(attempt.piece(index), 0L) != complete.getPieces(index).getBytes()) {
-        throw !catalog.exists(attempt.backup())
-            ? new UnreadableBackupException(
-                attempt.piece(index), "was deleted or changed meanwhile: take the backup again")
-            : overtaken();
-      }
+    Optional<String> lost =
+        complete.getPiecesCount() == 0
+            ? Optional.empty()
+            : Catalog.firstLost(List.of(complete), target.list(attempt.prefix()));
+    if (lost.isPresent()) {
+      throw !catalog.exists(attempt.backup())
+          ? new UnreadableBackupException(
+              lost.get(), "was deleted or changed meanwhile: take the backup again")
+          : overtaken();
     }
   }
 

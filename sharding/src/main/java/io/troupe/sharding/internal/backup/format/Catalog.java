@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -35,18 +36,36 @@ public final class Catalog {
 
   /**
    * Returns the backup on which the next increment of a store builds. Empty if a full backup is
-   * needed: there is none, or the newest chain lacks a manifest, or its last one is unreadable.
+   * needed: there is none, or the newest chain has an unreadable manifest, or a piece that is
+   * missing or has another size. This reads all manifests of that chain.
    */
   public Optional<Manifest> newest(long store) throws IOException {
-    NavigableSet<BackupId> ids = ids(BackupId.prefixOf(store));
-    if (ids.isEmpty() || ids.tailSet(ids.last().withNumber(0)).size() <= ids.last().number()) {
+    List<BackupTarget.Entry> entries = target.list(BackupId.prefixOf(store));
+    NavigableSet<BackupId> ids = idsIn(entries);
+    if (ids.isEmpty()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(manifest(ids.last()));
+      Manifest last = manifest(ids.last());
+      return firstLost(chainTo(last), entries).isEmpty() ? Optional.of(last) : Optional.empty();
     } catch (UnreadableBackupException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the first piece of some backups that a listing lacks, or has with another size. */
+  static Optional<String> firstLost(List<Manifest> backups, List<BackupTarget.Entry> listing) {
+    Map<String, Long> sizes = new HashMap<>();
+    listing.forEach(entry -> sizes.put(entry.name(), entry.bytes()));
+    for (Manifest backup : backups) {
+      for (int index = 0; index < backup.getPiecesCount(); index++) {
+        String piece = Manifests.attempt(backup).piece(index);
+        if (sizes.getOrDefault(piece, 0L) != backup.getPieces(index).getBytes()) {
+          return Optional.of(piece);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -223,6 +223,25 @@ class BackupFormatTest {
   }
 
   @Test
+  void no_increment_builds_on_a_chain_that_lacks_a_part() throws IOException {
+    Manifest full = backups.full(1);
+    Manifest middle = backups.increment(full, 2);
+    Manifest last = backups.increment(middle, 3);
+
+    for (Manifest backup : List.of(full, middle, last)) {
+      for (Path file : List.of(backups.piece(backup), backups.manifest(backup))) {
+        byte[] whole = Files.readAllBytes(file);
+        Files.write(file, new byte[1]);
+        assertThat(catalog.newest(STORE)).as("with %s cut off", file).isEmpty();
+        Files.write(file, whole);
+      }
+    }
+    assertThat(catalog.newest(STORE)).contains(last);
+    Files.delete(backups.piece(full));
+    assertThat(catalog.newest(STORE)).isEmpty();
+  }
+
+  @Test
   void a_manifest_that_is_missing_renamed_or_of_another_chain_is_found(@TempDir Path elsewhere)
       throws IOException {
     Manifest full = backups.full(1);
