@@ -123,6 +123,43 @@ class TakingBackupsTest {
 
   @Test
   @Tag("soak")
+  void old_chains_are_deleted_also_when_the_target_takes_no_more() {
+    run(
+        3,
+        """
+        troupe.sharding.backup { target = "%s", interval = 2s, full-interval = 12s, keep = 5s }
+        """
+            .formatted(target()),
+        () -> {
+          put(0, "id", 1);
+          for (int second = 0; second < 20 && !hasChain(2); second++) {
+            world.pass(Duration.ofSeconds(1));
+          }
+          world.pass(Duration.ofSeconds(6));
+          assertThat(hasChain(1)).isTrue();
+
+          block(listed().get(0).id().replace("-1.0", "-3"));
+          world.pass(Duration.ofSeconds(4));
+
+          assertThat(List.of(hasChain(1), hasChain(2))).containsExactly(false, true);
+        });
+  }
+
+  private boolean hasChain(int chain) {
+    return listed().stream().anyMatch(backup -> backup.id().contains("-" + chain + "."));
+  }
+
+  /** Puts a file where the directory of a chain belongs. */
+  private void block(String chain) {
+    try {
+      Files.createFile(Path.of(target()).resolve(chain));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  @Tag("soak")
   void the_schedule_begins_no_chain_for_an_empty_store() {
     run(
         3,

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class BackupRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
 
-  /** The retention lists the whole target, so it runs after full backups and so often. */
+  /** The retention lists the whole target, so it runs only so often without a special reason. */
   private static final long RETENTION_NANOS = Duration.ofHours(1).toNanos();
 
   /** The ring group keeps so much of the reason for a failure. */
@@ -68,6 +68,9 @@ final class BackupRunner {
   private volatile @Nullable Manifest lastScheduled;
 
   private volatile long retentionDueNanos;
+
+  /** Whether the last scheduled run on this node has stored a backup. */
+  private volatile boolean hasStored;
 
   BackupRunner(Setup setup) {
     this.setup = setup;
@@ -208,14 +211,10 @@ final class BackupRunner {
   private boolean finish(Request request, BackupTarget target, Optional<BackupTask.Result> result) {
     Optional<Manifest> taken = result.flatMap(BackupTask.Result::manifest);
     try (target) {
+      taken.ifPresent(backup -> log(request, Manifests.describe(backup)));
       if (request.isScheduled()) {
-        lastScheduled = taken.orElse(null);
-      }
-      if (taken.isPresent()) {
-        log(request, Manifests.describe(taken.get()));
-        if (request.isScheduled()) {
-          deleteOld(target, taken.get());
-        }
+        taken.ifPresent(backup -> lastScheduled = backup);
+        deleteOld(target, taken);
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn("Old backups could not be deleted, or the target not be closed: {}", reasonOf(e));
@@ -232,9 +231,12 @@ final class BackupRunner {
     }
   }
 
-  private void deleteOld(BackupTarget target, Manifest newest) throws IOException {
+  /** Runs at once after a full backup, and after a first failure, as the target may be full. */
+  private void deleteOld(BackupTarget target, Optional<Manifest> taken) throws IOException {
     long nowNanos = steps.clock().getAsLong();
-    if (newest.getNumber() == 0 || nowNanos - retentionDueNanos >= 0) {
+    boolean isUrgent = taken.map(backup -> backup.getNumber() == 0).orElse(hasStored);
+    hasStored = taken.isPresent();
+    if (isUrgent || nowNanos - retentionDueNanos >= 0) {
       retentionDueNanos = nowNanos + RETENTION_NANOS;
       List<String> deleted =
           Retention.apply(
