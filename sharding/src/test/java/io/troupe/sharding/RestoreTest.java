@@ -133,6 +133,10 @@ class RestoreTest {
       assertThat(get(admin(fresh, 0).status())).isNotNull();
       assertThat(admin(fresh, 0).readiness().isYes()).isFalse();
       assertThat(admin(fresh, 0).liveness().isYes()).isTrue();
+      assertThat(get(admin(fresh, 0).backup(target, false, progress -> {})))
+          .isInstanceOf(AdminResult.Refused.class)
+          .asString()
+          .contains("waits for a restore");
 
       List<String> startedDuringRestore = new CopyOnWriteArrayList<>();
       assertThat(

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Runs an operator's procedures once this node knows the placement. Thread-safe. */
@@ -65,17 +66,24 @@ public final class Operations {
 
   public CompletionStage<AdminResult<Backup>> backup(
       URI target, boolean full, Consumer<Progress> progress) {
-    return whenPlaced(shards -> store.backups().take(target, full, progress));
+    return whenOpen(() -> store.backups().take(target, full, progress));
   }
 
   public CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
+    return whenOpen(
+        () ->
+            new Erasure(store, store.shardsNow().orElseThrow(), isReachable, progress)
+                .run(type, entityId, persistenceIds));
+  }
+
+  private <T> CompletionStage<AdminResult<T>> whenOpen(
+      Supplier<CompletionStage<AdminResult<T>>> procedure) {
     return whenPlaced(
         shards ->
-            store.shards().toCompletableFuture().isDone()
-                ? new Erasure(store, store.shardsNow().orElseThrow(), isReachable, progress)
-                    .run(type, entityId, persistenceIds)
-                : Results.refused("this store waits for a restore: erase when that is done"));
+            store.restoreGate().problems().isEmpty()
+                ? procedure.get()
+                : Results.refused("this store waits for a restore: ask again when that is done"));
   }
 
   private <T> CompletionStage<AdminResult<T>> whenPlaced(
