@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.client.HostedEntities;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.testkit.multijvm.Waiting;
@@ -51,6 +53,9 @@ class ErasureTest {
   /** In the id, the tag and the text of what is erased. */
   private static final String SECRET = "Rumpelstiltskin";
 
+  /** The text at which a diary stops. */
+  private static final String STOP = "stop";
+
   @TempDir private Path directory;
 
   /** Adds a text, unless it is empty, and is answered with all texts. */
@@ -70,9 +75,11 @@ class ErasureTest {
     @Override
     public CommandHandler<Write, String, String> commandHandler() {
       return (state, write) ->
-          write.text.isEmpty()
-              ? Effect().reply(write.replyTo, state)
-              : Effect().persist(write.text).thenReply(write.replyTo, after -> after);
+          switch (write.text) {
+            case "" -> Effect().reply(write.replyTo, state);
+            case STOP -> Effect().stop().thenReply(write.replyTo, after -> after);
+            default -> Effect().persist(write.text).thenReply(write.replyTo, after -> after);
+          };
     }
 
     @Override
@@ -183,7 +190,7 @@ class ErasureTest {
   }
 
   @Test
-  void an_id_under_which_nothing_is_stored_is_refused() {
+  void an_id_under_which_nothing_is_stored_is_refused_and_so_are_children_without_their_entity() {
     try (Nodes nodes = new Nodes(directory, 1, SETTINGS)) {
       init(nodes.system(0));
       write(nodes.system(0), "a", "a");
@@ -196,7 +203,44 @@ class ErasureTest {
           .isInstanceOf(AdminResult.Refused.class);
       assertThat(get(admin.erase("Diary", "\ud800", progress -> {})))
           .isInstanceOf(AdminResult.Refused.class);
+      write(nodes.system(0), "child", "child");
+      get(states(nodes.system(0)).upsertObject("Diary|b", 1, "b", ""));
+      for (String parent : List.of("a", "b")) {
+        assertThat(get(admin.erase("Diary", parent, List.of("Diary|child"), progress -> {})))
+            .isInstanceOf(AdminResult.Refused.class)
+            .asString()
+            .contains("TYPE|ID");
+      }
       assertThat(write(nodes.system(0), "a", "")).isEqualTo("a");
+      assertThat(write(nodes.system(0), "child", "more")).isEqualTo("childmore");
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void a_remembered_entity_that_waits_for_its_restart_is_not_started_again() {
+    String backoff = ", pekko.cluster.sharding.entity-restart-backoff = 5s";
+    try (Nodes nodes = new Nodes(directory, 1, SETTINGS + backoff)) {
+      ActorSystem<?> system = nodes.system(0);
+      HostedEntities hosted = StoreNode.get(system).hosted();
+      init(system);
+      fill(system);
+      write(system, SECRET, STOP);
+      Waiting.until(
+          "it has stopped",
+          PATIENCE,
+          () -> Optional.of(hosted.startingWith("Diary|" + SECRET)).filter(List::isEmpty));
+
+      done(ShardingAdmin.get(system).erase("Diary", SECRET, progress -> {}));
+
+      write(system, "a", STOP);
+      Waiting.until(
+          "another one has stopped",
+          PATIENCE,
+          () -> Optional.of(hosted.startingWith("Diary|a")).filter(List::isEmpty));
+      Waiting.until("that one runs again", PATIENCE, () -> hosted.termOf("Diary|a"));
+      assertThat(hosted.startingWith("Diary|" + SECRET)).isEmpty();
+      assertThat(filesWithSecret(idOf(system))).isEmpty();
     }
   }
 

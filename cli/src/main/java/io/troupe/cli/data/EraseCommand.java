@@ -33,7 +33,7 @@ public final class EraseCommand extends JobCommand {
   @Option(
       names = "--persistence-id",
       paramLabel = "ID",
-      description = "In place of TYPE|ID. Repeat it for the entity's persistent children.")
+      description = "In place of TYPE|ID. Repeat it to name the entity's own and its children's.")
   private List<String> persistenceIds = new ArrayList<>();
 
   @Override

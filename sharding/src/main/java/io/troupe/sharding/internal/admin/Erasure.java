@@ -9,6 +9,8 @@ import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.ring.ErasureRecords;
 import java.nio.charset.StandardCharsets;
@@ -68,21 +70,46 @@ final class Erasure {
               + " troupe.compatibility.max-level below 2");
     }
     progress.accept(new Progress("erasing", 0, 0));
+    CompletionStage<Boolean> isLeftOut =
+        persistenceIds.contains(key) ? CompletableFuture.completedStage(false) : hasData(key);
+    return isLeftOut
+        .thenCompose(
+            wouldStay ->
+                wouldStay
+                    ? Results.<List<NodeId>>refused(
+                        "the entity also has data under the persistence id TYPE|ID, which would"
+                            + " stay: name that one, too")
+                    : erase(type, entityId, persistenceIds))
+        .exceptionally(Erasure::unknown);
+  }
+
+  /** Returns whether a persistence id has, or had, events or a durable state. */
+  private CompletionStage<Boolean> hasData(String id) {
+    Query state = Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)).build();
+    return shards
+        .of(id)
+        .newest(id, 0)
+        .thenCombine(
+            shards.of(id).read(state),
+            (events, states) -> events.getDone().getNewest() > 0 || states.getItemsCount() > 0);
+  }
+
+  private CompletionStage<AdminResult<List<NodeId>>> erase(
+      String type, String entityId, List<String> persistenceIds) {
+    String key = type + "|" + entityId;
     CompletionStage<Boolean> isKnown = CompletableFuture.completedStage(false);
     for (String id : persistenceIds) {
       isKnown = isKnown.thenCompose(before -> erase(id).thenApply(now -> before || now));
     }
     EraseEntity entity = EraseEntity.newBuilder().setType(type).setEntityId(entityId).build();
-    return isKnown
-        .thenCompose(
-            known ->
-                known
-                    ? write(shards.of(key), Command.newBuilder().setEraseEntity(entity))
-                        .thenCompose(done -> scrub())
-                    : Results.<List<NodeId>>refused(
-                        "nothing is stored under this persistence id. Check type and id; if the"
-                            + " entity's persistence id is not TYPE|ID, name it"))
-        .exceptionally(Erasure::unknown);
+    return isKnown.thenCompose(
+        known ->
+            known
+                ? write(shards.of(key), Command.newBuilder().setEraseEntity(entity))
+                    .thenCompose(done -> scrub())
+                : Results.<List<NodeId>>refused(
+                    "nothing is stored under this persistence id. Check type and id; if the"
+                        + " entity's persistence id is not TYPE|ID, name it"));
   }
 
   private static boolean isNoId(String id) {

@@ -10,22 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * TYPE|id}. Thread-safe.
  */
 public final class HostedEntities {
-  private record Running(HostTerm term, Runnable stop) {}
+  private final Map<String, HostTerm> running = new ConcurrentHashMap<>();
 
-  private final Map<String, Running> running = new ConcurrentHashMap<>();
-
-  /**
-   * An entity starts.
-   *
-   * @param stop stops it because it is erased; called on any thread
-   */
-  public void started(String key, HostTerm term, Runnable stop) {
-    running.put(key, new Running(term, stop));
-  }
-
-  /** Has an entity stopped, if it runs here, because it is erased. Returns at once. */
-  public void stopErased(String key) {
-    Optional.ofNullable(running.get(key)).ifPresent(entity -> entity.stop.run());
+  /** An entity starts. */
+  public void started(String key, HostTerm term) {
+    running.put(key, term);
   }
 
   /** The entity has stopped. */
@@ -40,6 +29,6 @@ public final class HostedEntities {
 
   /** Returns the leadership of the entity with a key; empty if it does not run here. */
   public Optional<HostTerm> termOf(String key) {
-    return Optional.ofNullable(running.get(key)).map(Running::term);
+    return Optional.ofNullable(running.get(key));
   }
 }

@@ -1,6 +1,9 @@
 package io.troupe.sharding.internal.machine;
 
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,9 @@ public final class ReplicaLink {
   private final FrozenCuts cuts = new FrozenCuts();
   private volatile Status status = new Status(false, false, false, 0, 0);
   private volatile @Nullable Consumer<ChangedTopics> watcher;
-  private volatile Consumer<String> onErased = entity -> {};
+
+  /** One for each entity type, while this node leads the shard. */
+  private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
   public ReplicaLink(LargeItems largeItems) {
     this.largeItems = largeItems;
@@ -43,16 +48,20 @@ public final class ReplicaLink {
   }
 
   /**
-   * Sets who is told, on the replica's thread, of each entity that is erased.
+   * Adds one who is told, on the replica's thread, of each entity that is erased.
    *
-   * @param listener gets {@code TYPE|id}, and must return at once
+   * @param watcher gets the type and the id, and must return at once
    */
-  public void whenErased(Consumer<String> listener) {
-    onErased = listener;
+  public void watchErasures(BiConsumer<String, String> watcher) {
+    erasureWatchers.add(watcher);
+  }
+
+  public void unwatchErasures(BiConsumer<String, String> watcher) {
+    erasureWatchers.remove(watcher);
   }
 
   void erased(String type, String entityId) {
-    onErased.accept(type + "|" + entityId);
+    erasureWatchers.forEach(each -> each.accept(type, entityId));
   }
 
   boolean isWatched() {

@@ -295,7 +295,6 @@ public final class StoreNode implements Extension {
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     maintenance.start(system, ring, groups.shards(), groups.replicas());
-    groups.links().forEach(link -> link.whenErased(hosted::stopErased));
     Shards placed = new Shards(first.table().keys(), groups.shards());
     shards.complete(placed);
     restoreGate.await(groups.shards()).thenRun(() -> openShards.complete(placed));

@@ -63,6 +63,15 @@ final class EntityStarts {
     }
   }
 
+  /** Gives up starting an entity, because the shard has erased it. */
+  void cancel(String entityId) {
+    delayed.remove(entityId);
+    if (recovery != null) {
+      recovery.unstarted.remove(entityId);
+      recovery.erased.add(entityId);
+    }
+  }
+
   private void whenConfirmed(Runnable task) {
     tasks.whenDone(
         mayRun.get(),
@@ -82,15 +91,22 @@ final class EntityStarts {
     private final Set<String> started = new HashSet<>();
     private final Set<String> unstarted = new LinkedHashSet<>();
 
+    /** Since the last page was asked for. If that has one of them, it may be out of date. */
+    private final Set<String> erased = new HashSet<>();
+
     private Recovery(RememberedEntities remembered, HostSettings.Rate rate) {
       this.remembered = remembered;
       this.rate = rate;
     }
 
     private void read(Supplier<CompletionStage<Ids>> request) {
+      erased.clear();
       tasks.whenDone(
           request.get(),
-          answer -> answer.ifPresentOrElse(this::onPage, () -> tasks.retry(() -> read(request))));
+          answer ->
+              answer
+                  .filter(page -> page.ids().stream().noneMatch(erased::contains))
+                  .ifPresentOrElse(this::onPage, () -> tasks.retry(() -> read(request))));
     }
 
     private void onPage(Ids page) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorRef;
@@ -99,6 +100,7 @@ final class HostActor {
   private final DroppedMessages dropped;
   private final Measurements.OfType measured;
   private final BlockedThreads threads;
+  private final BiConsumer<String, String> erasureWatcher;
 
   private HostActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
     this.context = context;
@@ -129,6 +131,13 @@ final class HostActor {
     this.measured = setup.store().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
     this.threads = BlockedThreads.get(context.getSystem());
+    ActorRef self = classic.self();
+    this.erasureWatcher =
+        (type, entityId) -> {
+          if (type.equals(setup.type().name())) {
+            self.tell(new Task(() -> onErased(entityId)), self);
+          }
+        };
   }
 
   static Behavior<Object> create(Setup setup) {
@@ -139,6 +148,7 @@ final class HostActor {
   private Behavior<Object> start() {
     ActorRef self = classic.self();
     setup.lease().whenEnded(() -> self.tell(new LeaseEnded(), self));
+    setup.shard().link().watchErasures(erasureWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
       starts.startRemembered(remembered, setup.settings().startRate());
@@ -218,10 +228,7 @@ final class HostActor {
       props = props.withDispatcher(Dispatchers.DefaultDispatcherId()); // not on Troupe's threads
     }
     starts.started(entityId);
-    ActorRef self = classic.self();
-    Runnable stop =
-        () -> self.tell(new Task(() -> entities.stopErased(entityId, classic::stop)), self);
-    setup.store().hosted().started(setup.type().keyOf(entityId), term, stop);
+    setup.store().hosted().started(setup.type().keyOf(entityId), term);
     ActorRef actor =
         GatedMailbox.actorOf(classic, props, URLEncoder.encode(entityId, UTF_8), setup.lease());
     if (!GatedMailbox.isGated(actor)) {
@@ -269,6 +276,11 @@ final class HostActor {
   private void passivateIdle(HostSettings.Idle idle) {
     entities.passivateIdle(setup.store().clock().getAsLong() - idle.timeout().toNanos());
     tasks.schedule(idle, idle.interval(), () -> passivateIdle(idle));
+  }
+
+  private void onErased(String entityId) {
+    starts.cancel(entityId);
+    entities.stopErased(entityId, classic::stop);
   }
 
   /** A message in the present round starts its entity again, and does not remember it again. */
@@ -342,6 +354,7 @@ final class HostActor {
   }
 
   private void onPostStop() {
+    setup.shard().link().unwatchErasures(erasureWatcher);
     dropped.report();
     measured.addEntities(-entities.ids().size());
     entities.ids().forEach(id -> setup.store().hosted().stopped(setup.type().keyOf(id)));
