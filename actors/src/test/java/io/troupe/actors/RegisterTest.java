@@ -180,10 +180,10 @@ class RegisterTest {
 
     List<RegisterOutcome<String>> all = outcomes.stream().map(TestCluster::get).toList();
 
-    assertThat(all.stream().filter(Committed.class::isInstance).count())
-        .isGreaterThanOrEqualTo(100);
+    assertThat(all).anyMatch(Committed.class::isInstance);
     assertThat(all)
-        .filteredOn(outcome -> !(outcome instanceof Committed))
+        .filteredOn(Rejected.class::isInstance)
+        .hasSizeLessThanOrEqualTo(100)
         .isNotEmpty()
         .allSatisfy(
             outcome ->

@@ -58,7 +58,9 @@ class SynodTest {
     }
 
     Set<String> told = new HashSet<>();
-    decisions.forEach(decision -> told.add(chosen(TestCluster.get(decision))));
+    for (int i = 0; i < synods.size(); i++) {
+      told.add(chosen(TestCluster.get(decisions.get(i)), synods.get(i), "value " + i));
+    }
     synods.forEach(synod -> told.add(TestCluster.get(synod.learned())));
 
     assertThat(told).hasSize(1).first().asString().startsWith("value ");
@@ -167,7 +169,16 @@ class SynodTest {
   }
 
   private static String chosen(Synod<String> synod, String value) {
-    return chosen(TestCluster.get(synod.propose(value)));
+    return chosen(TestCluster.get(synod.propose(value)), synod, value);
+  }
+
+  /** Proposes again after a timeout, which is short here, as a client would. */
+  private static String chosen(Decision<String> first, Synod<String> synod, String value) {
+    Decision<String> decision = first;
+    for (int tries = 0; decision instanceof Decision.Unknown && tries < 10; tries++) {
+      decision = TestCluster.get(synod.propose(value));
+    }
+    return chosen(decision);
   }
 
   private static String chosen(Decision<String> decision) {
