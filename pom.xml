@@ -436,6 +436,8 @@
                 junit.jupiter.execution.parallel.enabled = ${tests.concurrent}
                 junit.jupiter.execution.parallel.mode.default = same_thread
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                # A fork-join pool would start one more class whenever a test waits for a future.
+                junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.parallelism}
                 junit.jupiter.tempdir.factory.default = ${tests.directories}
