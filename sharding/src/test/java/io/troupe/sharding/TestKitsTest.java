@@ -53,6 +53,7 @@ class TestKitsTest {
             pekko.persistence.journal.plugin = troupe.sharding.journal
             pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
             pekko.actor.allow-java-serialization = on
+            pekko.actor.warn-about-java-serializer-usage = off
             """);
     ActorTestKit kit = ActorTestKit.create(name, settings.withFallback(plugins));
     kits.add(kit);
