@@ -288,7 +288,10 @@ class TypedShardingTest extends Cases {
   Object entities_are_reached_in_untrusted_mode_through_trusted_paths(Run run) {
     return run.onOwnNodes(
         3,
-        node -> DifferencesTest.untrusted("Writer", "\"/system/troupe-entities\""),
+        node ->
+            DifferencesTest.untrusted(
+                "Writer",
+                "\"/system/troupe-entities\", \"/system/troupe-health\", \"/system/troupe-cuts\""),
         own -> own.onEachNode(system -> Writers.writeOnce(own.sharding(system)).size()));
   }
 }

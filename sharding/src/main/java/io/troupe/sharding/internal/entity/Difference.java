@@ -40,9 +40,10 @@ public enum Difference {
       "stops this node's entities and the region, but moves no shard: until the node ends,"
           + " remembered entities and those that other nodes send to start here again"),
   UNTRUSTED_MODE(
-      "drops the messages to entities that come from other nodes: add \""
-          + RegionTransport.PATH
-          + "\" to pekko.remote.artery.trusted-selection-paths");
+      "drops the messages to entities, the reports of health and the pages of backups that come"
+          + " from other nodes: add "
+          + String.join(", ", Differences.TRUSTED_PATHS)
+          + " to pekko.remote.artery.trusted-selection-paths");
 
   /** Follows the key in the log, and says what happens instead. */
   final String text;

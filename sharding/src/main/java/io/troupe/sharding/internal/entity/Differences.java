@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,10 @@ public final class Differences {
   private static final String DATA_CENTER = "pekko.cluster.multi-data-center.self-data-center";
   private static final String UNTRUSTED_MODE = "pekko.remote.artery.untrusted-mode";
   private static final String ROLE = ShardingKeys.PREFIX + "role";
+
+  /** The actors that other nodes address by selection. */
+  static final List<String> TRUSTED_PATHS =
+      List.of(RegionTransport.PATH, "/system/troupe-health", "/system/troupe-cuts");
 
   /** The 4 seconds of a hand-over, and the 5 that Cluster Sharding keeps for itself. */
   private static final Duration MAX_HAND_OFF = Duration.ofSeconds(9);
@@ -76,7 +81,7 @@ public final class Differences {
         && config.getBoolean(UNTRUSTED_MODE)
         && !config
             .getStringList("pekko.remote.artery.trusted-selection-paths")
-            .contains(RegionTransport.PATH)) {
+            .containsAll(TRUSTED_PATHS)) {
       report(UNTRUSTED_MODE, Difference.UNTRUSTED_MODE);
     }
   }
