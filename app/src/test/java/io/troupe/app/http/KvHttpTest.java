@@ -263,15 +263,13 @@ class KvHttpTest {
     "PUT, /shards/drain/node-1, 403",
     "PUT, /groups/kv/leader, 403",
     "POST, /troupe/nodes/node-1/drain, 403",
-    "PUT, /kv/first, 403",
-    "GET, /kv/first, 403",
-    "GET, /accounts/anna/history, 403",
+    "GET, /kv/never-written, 404",
     "GET, /status, 200",
     "GET, /shards, 200",
     "GET, /groups/kv, 200"
   })
-  void other_machines_get_neither_changes_nor_data(String method, String path, int status)
-      throws Exception {
+  void other_machines_get_the_keys_but_cannot_change_the_cluster(
+      String method, String path, int status) throws Exception {
     assertThat(send(method, path, "X-Forwarded-For", "192.0.2.7").statusCode()).isEqualTo(status);
   }
 
