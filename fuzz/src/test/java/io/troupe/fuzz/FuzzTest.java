@@ -2,6 +2,7 @@ package io.troupe.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,11 @@ class FuzzTest {
   private static final int SPARE_SECONDS = 300;
 
   /** The code that protobuf generates is large, and not Troupe's. */
-  private static final String GENERATED = "io.troupe.**.proto.**";
+  private static final String GENERATED =
+      String.join(
+          File.pathSeparator,
+          "io.troupe.actors.internal.wire.proto.**",
+          "io.troupe.sharding.internal.proto.**");
 
   static List<FuzzTarget> targets() {
     String wanted = System.getProperty("fuzz.targets", ".*");
