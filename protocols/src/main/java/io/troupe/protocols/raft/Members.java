@@ -179,6 +179,9 @@ public record Members(
     SortedMap<NodeId, Long> logs = new TreeMap<>();
     for (String each : text.isEmpty() ? new String[0] : text.split(",", -1)) {
       int end = each.lastIndexOf('=');
+      if (end < 0) {
+        throw new IllegalArgumentException("the logs of members cannot be decoded from: " + text);
+      }
       logs.put(new NodeId(each.substring(0, end)), Long.parseLong(each.substring(end + 1)));
     }
     return logs;
