@@ -1,6 +1,7 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -63,7 +64,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
 
   @Override
   public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> typeKey, String entityId) {
-    return regions.entityRefFor(typeKey, entityId, Optional.empty());
+    return regions.entityRefFor(typeKey, entityId, Optional.empty(), /* isUnderLease= */ false);
   }
 
   /**
@@ -72,7 +73,33 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   @Override
   public <M> EntityRef<M> entityRefFor(
       EntityTypeKey<M> typeKey, String entityId, String dataCenter) {
-    return regions.entityRefFor(typeKey, entityId, Optional.of(dataCenter));
+    return regions.entityRefFor(
+        typeKey, entityId, Optional.of(dataCenter), /* isUnderLease= */ false);
+  }
+
+  /**
+   * Returns a reference whose messages reach the entity as soon as its node holds the shard's
+   * lease, without waiting for a quorum. An answer from memory is then current only if the nodes'
+   * monotonic clocks keep going at about the same speed; events are as safe as ever. Messages keep
+   * their order with those that the same sender sends through {@link #entityRefFor}.
+   *
+   * <p>Messages wait for a quorum all the same if {@code troupe.sharding.raft.leases} is off, and
+   * until the cluster is at compatibility level 2. {@code troupe.sharding.entities.under-lease} has
+   * this effect for all messages to a type.
+   *
+   * @throws IllegalStateException if the type was not started on this node
+   */
+  public <M> EntityRef<M> entityRefUnderLease(EntityTypeKey<M> typeKey, String entityId) {
+    return regions.entityRefFor(typeKey, entityId, Optional.empty(), /* isUnderLease= */ true);
+  }
+
+  /**
+   * Returns {@link #entityRefUnderLease(EntityTypeKey, String)} with the types of Pekko's Scala
+   * API.
+   */
+  public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefUnderLease(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey, String entityId) {
+    return JavaAndScala.asScala(entityRefUnderLease(JavaAndScala.asJava(typeKey), entityId));
   }
 
   /** Returns one of Pekko's strategies. Troupe ignores allocation strategies. */

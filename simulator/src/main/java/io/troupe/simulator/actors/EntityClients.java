@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Sometimes;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
@@ -23,6 +25,7 @@ final class EntityClients {
 
   private final EntitySimulation world;
   private final RandomGenerator random;
+  private final BooleanSupplier underLease;
   private final Coverage coverage;
   private final ClientHistory history = new ClientHistory();
 
@@ -31,7 +34,11 @@ final class EntityClients {
 
   private long lastId;
 
-  EntityClients(EntitySimulation world, RandomGenerator random) {
+  /**
+   * @param underLease draws whether the next request is sent under the lease
+   */
+  EntityClients(EntitySimulation world, RandomGenerator random, BooleanSupplier underLease) {
+    this.underLease = underLease;
     this.world = world;
     this.random = random;
     this.coverage = world.coverage();
@@ -91,7 +98,13 @@ final class EntityClients {
     waiting.put(id, world.time().nowNanos());
     String request = (writes ? "write/" : "read/") + id + "/" + node.id();
     world.trace().record("client", "asks", request + "/" + entity);
-    life.part().tell(new ShardingEnvelope<>(String.valueOf(entity), request));
+    if (underLease.getAsBoolean()) {
+      ReplicatedSharding.get(life.system())
+          .entityRefUnderLease(RegisterEntity.KEY, String.valueOf(entity))
+          .tell(request);
+    } else {
+      life.part().tell(new ShardingEnvelope<>(String.valueOf(entity), request));
+    }
     return id;
   }
 

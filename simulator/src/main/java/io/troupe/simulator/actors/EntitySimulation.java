@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -89,8 +91,21 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
         scenario.settings().getBoolean("troupe.sharding.raft.leases")
             && scenario.plan().keepsClocks();
     Seed seed = new Seed(scenario.recipe().seed());
-    this.clients = new EntityClients(this, seed.stream("clients"));
+    this.clients = new EntityClients(this, seed.stream("clients"), underLease(scenario, seed));
     this.operator = new ShardOperator(this, seed.stream("operator"));
+  }
+
+  /**
+   * None, half or all of a run's requests are sent under the lease. Their answers are current if
+   * clocks do not leap; or if there are no leases, as they wait for a quorum then.
+   */
+  private static BooleanSupplier underLease(ActorScenario scenario, Seed seed) {
+    RandomGenerator random = seed.stream("under the lease");
+    boolean isCurrent =
+        scenario.plan().keepsClocks()
+            || !scenario.settings().getBoolean("troupe.sharding.raft.leases");
+    int halves = isCurrent ? random.nextInt(3) : 0;
+    return () -> random.nextInt(2) < halves;
   }
 
   /** Returns the group at whose leader faults aim. While shards move, that is often the ring. */

@@ -60,7 +60,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 23),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 23),
         arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 6),
-        arguments(new OmittedCall("ConfirmationRounds", "onAnswer", "accept"), 1),
+        arguments(new OmittedCall("ConfirmationRounds", "onAnswer", "deliver"), 1),
         arguments(new OmittedCall("HostActor", "leave", "addAll"), 29),
         arguments(new OmittedCall("EntityActors", "terminated", "forEach"), 28),
         arguments(new OmittedCall("Hosts", "onLeader", "leave"), 7),

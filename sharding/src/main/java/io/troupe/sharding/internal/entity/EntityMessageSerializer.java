@@ -94,7 +94,8 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
         .setSerializerId(content.serializerId())
         .setManifest(content.manifest())
         .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()))
-        .setIsEnvelope(message.envelope() != null);
+        .setIsEnvelope(message.envelope() != null)
+        .setIsUnderLease(message.isUnderLease());
     if (message.sender() != null) {
       envelope.setSender(Serialization.serializedActorPath(message.sender()));
     }
@@ -139,6 +140,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
         read.getNumber(),
         read.getSinceNanos(),
         read.getSender().isEmpty() ? null : system.provider().resolveActorRef(read.getSender()),
-        read.getIsEnvelope() ? message : null);
+        read.getIsEnvelope() ? message : null,
+        read.getIsUnderLease());
   }
 }

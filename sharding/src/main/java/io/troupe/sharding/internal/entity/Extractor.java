@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.sharding.internal.journal.Names;
+import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,8 +29,9 @@ public final class Extractor {
    * A message whose entity is known.
    *
    * @param isEnvelope whether it must still be opened
+   * @param isUnderLease whether it came in an {@link UnderLease}
    */
-  record Addressed(String entityId, Object message, boolean isEnvelope) {}
+  record Addressed(String entityId, Object message, boolean isEnvelope, boolean isUnderLease) {}
 
   private final String type;
   private final boolean isTyped;
@@ -82,7 +84,8 @@ public final class Extractor {
   }
 
   /** Returns the message with its entity; or empty, after dropping it with a line in the log. */
-  Optional<Addressed> address(Object message, ActorContext region) {
+  Optional<Addressed> address(Object sent, ActorContext region) {
+    Object message = sent instanceof UnderLease marked ? marked.envelope() : sent;
     try {
       String id = idOf(message);
       if (id == null || id.isEmpty()) {
@@ -91,7 +94,11 @@ public final class Extractor {
       Names.require("entity", type + "|" + id);
       boolean staysClosed = isOwnEnvelope(message) && travels.test(message);
       return Optional.of(
-          new Addressed(id, staysClosed ? message : contentOf(message), staysClosed));
+          new Addressed(
+              id,
+              staysClosed ? message : contentOf(message),
+              staysClosed,
+              sent instanceof UnderLease));
     } catch (Exception thrown) {
       return drop(message, thrown.toString(), region);
     }

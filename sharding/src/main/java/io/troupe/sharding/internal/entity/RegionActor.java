@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.actors.Leadership;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
@@ -101,6 +102,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   private final TimerScheduler<Object> timers;
   private final org.apache.pekko.actor.ActorContext classic;
   private final RandomGenerator random;
+  private final Compatibility compatibility;
   private final RegionQueries queries;
   private final Measurements.OfType measured;
   private final Backlog backlog;
@@ -120,6 +122,7 @@ final class RegionActor extends AbstractBehavior<Object> {
     this.timers = timers;
     ReplicaHost host = ReplicaHost.get(context.getSystem());
     this.random = host.surroundings().newRandom();
+    this.compatibility = host.compatibility();
     this.classic = Adapter.toClassic(context);
     this.queries = new RegionQueries(context.getSystem(), setup.store(), setup.type());
     this.extractor = Extractor.typed(setup.type());
@@ -226,7 +229,8 @@ final class RegionActor extends AbstractBehavior<Object> {
             ++lastNumber,
             setup.store().clock().getAsLong(),
             sender.equals(classic.system().deadLetters()) ? null : sender,
-            addressed.isEnvelope() ? addressed.message() : null));
+            addressed.isEnvelope() ? addressed.message() : null,
+            addressed.isUnderLease() && compatibility.level() >= 2));
     return keepTrying();
   }
 

@@ -178,7 +178,7 @@ public final class Regions implements Extension {
   }
 
   private ActorRef startHosting(EntityType type, Extractor extractor) {
-    HostSettings hosting = HostSettings.of(type.settings(), system.settings().config());
+    HostSettings hosting = HostSettings.of(type, system.settings().config());
     ActorRef region = region(type.name(), type.settings());
     region.tell(new RegionActor.StartHosting(type, hosting, extractor), ActorRef.noSender());
     return region;
@@ -269,7 +269,7 @@ public final class Regions implements Extension {
    * @throws IllegalStateException if the type was not started on this node
    */
   public <M> EntityRef<M> entityRefFor(
-      EntityTypeKey<M> type, String entityId, Optional<String> dataCenter) {
+      EntityTypeKey<M> type, String entityId, Optional<String> dataCenter, boolean isUnderLease) {
     Region region = regions.get(type.name());
     if (region == null) {
       throw notStarted(type.name());
@@ -277,7 +277,7 @@ public final class Regions implements Extension {
     Objects.requireNonNull(entityId, "entityId");
     differences.checkDataCenter(dataCenter);
     return new LimitedEntityRef<>(
-        shardRegion(type.name()), type, entityId, dataCenter, region.asks());
+        shardRegion(type.name()), type, entityId, dataCenter, isUnderLease, region.asks());
   }
 
   private static IllegalStateException notStarted(String type) {

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
@@ -43,6 +44,7 @@ public final class StoreModule implements NodeModule {
     CutSettings.read(config);
     config.getBoolean(RestoreGate.KEY);
     config.getBoolean(SECTION + "entities.refuse-hopeless-asks");
+    checkUnderLease(config);
     if (config.getInt(SECTION + "entities.max-held-messages") < 1) {
       warnings.add(
           tooSmall(config, "entities.max-held-messages", "messages that must wait are dropped"));
@@ -87,6 +89,18 @@ public final class StoreModule implements NodeModule {
     if (isOfTroupe && !id.equals(meant) && (PLUGINS.containsValue(id) || !hasPlugin(config, id))) {
       throw new TroupeConfigurationException(
           key + " = " + id + " is no such plugin; write " + meant);
+    }
+  }
+
+  private static void checkUnderLease(Config config) {
+    String key = SECTION + "entities.under-lease";
+    if (!ConfigLists.strings(config, key).isEmpty()
+        && !config.getBoolean(SECTION + "raft.leases")) {
+      throw new TroupeConfigurationException(
+          key
+              + " names entity types, but "
+              + SECTION
+              + "raft.leases is off. Turn that on, on all nodes, or leave the list empty");
     }
   }
 

@@ -5,13 +5,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRefProvider;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.internal.InternalRecipientRef;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.internal.EntityRefImpl;
 import org.apache.pekko.cluster.sharding.typed.internal.EntityTypeKeyImpl;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey;
 import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.pattern.AskTimeoutException;
+import org.apache.pekko.pattern.PromiseActorRef;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.pattern.StatusReply$;
 import org.apache.pekko.util.Timeout;
@@ -37,7 +42,13 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask);
   }
 
+  /** Tells the region that the leader's lease is enough for a message. */
+  public record UnderLease(ShardingEnvelope<?> envelope)
+      implements NoSerializationVerificationNeeded {}
+
+  private final org.apache.pekko.actor.ActorRef region;
   private final EntityRefImpl<M> entity;
+  private final boolean isUnderLease;
   private final Limit asks;
 
   public LimitedEntityRef(
@@ -45,7 +56,10 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
       org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey<M> type,
       String entityId,
       Optional<String> dataCenter,
+      boolean isUnderLease,
       Limit asks) {
+    this.region = region;
+    this.isUnderLease = isUnderLease;
     this.entity =
         new EntityRefImpl<>(
             region, entityId, (EntityTypeKeyImpl<M>) type, OptionConverters.toScala(dataCenter));
@@ -54,12 +68,35 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
 
   @Override
   public void tell(M message) {
-    entity.tell(message);
+    ShardingEnvelope<M> envelope = new ShardingEnvelope<>(entityId(), message);
+    region.tell(
+        isUnderLease ? new UnderLease(envelope) : envelope,
+        org.apache.pekko.actor.ActorRef.noSender());
   }
 
   @Override
   public <R> Future<R> ask(Function1<ActorRef<R>, M> message, Timeout timeout) {
-    return asks.send(timeout.duration().toNanos(), () -> entity.ask(message, timeout));
+    return asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout));
+  }
+
+  @SuppressWarnings("unchecked") // the type of replyTo says what the answer is
+  private <R> Future<R> askNow(Function1<ActorRef<R>, M> message, Timeout timeout) {
+    if (timeout.duration().length() <= 0 || isTerminated()) {
+      return entity.ask(message, timeout); // fails at once
+    }
+    PromiseActorRef replyTo =
+        PromiseActorRef.apply(
+            provider(),
+            timeout,
+            entity,
+            "unknown",
+            refPrefix(),
+            org.apache.pekko.actor.ActorRef.noSender(),
+            AskTimeoutException::new);
+    M made = message.apply(Adapter.toTyped(replyTo));
+    replyTo.messageClassName_$eq(made.getClass().getName());
+    tell(made);
+    return (Future<R>) replyTo.result().future();
   }
 
   @Override
@@ -130,7 +167,9 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof LimitedEntityRef<?> ref && entity.equals(ref.entity);
+    return other instanceof LimitedEntityRef<?> ref
+        && entity.equals(ref.entity)
+        && isUnderLease == ref.isUnderLease;
   }
 
   @Override

@@ -65,15 +65,16 @@ class EntityMessageSerializerTest {
 
   /** The older fields keep their bytes, and the envelope travels in place of the content. */
   @Test
-  void a_sender_and_an_envelope_follow_the_fields_of_the_first_release() {
+  void a_sender_an_envelope_and_the_wish_for_the_lease_follow_the_fields_of_the_first_release() {
     ActorTestKit kit = ActorTestKit.create("s");
     try {
       ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(kit.system());
       EntityMessageSerializer serializer = new EntityMessageSerializer(system);
       ToHost closed =
-          new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5, system.guardian(), "m"));
+          new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5, system.guardian(), "m", true));
       byte[] bytes =
-          HexFormat.of().parseHex(GOLDEN.get(2).hex() + "7a0e70656b6b6f3a2f2f732f75736572800101");
+          HexFormat.of()
+              .parseHex(GOLDEN.get(2).hex() + "7a0e70656b6b6f3a2f2f732f75736572800101880101");
 
       assertThat(serializer.toBinary(closed.withContent(new Object()))).isEqualTo(bytes);
       assertThat(serializer.fromBinary(bytes, "T")).isEqualTo(closed);

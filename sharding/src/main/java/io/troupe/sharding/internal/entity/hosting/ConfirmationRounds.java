@@ -3,67 +3,89 @@ package io.troupe.sharding.internal.entity.hosting;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Holds each message until a quorum has confirmed, since the message came, that this node still
  * leads. So an entity that answers from memory answers with what was true after the question was
  * asked, also on a node that was cut off or frozen and does not know yet that it was replaced.
- * Messages that wait at the same time share a round. Belongs to the {@link HostActor}.
+ * Messages that wait at the same time share a round.
+ *
+ * <p>A message under the lease needs no round while the lease lasts, unless an earlier one for its
+ * entity waits. A round that has only such messages asks for the lease, not for a quorum. Belongs
+ * to the {@link HostActor}.
  */
 final class ConfirmationRounds {
+  /** The host's part in a round. */
+  interface Host {
+    /** Asks whether this node leads: a quorum, or else its own replica, for the lease. */
+    CompletionStage<LeaderConfirmation> confirm(List<ToHost> messages, boolean byQuorum);
+
+    /** Takes the messages of a round that has succeeded, and how long the first has waited. */
+    void deliver(List<ToHost> messages, long waitedNanos);
+  }
+
+  private static final class Round {
+    private final List<ToHost> messages = new ArrayList<>();
+
+    /**
+     * The entities of the first {@link #indexed} messages. Most rounds are never asked for them.
+     */
+    private final Set<String> entityIds = new HashSet<>();
+
+    private int indexed;
+    private long sinceNanos;
+    private boolean needsQuorum;
+
+    private boolean hasMessageFor(String entityId) {
+      for (; indexed < messages.size(); indexed++) {
+        entityIds.add(messages.get(indexed).message().entityId());
+      }
+      return indexed > 0 && entityIds.contains(entityId);
+    }
+  }
+
   private final HostTasks tasks;
   private final EntityLease lease;
   private final int maxMessages;
   private final LongSupplier clock;
-  private final Function<List<ToHost>, CompletionStage<LeaderConfirmation>> confirm;
-  private final ObjLongConsumer<List<ToHost>> deliver;
+  private final Host host;
 
-  /** The messages of the round that is under way; empty if there is none. */
-  private List<ToHost> current = new ArrayList<>();
+  /** The round that is under way; empty if there is none. */
+  private Round current = new Round();
 
-  private List<ToHost> next = new ArrayList<>();
+  private Round next = new Round();
 
-  /** The times at which the first messages of these two rounds came. */
-  private long currentSinceNanos;
-
-  private long nextSinceNanos;
-
-  /**
-   * @param confirm asks a quorum, for these messages
-   * @param deliver takes the messages of a round that has succeeded, and how many nanoseconds the
-   *     first has waited
-   */
   ConfirmationRounds(
-      HostTasks tasks,
-      EntityLease lease,
-      int maxMessages,
-      LongSupplier clock,
-      Function<List<ToHost>, CompletionStage<LeaderConfirmation>> confirm,
-      ObjLongConsumer<List<ToHost>> deliver) {
+      HostTasks tasks, EntityLease lease, int maxMessages, LongSupplier clock, Host host) {
     this.tasks = tasks;
     this.lease = lease;
     this.maxMessages = maxMessages;
     this.clock = clock;
-    this.confirm = confirm;
-    this.deliver = deliver;
+    this.host = host;
+  }
+
+  /** Returns whether a message under the lease may go to this entity now, without a round. */
+  boolean letsPass(String entityId) {
+    return !current.hasMessageFor(entityId) && !next.hasMessageFor(entityId) && lease.isOpen();
   }
 
   /** Holds a message, or returns false if too many wait. */
-  boolean add(ToHost message) {
-    if (current.size() + next.size() >= maxMessages) {
+  boolean add(ToHost message, boolean needsQuorum) {
+    if (current.messages.size() + next.messages.size() >= maxMessages) {
       return false;
     }
-    if (next.isEmpty()) {
-      nextSinceNanos = clock.getAsLong();
+    if (next.messages.isEmpty()) {
+      next.sinceNanos = clock.getAsLong();
     }
-    next.add(message);
-    if (current.isEmpty()) {
+    next.messages.add(message);
+    next.needsQuorum |= needsQuorum;
+    if (current.messages.isEmpty()) {
       beginRound();
     }
     return true;
@@ -71,21 +93,20 @@ final class ConfirmationRounds {
 
   private void beginRound() {
     current = next;
-    currentSinceNanos = nextSinceNanos;
-    next = new ArrayList<>();
-    if (!current.isEmpty()) {
+    next = new Round();
+    if (!current.messages.isEmpty()) {
       ask();
     }
   }
 
   private void ask() {
-    tasks.whenDone(confirm.apply(current), this::onAnswer);
+    tasks.whenDone(host.confirm(current.messages, current.needsQuorum), this::onAnswer);
   }
 
   /** If this node does not lead any more, the region hears that and has the host leave. */
   private void onAnswer(Optional<LeaderConfirmation> answer) {
     if (lease.extend(answer.orElse(LeaderConfirmation.NO))) {
-      deliver.accept(current, clock.getAsLong() - currentSinceNanos);
+      host.deliver(current.messages, clock.getAsLong() - current.sinceNanos);
       beginRound();
     } else {
       tasks.retry(this::ask);
@@ -94,15 +115,15 @@ final class ConfirmationRounds {
 
   /** Returns whether the round that is under way has a message for an entity. */
   boolean isConfirming(String entityId) {
-    return current.stream().anyMatch(sent -> sent.message().entityId().equals(entityId));
+    return current.hasMessageFor(entityId);
   }
 
   /** Returns all messages that wait, in order, and forgets them. */
   List<ToHost> takeAll() {
-    List<ToHost> all = current;
-    all.addAll(next);
-    current = new ArrayList<>();
-    next = new ArrayList<>();
+    List<ToHost> all = current.messages;
+    all.addAll(next.messages);
+    current = new Round();
+    next = new Round();
     return all;
   }
 }

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * <p>To a classic entity it is what Cluster Sharding's shard is: it takes {@code Passivate}, passes
  * other messages to the region, and restarts the entity when that throws.
  */
-final class HostActor {
+final class HostActor implements ConfirmationRounds.Host {
   private static final Logger LOG = LoggerFactory.getLogger(HostActor.class);
 
   /** The name by which {@link Props} choose the dispatcher of their parent. */
@@ -118,15 +118,10 @@ final class HostActor {
             settings.maxBuffered());
     this.rounds =
         new ConfirmationRounds(
-            tasks,
-            setup.lease(),
-            settings.maxUnconfirmed(),
-            setup.store().clock(),
-            this::confirm,
-            this::deliver);
+            tasks, setup.lease(), settings.maxUnconfirmed(), setup.store().clock(), this);
     this.starts =
         new EntityStarts(
-            tasks, () -> confirmLeader().thenApply(setup.lease()::extend), entities::start);
+            tasks, () -> confirmLeader(true).thenApply(setup.lease()::extend), entities::start);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.store().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
@@ -174,19 +169,31 @@ final class HostActor {
         });
   }
 
-  private void onDeliver(ToHost message) {
-    if (!rounds.add(message)) {
-      drop(message, "troupe.sharding.entities.max-held-messages are waiting already");
+  /** An entity that must be remembered first takes a round, also under the lease. */
+  private void onDeliver(ToHost sent) {
+    HostSettings settings = setup.settings();
+    String entityId = sent.message().entityId();
+    boolean isUnderLease =
+        settings.leases() && (settings.isUnderLease() || sent.message().isUnderLease());
+    if (isUnderLease
+        && (!settings.remembersEntities() || entities.ids().contains(entityId))
+        && rounds.letsPass(entityId)) {
+      deliver(List.of(sent), 0);
+    } else if (!rounds.add(sent, !isUnderLease)) {
+      drop(sent, "troupe.sharding.entities.max-held-messages are waiting already");
     }
   }
 
-  /** New entities are remembered before the quorum is asked, as its answer must be the last. */
-  private CompletionStage<LeaderConfirmation> confirm(List<ToHost> messages) {
+  /**
+   * New entities are remembered before the leader is confirmed, as that answer must be the last.
+   */
+  @Override
+  public CompletionStage<LeaderConfirmation> confirm(List<ToHost> messages, boolean byQuorum) {
     CompletionStage<LeaderConfirmation> answer =
         setup.settings().remembersEntities()
-            ? remembered.add(inactiveAmong(messages)).thenCompose(done -> confirmLeader())
-            : confirmLeader();
-    return setup.store().activity().count(answer);
+            ? remembered.add(inactiveAmong(messages)).thenCompose(done -> confirmLeader(byQuorum))
+            : confirmLeader(byQuorum);
+    return byQuorum ? setup.store().activity().count(answer) : answer;
   }
 
   private Set<String> inactiveAmong(List<ToHost> messages) {
@@ -196,11 +203,14 @@ final class HostActor {
         .collect(Collectors.toSet());
   }
 
-  private CompletionStage<LeaderConfirmation> confirmLeader() {
-    return setup.shard().group().confirmLeader(setup.term());
+  private CompletionStage<LeaderConfirmation> confirmLeader(boolean byQuorum) {
+    return byQuorum
+        ? setup.shard().group().confirmLeader(setup.term())
+        : setup.shard().group().claimLease(setup.term());
   }
 
-  private void deliver(List<ToHost> messages, long waitedNanos) {
+  @Override
+  public void deliver(List<ToHost> messages, long waitedNanos) {
     int delivered = 0;
     for (ToHost message : messages) {
       if (setup.lease().hasEnded()) {

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.ConfigLists;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
@@ -13,6 +14,7 @@ import scala.jdk.javaapi.OptionConverters;
  * The settings of Cluster Sharding and of Troupe by which a host runs one type of entity.
  *
  * @param leases whether the leaders of shards have leases
+ * @param isUnderLease whether all messages are delivered under the lease, without a quorum
  * @param maxUnconfirmed messages in one shard that wait until a quorum confirms its leader
  * @param maxBuffered messages in one shard that wait for their entity to be passivated
  * @param stopTimeout after which entities are stopped that were sent their stop message because
@@ -25,6 +27,7 @@ import scala.jdk.javaapi.OptionConverters;
  */
 public record HostSettings(
     boolean leases,
+    boolean isUnderLease,
     int maxUnconfirmed,
     int maxBuffered,
     Duration stopTimeout,
@@ -45,7 +48,8 @@ public record HostSettings(
   }
 
   /** Reads them. If both have a key for one thing, Pekko's counts unless it has its default. */
-  public static HostSettings of(ClusterShardingSettings pekko, Config system) {
+  public static HostSettings of(EntityType type, Config system) {
+    ClusterShardingSettings pekko = type.settings();
     Config troupe = system.getConfig("troupe.sharding.entities");
     TuningParameters tuning = pekko.tuningParameters();
     PassivationStrategySettings passivation = pekko.passivationStrategySettings();
@@ -54,6 +58,7 @@ public record HostSettings(
     Duration handoff = DurationConverters.toJava(tuning.handOffTimeout());
     return new HostSettings(
         system.getBoolean("troupe.sharding.raft.leases"),
+        ConfigLists.strings(troupe, "under-lease").contains(type.name()),
         maxHeld,
         tuning.bufferSize() == PEKKO_BUFFER_SIZE ? maxHeld : tuning.bufferSize(),
         handoff.equals(PEKKO_HANDOFF_TIMEOUT)

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     then
  * @param sender the {@code sender()} that a classic entity sees
  * @param envelope the application's own, if that travels between nodes in place of the content
+ * @param isUnderLease whether the sender is content with the leader's lease in place of a quorum
  */
 public record EntityMessage(
     String entityId,
@@ -19,13 +20,14 @@ public record EntityMessage(
     long number,
     long sinceNanos,
     @Nullable ActorRef sender,
-    @Nullable Object envelope) {
+    @Nullable Object envelope,
+    boolean isUnderLease) {
   /** Makes a message without a sender and an envelope. */
   public EntityMessage(String entityId, Object content, long number, long sinceNanos) {
-    this(entityId, content, number, sinceNanos, null, null);
+    this(entityId, content, number, sinceNanos, null, null, false);
   }
 
   EntityMessage withContent(Object opened) {
-    return new EntityMessage(entityId, opened, number, sinceNanos, sender, envelope);
+    return new EntityMessage(entityId, opened, number, sinceNanos, sender, envelope, isUnderLease);
   }
 }
