@@ -3,10 +3,12 @@ package io.troupe.actors.spi;
 import io.troupe.actors.Group;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
+import io.troupe.actors.Outcome;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * A group of a {@link ReplicaHost}, with the calls for code that runs only where the leader is.
@@ -14,6 +16,14 @@ import java.util.concurrent.CompletionStage;
  */
 @SuppressWarnings("deprecation") // the methods are deprecated in Group because they belong here
 public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
+  /**
+   * Writes as {@link #write(Object)} does, without a future.
+   *
+   * @param done is called once, on this thread or one of consensus, so it must be short and must
+   *     not block
+   */
+  void write(C command, Consumer<Outcome<R>> done);
+
   /**
    * Asks a quorum whether this node leads in {@code term}. If it does, nobody led a later term at
    * the time of this call. Code that relies on {@link LeaderConfirmation#aloneUntilNanos} must

@@ -4,8 +4,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Actor;
 import org.apache.pekko.annotation.InternalApi;
-import org.apache.pekko.japi.pf.ReceiveBuilder;
 import scala.PartialFunction;
+import scala.runtime.AbstractPartialFunction;
 import scala.runtime.BoxedUnit;
 
 /** Lets a plugin see its messages before Pekko's class for journals or snapshot stores does. */
@@ -31,9 +31,17 @@ public final class Interception {
     plugin
         .context()
         .become(
-            ReceiveBuilder.create()
-                .matchAny(message -> handler.accept(message, pekko))
-                .build()
-                .onMessage());
+            new AbstractPartialFunction<Object, BoxedUnit>() {
+              @Override
+              public boolean isDefinedAt(Object message) {
+                return true;
+              }
+
+              @Override
+              public BoxedUnit apply(Object message) {
+                handler.accept(message, pekko);
+                return BoxedUnit.UNIT;
+              }
+            });
   }
 }

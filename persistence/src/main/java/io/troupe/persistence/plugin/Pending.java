@@ -2,12 +2,15 @@ package io.troupe.persistence.plugin;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.apache.pekko.Done;
 import org.apache.pekko.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the requests of each persistence id follow one another, as those that wait at the same time
@@ -15,10 +18,39 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class Pending {
-  private static final CompletionStage<Done> NOTHING_BEFORE =
-      CompletableFuture.completedStage(Done.getInstance());
+  /** A request that waits for its turn. Whoever adds one must {@link Pending#end} it, once. */
+  public abstract static class Request implements Runnable {
+    private final String persistenceId;
+    private @Nullable Request next;
+    private boolean hasEnded;
 
-  private final Map<String, CompletableFuture<Done>> last = new ConcurrentHashMap<>();
+    protected Request(String persistenceId) {
+      this.persistenceId = persistenceId;
+    }
+
+    public final String persistenceId() {
+      return persistenceId;
+    }
+
+    /** Makes the request, as its turn has come. Must not throw. */
+    @Override
+    public abstract void run();
+
+    /** Is called in place of {@link #run} if the executor takes no more tasks. */
+    protected abstract void onFailure(Throwable failure);
+
+    private synchronized boolean isFollowedBy(Request request) {
+      next = request;
+      return !hasEnded;
+    }
+
+    private synchronized @Nullable Request takeNext() {
+      hasEnded = true;
+      return next;
+    }
+  }
+
+  private final Map<String, Request> last = new ConcurrentHashMap<>();
   private final Executor executor;
 
   /**
@@ -28,9 +60,41 @@ public final class Pending {
     this.executor = executor;
   }
 
+  /** Runs a request on the executor when all before it have ended. */
+  public void add(Request request) {
+    if (enqueue(request)) {
+      begin(request);
+    }
+  }
+
+  /** Returns whether it is the request's turn already. */
+  private boolean enqueue(Request request) {
+    Request before = last.put(request.persistenceId, request);
+    return before == null || !before.isFollowedBy(request);
+  }
+
+  /** The next request begins on the executor, or a long queue would overflow the stack. */
+  public void end(Request request) {
+    last.remove(request.persistenceId, request);
+    Request next = request.takeNext();
+    if (next != null) {
+      begin(next);
+    }
+  }
+
+  private void begin(Request request) {
+    try {
+      executor.execute(request);
+    } catch (RejectedExecutionException stopped) {
+      request.onFailure(stopped);
+    }
+  }
+
   /** Makes a request on the executor when all before it have ended, however they have. */
   public <T> CompletionStage<T> after(String persistenceId, Supplier<CompletionStage<T>> request) {
-    return enqueue(persistenceId, request, executor);
+    StagedRequest<T> staged = new StagedRequest<>(persistenceId, request);
+    add(staged);
+    return staged.result;
   }
 
   /**
@@ -39,7 +103,11 @@ public final class Pending {
    */
   public <T> CompletionStage<T> nowOrAfter(
       String persistenceId, Supplier<CompletionStage<T>> request) {
-    return enqueue(persistenceId, request, Runnable::run);
+    StagedRequest<T> staged = new StagedRequest<>(persistenceId, request);
+    if (enqueue(staged)) {
+      staged.run();
+    }
+    return staged.result;
   }
 
   /** Has later requests wait for one that did not wait itself. */
@@ -48,23 +116,44 @@ public final class Pending {
     return request;
   }
 
-  /**
-   * A request that had to wait begins on the executor, or a long queue would overflow the stack.
-   */
-  private <T> CompletionStage<T> enqueue(
-      String persistenceId, Supplier<CompletionStage<T>> request, Executor ifFirst) {
-    CompletableFuture<Done> ended = new CompletableFuture<>();
-    CompletableFuture<Done> before = last.put(persistenceId, ended);
-    CompletionStage<T> result =
-        before == null
-            ? NOTHING_BEFORE.thenComposeAsync(done -> request.get(), ifFirst)
-            : before.thenComposeAsync(done -> request.get(), executor);
-    result.whenComplete((value, failure) -> end(persistenceId, ended));
-    return result;
-  }
+  /** A request that ends with its stage. */
+  private final class StagedRequest<T> extends Request
+      implements BiConsumer<T, @Nullable Throwable> {
+    private final Supplier<CompletionStage<T>> request;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
 
-  private void end(String persistenceId, CompletableFuture<Done> ended) {
-    last.remove(persistenceId, ended);
-    ended.complete(Done.getInstance());
+    private StagedRequest(String persistenceId, Supplier<CompletionStage<T>> request) {
+      super(persistenceId);
+      this.request = request;
+    }
+
+    @Override
+    public void run() {
+      CompletionStage<T> stage;
+      try {
+        stage = request.get();
+      } catch (Throwable thrown) { // Scala code throws checked exceptions, too
+        onFailure(thrown);
+        return;
+      }
+      stage.whenComplete(this);
+    }
+
+    @Override
+    public void accept(T value, @Nullable Throwable failure) {
+      if (failure == null) {
+        end(this);
+        result.complete(value);
+      } else {
+        onFailure(failure);
+      }
+    }
+
+    @Override
+    protected void onFailure(Throwable failure) {
+      end(this);
+      result.completeExceptionally(
+          failure instanceof CompletionException ? failure : new CompletionException(failure));
+    }
   }
 }

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.pekko.WriteRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -31,6 +32,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
 
   private final EventStorage events;
   private final JournalAdapters adapters = new JournalAdapters(this);
+  private final UnaryOperator<PersistentRepr> toJournal = adapters::toJournal;
   private final Duration eventTimeout;
 
   /** Whether the settings ask for something that only Pekko's own handling of writes does. */
@@ -52,26 +54,13 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   private void onMessage(Object message, Consumer<Object> pekko) {
     Optional<WriteRequest> write = WriteRequest.of(message, self());
     if (write.isPresent() && !leavesWritesToPekko) {
-      write(write.get());
+      events.write(write.get(), toJournal);
     } else {
       RecoveryMessages.asReplay(message)
           .ifPresentOrElse(
               request -> events.recover(request, adapters, eventTimeout),
               () -> pekko.accept(message));
     }
-  }
-
-  private void write(WriteRequest request) {
-    events
-        .write(request.writes(), adapters::toJournal)
-        .whenComplete(
-            (rejections, failure) -> {
-              if (failure == null) {
-                request.succeed(rejections);
-              } else {
-                request.fail(Results.causeOf(failure));
-              }
-            });
   }
 
   @Override

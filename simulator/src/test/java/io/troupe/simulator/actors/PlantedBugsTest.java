@@ -33,7 +33,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("LeaderReads", "onReady", "index"), 1),
         arguments(new OmittedCall("Forwarding", "forward", "put"), 1),
         arguments(new OmittedCall("Forwarding", "onReply", "remove"), 1),
-        arguments(new OmittedCall("Callers", "leave", "makeRoom"), 5),
+        arguments(new OmittedCall("WaitingCallers", "remove", "makeRoom"), 5),
         arguments(new OmittedCall("LogActor$Persistent", "postStop", "leave"), 1),
         arguments(new OmittedCall("JournalQueue$Writer", "end", "run"), 1),
         arguments(new OmittedCall("RemoteReply", "committed", "committedEncoded"), 1),
@@ -71,7 +71,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("PlacementActor", "placeRing", "update"), 3),
         arguments(new OmittedCall("PlacementActor", "onRingStatus", "moveTo"), 3),
         arguments(new OmittedCall("RingMachine", "finish", "setEpoch"), 3),
-        arguments(new OmittedCall("Pending", "enqueue", "whenComplete"), 1));
+        arguments(new OmittedCall("EventWrite", "end", "end"), 1));
   }
 
   @ParameterizedTest
@@ -105,7 +105,7 @@ class PlantedBugsTest {
 
   @Test
   void a_late_deletion_that_deletes_newer_data_is_found() throws ReflectiveOperationException {
-    OmittedCall bug = new OmittedCall("Shard", "write", "isAtLevel2");
+    OmittedCall bug = new OmittedCall("ShardWrites", "write", "isAtLevel2");
     requireFound(bug, "violationOfPlugins", 9, 30, "I3[23]");
   }
 
@@ -117,7 +117,7 @@ class PlantedBugsTest {
 
   @Test
   void a_held_request_that_never_ends_is_found() throws ReflectiveOperationException {
-    OmittedCall bug = new OmittedCall("Retries$Held", "fail", "completeExceptionally");
+    OmittedCall bug = new OmittedCall("Retries$Held", "fail", "onFailure");
     requireFound(bug, "violationOfPlugins", 2, 30, "L2");
   }
 

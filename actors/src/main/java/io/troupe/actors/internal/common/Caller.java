@@ -1,10 +1,9 @@
 package io.troupe.actors.internal.common;
 
 import io.troupe.actors.Outcome.Reason;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,77 +16,76 @@ import org.slf4j.LoggerFactory;
 public final class Caller<O> {
   private static final Logger LOG = LoggerFactory.getLogger(Caller.class);
 
-  private final String id;
-  private final Callers.Outcomes<O> outcomes;
+  private final Callers<?, O> callers;
   private final int sizeBytes;
   private final long askedNanos;
   private final Consumer<O> done;
-  private final Predicate<Caller<O>> leave;
-  private final AtomicBoolean isTold = new AtomicBoolean();
 
-  /**
-   * @param leave ends the wait, and returns whether it had not ended before
-   */
-  Caller(
-      String id,
-      Callers.Outcomes<O> outcomes,
-      int sizeBytes,
-      long askedNanos,
-      Consumer<O> done,
-      Predicate<Caller<O>> leave) {
-    this.id = id;
-    this.outcomes = outcomes;
+  // Guarded by the WaitingCallers that it is in.
+  @Nullable Caller<O> older;
+  @Nullable Caller<O> newer;
+  boolean hasLeft;
+  boolean isTold;
+
+  Caller(Callers<?, O> callers, int sizeBytes, long askedNanos, Consumer<O> done) {
+    this.callers = callers;
     this.sizeBytes = sizeBytes;
     this.askedNanos = askedNanos;
     this.done = done;
-    this.leave = leave;
   }
 
   int sizeBytes() {
     return sizeBytes;
   }
 
-  long askedNanos() {
+  /** Returns when the request was made, by the node's monotonic clock. */
+  public long askedNanos() {
     return askedNanos;
   }
 
-  /** Answers with what {@code outcome} returns, or with an unknown outcome if it throws. */
-  public void answer(Supplier<? extends O> outcome) {
-    if (leave.test(this)) {
+  /** Answers, unless that was done before. */
+  public void answerWith(O outcome) {
+    if (callers.leave(this)) {
       tell(outcome);
     }
   }
 
-  /** Answers, unless it was done before; the request stays where it is. */
-  void tell(Supplier<? extends O> outcome) {
-    if (!isTold.compareAndSet(false, true)) {
-      return;
+  /** Answers with what {@code outcome} returns, or with an unknown outcome if it throws. */
+  public void answer(Supplier<? extends O> outcome) {
+    if (callers.leave(this)) {
+      tell(decoded(outcome));
     }
-    O answer;
+  }
+
+  private O decoded(Supplier<? extends O> outcome) {
     try {
-      answer = outcome.get();
+      return outcome.get();
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (RuntimeException | Error malformed) {
-      LOG.error("{}: an answer cannot be decoded", id, malformed);
-      answer = outcomes.unknown("the answer cannot be decoded: " + malformed);
+      LOG.error("{}: an answer cannot be decoded", callers.id(), malformed);
+      return callers.outcomes().unknown("the answer cannot be decoded: " + malformed);
     }
+  }
+
+  /** Runs the caller's code. */
+  void tell(O outcome) {
     try {
-      done.accept(answer);
+      done.accept(outcome);
     } catch (OutOfMemoryError memory) {
       throw memory;
     } catch (RuntimeException | Error thrown) {
-      LOG.error("{}: the callback of a request threw on {}", id, answer, thrown);
+      LOG.error("{}: the callback of a request threw on {}", callers.id(), outcome, thrown);
     }
   }
 
   /** The request was not carried out, and will not be. */
   public void rejected(Reason reason, String message) {
-    answer(() -> outcomes.rejected(reason, message));
+    answerWith(callers.outcomes().rejected(reason, message));
   }
 
   /** Nobody here can tell whether the request was carried out. */
   public void unknown(String message) {
-    answer(() -> outcomes.unknown(message));
+    answerWith(callers.outcomes().unknown(message));
   }
 }

@@ -5,12 +5,8 @@ import io.troupe.protocols.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -58,12 +54,9 @@ public final class Callers<T extends Awaited, O> {
 
   private final String id;
   private final Bounds bounds;
-  private final ByteBudget budget;
   private final Outcomes<O> outcomes;
   private final LongSupplier nanoTime;
-  private final AtomicInteger requests = new AtomicInteger();
-  private final AtomicLong bytes = new AtomicLong();
-  private final Set<Caller<O>> waiting = ConcurrentHashMap.newKeySet();
+  private final WaitingCallers<O> waiting;
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private final List<T> early = new ArrayList<>();
   private volatile @Nullable ActorRef<T> handler;
@@ -78,7 +71,7 @@ public final class Callers<T extends Awaited, O> {
       String id, Bounds bounds, ByteBudget budget, Outcomes<O> outcomes, LongSupplier nanoTime) {
     this.id = id;
     this.bounds = bounds;
-    this.budget = budget;
+    this.waiting = new WaitingCallers<>(bounds, budget);
     this.outcomes = outcomes;
     this.nanoTime = nanoTime;
   }
@@ -100,17 +93,11 @@ public final class Callers<T extends Awaited, O> {
 
   /** The same for a request that takes {@code size} bytes while it waits. */
   public Optional<Caller<O>> admit(int size, Consumer<O> done) {
-    int requestsNow = requests.incrementAndGet();
-    long bytesNow = bytes.addAndGet(size);
-    boolean isInBounds = requestsNow <= bounds.maxRequests() && bytesNow <= bounds.maxBytes();
-    long heldBytes = bytesNow - size + (requestsNow - 1L) * REQUEST_BYTES;
-    if (isInBounds && budget.take((long) size + REQUEST_BYTES, heldBytes)) {
-      Caller<O> caller = new Caller<>(id, outcomes, size, nanoTime.getAsLong(), done, this::leave);
-      waiting.add(caller);
+    Caller<O> caller = new Caller<>(this, size, nanoTime.getAsLong(), done);
+    WaitingCallers.Admission admission = waiting.add(caller);
+    if (admission == WaitingCallers.Admission.ADMITTED) {
       return Optional.of(caller);
-    }
-    makeRoom(size);
-    if (isInBounds) {
+    } else if (admission == WaitingCallers.Admission.BEYOND_BUDGET) {
       return refused(
           done,
           Reason.OVERLOADED,
@@ -123,28 +110,26 @@ public final class Callers<T extends Awaited, O> {
   }
 
   private Optional<Caller<O>> refused(Consumer<O> done, Reason reason, String message) {
-    new Caller<>(id, outcomes, 0, 0, done, caller -> true).rejected(reason, message);
+    new Caller<>(this, 0, 0, done).tell(outcomes.rejected(reason, message));
     return Optional.empty();
   }
 
-  /** Returns whether the caller was still waiting. */
-  private boolean leave(Caller<O> caller) {
-    boolean waited = waiting.remove(caller);
-    if (waited) {
-      makeRoom(caller.sizeBytes());
-      budget.giveBack((long) caller.sizeBytes() + REQUEST_BYTES);
-    }
-    return waited;
+  /** Ends a caller's wait, and returns whether it is still to be told an outcome. */
+  boolean leave(Caller<O> caller) {
+    return waiting.remove(caller);
   }
 
-  private void makeRoom(int size) {
-    requests.decrementAndGet();
-    bytes.addAndGet(-size);
+  String id() {
+    return id;
+  }
+
+  Outcomes<O> outcomes() {
+    return outcomes;
   }
 
   /** Returns the number of requests that the actor has not answered. */
   public int requests() {
-    return requests.get();
+    return waiting.size();
   }
 
   /** Gives a message to the actor, when it has started, or gives it up if the actor is stopped. */
@@ -208,17 +193,13 @@ public final class Callers<T extends Awaited, O> {
    * machine. Their requests are still there, and take room until the actor has come to them.
    */
   public void answerLate() {
-    if (waiting.isEmpty()) {
+    if (waiting.size() == 0) {
       return;
     }
     long deadline = nanoTime.getAsLong() - bounds.timeoutNanos() - GRACE_NANOS;
-    for (Caller<O> caller : waiting) {
-      if (caller.askedNanos() - deadline < 0) {
-        caller.tell(
-            () ->
-                outcomes.unknown(
-                    "there was no outcome in time; the request may still be carried out"));
-      }
+    for (Caller<O> caller : waiting.takeLate(deadline)) {
+      caller.tell(
+          outcomes.unknown("there was no outcome in time; the request may still be carried out"));
     }
   }
 
@@ -229,7 +210,7 @@ public final class Callers<T extends Awaited, O> {
    */
   public void end(String why) {
     stopped();
-    waiting.forEach(caller -> caller.unknown(why));
+    waiting.all().forEach(caller -> caller.unknown(why));
   }
 
   /** Completes, exceptionally, at the first call of {@link #failed}. */

@@ -14,11 +14,20 @@ public final class Activity {
 
   /** Counts a request until it has ended, and returns it. */
   public <T> CompletionStage<T> count(CompletionStage<T> request) {
+    begin();
+    request.whenComplete((result, failure) -> end());
+    return request;
+  }
+
+  /** Counts a request until {@link #end} is called for it. */
+  public void begin() {
     if (underWay.getAndIncrement() == 0) {
       idleMoments.incrementAndGet();
     }
-    request.whenComplete((result, failure) -> underWay.decrementAndGet());
-    return request;
+  }
+
+  public void end() {
+    underWay.decrementAndGet();
   }
 
   /** Returns a number that stays the same for as long as the store is busy without a break. */

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the writes that one shard has refused because a cut is being taken. They wait together
+ * Has the writes wait that one shard has refused because a cut is being taken. They wait together
  * until the hold has ended, and break it if that takes longer than the hold allows. So no writer
  * depends on the node that takes the cut. Thread-safe.
  */
@@ -40,27 +40,6 @@ final class HeldWrites {
     this.schedule = schedule;
   }
 
-  /** Sends a command. If it meets a second hold, its outcome says to try again. */
-  CompletionStage<Outcome<Reply>> write(Command command) {
-    return group
-        .write(command)
-        .thenCompose(
-            outcome ->
-                holdIn(outcome)
-                    .map(hold -> endOf(hold).thenCompose(ended -> repeat(command)))
-                    .orElseGet(() -> CompletableFuture.completedStage(outcome)));
-  }
-
-  private CompletionStage<Outcome<Reply>> repeat(Command command) {
-    return group
-        .write(command)
-        .thenApply(
-            outcome ->
-                holdIn(outcome).isEmpty()
-                    ? outcome
-                    : new Outcome.Unknown<>("writes are held for a backup or an export"));
-  }
-
   private static Optional<CutStep> holdIn(Outcome<Reply> outcome) {
     return outcome instanceof Outcome.Committed<Reply> committed
             && committed.reply().getRefused().hasHold()
@@ -68,7 +47,8 @@ final class HeldWrites {
         : Optional.empty();
   }
 
-  private CompletionStage<Boolean> endOf(CutStep hold) {
+  /** Completes when it is time to send a write again that has met this hold. */
+  CompletionStage<Boolean> endOf(CutStep hold) {
     Wait wait;
     synchronized (this) {
       if (newest != null && newest.cut() == hold.getCut() && !newest.end().isDone()) {

@@ -3,19 +3,25 @@ package io.troupe.sharding.internal.client;
 import io.troupe.sharding.internal.machine.Sessions;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Request;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.BitSet;
 
 /**
  * Numbers the commands that this ActorSystem sends to one shard, and knows which of them it still
  * waits for. The shard's side is {@link Sessions}. Thread-safe.
  */
 public final class RequestNumbers {
+  /** The bits of so many numbers that nobody waits for are dropped at once. */
+  private static final int DROPPED_AT_ONCE = 1_024;
+
   private final long host;
 
-  /** In the order of their numbers. */
-  private final Set<Long> waiting = new LinkedHashSet<>();
+  /** The requests that are answered; bit 0 stands for {@link #first}. */
+  private BitSet answered = new BitSet();
+
+  private long first = 1;
+
+  /** No request with a lower number is waited for. */
+  private long oldest = 1;
 
   private long last;
 
@@ -26,18 +32,20 @@ public final class RequestNumbers {
   /** Returns a command as the next request. */
   public synchronized Request begin(Command command) {
     last++;
-    waiting.add(last);
     return Request.newBuilder()
         .setHost(host)
         .setNumber(last)
-        .setOldest(waiting.iterator().next())
+        .setOldest(oldest)
         .setCommand(command)
         .build();
   }
 
   /** The shard has answered a request. */
   synchronized void answered(long number) {
-    waiting.remove(number);
+    if (number >= oldest) {
+      answered.set(Math.toIntExact(number - first));
+      waitFrom(oldest);
+    }
   }
 
   /**
@@ -45,9 +53,15 @@ public final class RequestNumbers {
    * shard is told that it has expired, and with it all older ones, which have waited even longer.
    */
   public synchronized void givenUp(long number) {
-    Iterator<Long> oldest = waiting.iterator();
-    while (oldest.hasNext() && oldest.next() <= number) {
-      oldest.remove();
+    waitFrom(Math.max(oldest, number + 1));
+  }
+
+  private void waitFrom(long number) {
+    int bit = answered.nextClearBit(Math.toIntExact(number - first));
+    oldest = first + bit;
+    if (bit >= DROPPED_AT_ONCE) {
+      answered = answered.get(bit, Math.max(bit, answered.length()));
+      first = oldest;
     }
   }
 }

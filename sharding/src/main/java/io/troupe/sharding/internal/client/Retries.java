@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -53,40 +54,37 @@ final class Retries {
    * none in time, and at once if there never can be one.
    */
   CompletionStage<Reply> untilAnswered(Supplier<CompletionStage<Outcome<Reply>>> request) {
-    Held held = new Held(request);
-    held.run();
-    return held.result;
+    Staged staged = new Staged(this, request);
+    staged.run();
+    return staged.result;
   }
 
-  /** All attempts complete the same future: a chain of them would overflow the stack. */
-  private final class Held implements Runnable {
-    private final CompletableFuture<Reply> result = new CompletableFuture<>();
-    private final long startedNanos = clock.getAsLong();
-    private final Supplier<CompletionStage<Outcome<Reply>>> request;
+  /** A request with all its attempts. It ends with one call of onReply or onFailure. */
+  abstract static class Held implements Runnable, Consumer<Outcome<Reply>> {
+    private final Retries retries;
+    private final long startedNanos;
 
-    private Held(Supplier<CompletionStage<Outcome<Reply>>> request) {
-      this.request = request;
+    Held(Retries retries) {
+      this.retries = retries;
+      this.startedNanos = retries.clock.getAsLong();
     }
+
+    /** Makes an attempt, whose outcome goes to {@link #accept}. */
+    @Override
+    public abstract void run();
+
+    abstract void onReply(Reply reply);
+
+    abstract void onFailure(Throwable failure);
 
     @Override
-    public void run() {
-      request
-          .get()
-          .thenAccept(this::onOutcome)
-          .exceptionally(
-              failure -> {
-                result.completeExceptionally(failure);
-                return null;
-              });
-    }
-
-    private void onOutcome(Outcome<Reply> outcome) {
+    public final void accept(Outcome<Reply> outcome) {
       if (outcome instanceof Outcome.Committed<Reply> committed) {
-        Refused refused = committed.reply().getRefused();
-        if (refused.getReason() == Refused.Reason.RESTORING) {
-          repeat(refused.getMessage());
+        Reply reply = committed.reply();
+        if (reply.hasRefused() && reply.getRefused().getReason() == Refused.Reason.RESTORING) {
+          repeat(reply.getRefused().getMessage());
         } else {
-          result.complete(committed.reply());
+          onReply(reply);
         }
       } else if (outcome instanceof Outcome.Unknown<Reply> unknown) {
         repeat(unknown.message());
@@ -99,21 +97,61 @@ final class Retries {
       }
     }
 
-    private void repeat(String why) {
-      long waitedNanos = clock.getAsLong() - startedNanos;
-      if (waitedNanos > holdTimeout.toNanos()) {
+    /** Makes another attempt after a pause, or fails if the time is over. */
+    final void repeat(String why) {
+      long waitedNanos = retries.clock.getAsLong() - startedNanos;
+      if (waitedNanos > retries.holdTimeout.toNanos()) {
         fail(
             String.format(
                 "did not answer within troupe.sharding.hold-timeout (%d s): %s",
-                holdTimeout.toSeconds(), why));
-      } else {
-        scheduler.scheduleOnce(
-            waitedNanos < FAILOVER_NANOS ? SHORT_PAUSE : LONG_PAUSE, this, executor);
+                retries.holdTimeout.toSeconds(), why));
+        return;
+      }
+      try {
+        retries.scheduler.scheduleOnce(
+            waitedNanos < FAILOVER_NANOS ? SHORT_PAUSE : LONG_PAUSE, this, retries.executor);
+      } catch (IllegalStateException terminated) {
+        onFailure(terminated);
       }
     }
 
     private void fail(String why) {
-      result.completeExceptionally(new JournalException.Unavailable("shard " + shard + " " + why));
+      onFailure(new JournalException.Unavailable("shard " + retries.shard + " " + why));
+    }
+  }
+
+  /** All attempts complete the same future: a chain of them would overflow the stack. */
+  private static final class Staged extends Held {
+    private final CompletableFuture<Reply> result = new CompletableFuture<>();
+    private final Supplier<CompletionStage<Outcome<Reply>>> request;
+
+    private Staged(Retries retries, Supplier<CompletionStage<Outcome<Reply>>> request) {
+      super(retries);
+      this.request = request;
+    }
+
+    @Override
+    public void run() {
+      request
+          .get()
+          .whenComplete(
+              (outcome, failure) -> {
+                if (failure == null) {
+                  accept(outcome);
+                } else {
+                  onFailure(failure);
+                }
+              });
+    }
+
+    @Override
+    void onReply(Reply reply) {
+      result.complete(reply);
+    }
+
+    @Override
+    void onFailure(Throwable failure) {
+      result.completeExceptionally(failure);
     }
   }
 }

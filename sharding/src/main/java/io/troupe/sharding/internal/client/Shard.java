@@ -20,15 +20,12 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadChanges;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
-import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.proto.store.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
@@ -75,16 +72,22 @@ public final class Shard {
       Compatibility compatibility,
       LongSupplier clock,
       Scheduler scheduler,
-      ExecutionContextExecutor executor) {}
+      ExecutionContextExecutor executor) {
+    boolean isAtLevel2() {
+      return compatibility.level() >= LEVEL_OF_REQUESTS;
+    }
+
+    void schedule(Duration delay, Runnable task) {
+      scheduler.scheduleOnce(delay, task, executor);
+    }
+  }
 
   private final int number;
   private final HostedGroup<Command, Query, Reply> group;
   private final ReplicaLink link;
   private final Shared shared;
   private final Retries retries;
-  private final RequestNumbers requests;
-  private final LargeWrites largeWrites;
-  private final HeldWrites heldWrites;
+  private final ShardWrites commands;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private volatile boolean isHere;
@@ -110,9 +113,7 @@ public final class Shard {
             shared.clock(),
             shared.scheduler(),
             shared.executor());
-    this.requests = new RequestNumbers(shared.host());
-    this.largeWrites = new LargeWrites(this::send, shared.uploadBytes(), shared.executor());
-    this.heldWrites = new HeldWrites(group, this::schedule);
+    this.commands = new ShardWrites(number, group, retries, shared);
     group.watchLeader(now -> leader = now.leader().orElse(null));
   }
 
@@ -148,7 +149,7 @@ public final class Shard {
 
   /** Runs a task after a delay, where the application cannot block it. */
   public void schedule(Duration delay, Runnable task) {
-    shared.scheduler().scheduleOnce(delay, task, shared.executor());
+    shared.schedule(delay, task);
   }
 
   /** Completes at level 2, and fails as a request does if that is not reached in time. */
@@ -165,7 +166,7 @@ public final class Shard {
 
   /** Returns whether all nodes understand numbered requests, and what came with them. */
   public boolean isAtLevel2() {
-    return shared.compatibility().level() >= LEVEL_OF_REQUESTS;
+    return shared.isAtLevel2();
   }
 
   /**
@@ -174,51 +175,15 @@ public final class Shard {
    * it may be carried out or not, but never after a later command from this node.
    */
   public CompletionStage<Reply> write(Command command) {
+    ShardWrites.Staged staged = new ShardWrites.Staged();
+    write(command, staged);
+    return staged.result();
+  }
+
+  /** Does the same as {@link #write(Command)}, without a future. */
+  public void write(Command command, WriteCallback callback) {
     writes.increment();
-    int maxBytes = shared.settings().maxObjectBytes();
-    if (command.getSerializedSize() > maxBytes) {
-      return CompletableFuture.failedFuture(
-          new JournalException.Overloaded(
-              "a write takes "
-                  + command.getSerializedSize()
-                  + " bytes; troupe.sharding.max-object-bytes is "
-                  + maxBytes));
-    }
-    if (!isAtLevel2()) {
-      return sendOfAnySize(command);
-    }
-    Request request = requests.begin(command);
-    long requestNumber = request.getNumber();
-    return sendOfAnySize(Command.newBuilder().setRequest(request).build())
-        .whenComplete((reply, failure) -> end(requestNumber, failure))
-        .thenApply(this::unlessExpired);
-  }
-
-  private void end(long requestNumber, @Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause == null || cause instanceof JournalException.Overloaded) { // that was never sent
-      requests.answered(requestNumber);
-    } else {
-      requests.givenUp(requestNumber);
-    }
-  }
-
-  private Reply unlessExpired(Reply reply) {
-    if (reply.getRefused().getReason() == Refused.Reason.EXPIRED) {
-      throw new JournalException.Unavailable(
-          "shard " + number + " did not answer within troupe.sharding.hold-timeout");
-    }
-    return reply;
-  }
-
-  private CompletionStage<Reply> sendOfAnySize(Command command) {
-    return command.getSerializedSize() <= LargeWrites.PIECE_BYTES
-        ? send(command)
-        : largeWrites.write(command);
-  }
-
-  private CompletionStage<Reply> send(Command command) {
-    return shared.activity().count(retries.untilAnswered(() -> heldWrites.write(command)));
+    commands.write(command, callback);
   }
 
   /**

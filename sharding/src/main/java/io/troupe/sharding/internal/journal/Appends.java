@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import scala.jdk.javaapi.CollectionConverters;
+import scala.collection.Iterator;
 
 /**
  * Turns the atomic writes of persistent actors into commands. Thread-safe, if the writes of each
@@ -53,14 +53,17 @@ final class Appends {
    */
   Encoded encode(
       String persistenceId, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
-    Encoded encoded = new Encoded(new ArrayList<>(), new ArrayList<>());
+    Encoded encoded = new Encoded(new ArrayList<>(1), new ArrayList<>(writes.size()));
     long room = 0;
     for (AtomicWrite write : writes) {
       long before = write.lowestSequenceNr() - 1;
-      List<Event> events = new ArrayList<>();
+      List<Event> events = new ArrayList<>(write.size());
+      long bytes = 0;
       try {
-        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-          events.add(codec.encode(adapter.apply(event)));
+        for (Iterator<PersistentRepr> each = write.payload().iterator(); each.hasNext(); ) {
+          Event event = codec.encode(adapter.apply(each.next()));
+          events.add(event);
+          bytes += event.getSerializedSize() + EVENT_OVERHEAD_BYTES;
         }
       } catch (Exception rejected) {
         beforeRejected.putIfAbsent(persistenceId, before);
@@ -69,15 +72,14 @@ final class Appends {
       }
       encoded.rejections().add(Optional.empty());
       Long stored = beforeRejected.remove(persistenceId);
-      long bytes = 0;
-      for (Event event : events) {
-        bytes += event.getSerializedSize() + EVENT_OVERHEAD_BYTES;
-      }
       if (bytes > room) {
         encoded.commands().add(begin(write, stored == null ? before : stored));
         room = store.maxObjectBytes() - COMMAND_OVERHEAD_BYTES - 3L * persistenceId.length();
       }
-      encoded.commands().get(encoded.commands().size() - 1).addAllEvents(events);
+      Append.Builder last = encoded.commands().get(encoded.commands().size() - 1);
+      for (Event event : events) {
+        last.addEvents(event);
+      }
       room -= bytes;
     }
     return encoded;

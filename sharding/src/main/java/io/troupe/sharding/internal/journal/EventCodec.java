@@ -7,8 +7,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
-import scala.jdk.javaapi.CollectionConverters;
-import scala.jdk.javaapi.OptionConverters;
+import scala.collection.Iterator;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -30,12 +29,13 @@ public final class EventCodec {
     Object payload = event.payload();
     if (payload instanceof Tagged tagged) {
       payload = tagged.payload();
-      for (String tag : CollectionConverters.asJava(tagged.tags())) {
-        encoded.addTags(Names.require("tag", tag));
+      for (Iterator<String> tags = tagged.tags().iterator(); tags.hasNext(); ) {
+        encoded.addTags(Names.require("tag", tags.next()));
       }
     }
-    OptionConverters.toJava(event.metadata())
-        .ifPresent(metadata -> encoded.setMetadata(payloads.serialize(metadata)));
+    if (event.metadata().isDefined()) {
+      encoded.setMetadata(payloads.serialize(event.metadata().get()));
+    }
     return encoded.setEvent(payloads.serialize(payload)).build();
   }
 

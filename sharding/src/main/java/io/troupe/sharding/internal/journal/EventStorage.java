@@ -6,7 +6,7 @@ import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.pekko.JournalAdapters;
-import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.pekko.WriteRequest;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -36,12 +36,14 @@ public final class EventStorage {
   private final EventCodec codec;
   private final Appends appends;
   private final Pending pending;
+  private final EventWrite.Setup writing;
 
   private EventStorage(ActorSystem system) {
     this.plugins = Plugins.get(system);
     this.codec = new EventCodec(system);
     this.appends = new Appends(plugins.store(), codec);
     this.pending = new Pending(plugins.executor());
+    this.writing = new EventWrite.Setup(plugins.store(), appends, pending);
   }
 
   /** Returns the storage of the journal with this section and id. */
@@ -56,37 +58,64 @@ public final class EventStorage {
   }
 
   /**
+   * Stores the events of a persistent actor, and answers it.
+   *
+   * @param adapter is applied to each event, where users' code runs
+   */
+  public void write(WriteRequest request, UnaryOperator<PersistentRepr> adapter) {
+    if (request.isOfOneId()) {
+      pending.add(
+          new EventWrite(writing, request.writes(), adapter) {
+            @Override
+            void succeed(List<Optional<Exception>> rejections) {
+              request.succeed(rejections);
+            }
+
+            @Override
+            void fail(Throwable cause) {
+              request.fail(cause);
+            }
+          });
+      return;
+    }
+    write(request.writes(), adapter)
+        .whenComplete(
+            (rejections, failure) -> {
+              if (failure == null) {
+                request.succeed(rejections);
+              } else {
+                request.fail(Results.causeOf(failure));
+              }
+            });
+  }
+
+  /**
    * Stores events, and returns for each write why it was rejected.
    *
    * @param adapter is applied to each event, where users' code runs
    */
   public CompletionStage<List<Optional<Exception>>> write(
       Iterable<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
-    CompletionStage<List<Optional<Exception>>> all = null;
+    CompletionStage<List<Optional<Exception>>> all = CompletableFuture.completedStage(List.of());
     for (List<AtomicWrite> run : runsOfOneId(writes)) {
-      String id = run.get(0).persistenceId();
-      CompletionStage<List<Optional<Exception>>> written =
-          plugins.measured(
-              id,
-              eventsIn(run, List.of()),
-              () -> pending.after(id, () -> write(id, run, adapter)),
-              rejections -> eventsIn(run, rejections));
-      all =
-          all == null
-              ? written
-              : all.thenCombine(
-                  written, (before, now) -> Stream.concat(before.stream(), now.stream()).toList());
-    }
-    return all == null ? CompletableFuture.completedStage(List.of()) : all;
-  }
+      CompletableFuture<List<Optional<Exception>>> written = new CompletableFuture<>();
+      pending.add(
+          new EventWrite(writing, run, adapter) {
+            @Override
+            void succeed(List<Optional<Exception>> rejections) {
+              written.complete(rejections);
+            }
 
-  /** Counts the events of the writes that were not rejected. */
-  private static int eventsIn(List<AtomicWrite> writes, List<Optional<Exception>> rejections) {
-    int events = 0;
-    for (int i = 0; i < writes.size(); i++) {
-      events += i < rejections.size() && rejections.get(i).isPresent() ? 0 : writes.get(i).size();
+            @Override
+            void fail(Throwable cause) {
+              written.completeExceptionally(cause);
+            }
+          });
+      all =
+          all.thenCombine(
+              written, (before, now) -> Stream.concat(before.stream(), now.stream()).toList());
     }
-    return events;
+    return all;
   }
 
   private static List<List<AtomicWrite>> runsOfOneId(Iterable<AtomicWrite> writes) {
@@ -100,17 +129,6 @@ public final class EventStorage {
       runs.get(runs.size() - 1).add(write);
     }
     return runs;
-  }
-
-  private CompletionStage<List<Optional<Exception>>> write(
-      String id, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
-    Appends.Encoded encoded = appends.encode(id, writes, adapter);
-    CompletionStage<Done> written = DONE;
-    for (Append.Builder append : encoded.commands()) {
-      written =
-          written.thenCompose(done -> plugins.write(id, Command.newBuilder().setAppend(append)));
-    }
-    return written.thenApply(done -> encoded.rejections());
   }
 
   /** Deletes events, after the writes that are under way. */

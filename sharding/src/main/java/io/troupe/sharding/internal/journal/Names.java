@@ -20,13 +20,16 @@ public final class Names {
       throw refused(
           kind, text, "takes more than " + Shard.MAX_ID_BYTES + " bytes: use a shorter one");
     }
-    for (int at = 0; at < text.length(); ) {
-      int character = text.codePointAt(at);
-      if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
+    for (int at = 0, length = text.length(); at < length; ) {
+      char character = text.charAt(at);
+      if (character < Character.MIN_SURROGATE || character > Character.MAX_SURROGATE) {
+        at++;
+      } else if (Character.isSupplementaryCodePoint(text.codePointAt(at))) {
+        at += 2;
+      } else {
         throw refused(
             kind, text, "has a lone surrogate at index " + at + ": use well-formed Unicode");
       }
-      at += Character.charCount(character);
     }
     return text;
   }

@@ -15,7 +15,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -49,15 +48,7 @@ public final class Plugins implements Extension {
     this.threads = BlockedThreads.get(system);
     this.ids = new PluginIds(system.settings().config());
     Executor dispatcher = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
-    this.executor =
-        task ->
-            dispatcher.execute(
-                () ->
-                    mayBlock(
-                        () -> {
-                          task.run();
-                          return Done.getInstance();
-                        }));
+    this.executor = task -> dispatcher.execute(new MayBlock(threads, task));
     this.claims = new Claims(this);
   }
 
@@ -118,30 +109,19 @@ public final class Plugins implements Extension {
     return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
   }
 
-  /**
-   * Makes a write, and measures it if anybody listens.
-   *
-   * @param events the number of events that it shall store
-   * @param stored returns the number that it has stored
-   */
-  <T> CompletionStage<T> measured(
-      String persistenceId,
-      int events,
-      Supplier<CompletionStage<T>> write,
-      ToIntFunction<T> stored) {
+  /** Makes a change of a durable state, and measures it as one event if anybody listens. */
+  CompletionStage<Done> measured(String persistenceId, Supplier<CompletionStage<Done>> write) {
     if (!store.measurements().hasListeners()) {
       return write.get();
     }
     long startNanos = store.clock().getAsLong();
-    CompletionStage<T> written = write.get();
+    CompletionStage<Done> written = write.get();
     written.whenComplete(
-        (result, failure) -> {
+        (done, failure) -> {
           Measurements.OfType type = store.measurements().ofPersistenceId(persistenceId);
-          int count = failure == null ? stored.applyAsInt(result) : 0;
-          if (count > 0) {
-            type.persisted(count, store.clock().getAsLong() - startNanos);
-          }
-          if (count < events) {
+          if (failure == null) {
+            type.persisted(1, store.clock().getAsLong() - startNanos);
+          } else {
             type.persistFailed();
           }
         });
@@ -158,5 +138,20 @@ public final class Plugins implements Extension {
     return shardOf(persistenceId)
         .thenCompose(shard -> shard.read(built, isAbandoned))
         .thenApplyAsync(decode, executor);
+  }
+
+  /** A task beside which another thread works for the dispatcher if it blocks. */
+  private record MayBlock(BlockedThreads threads, Runnable task)
+      implements Runnable, Supplier<Done> {
+    @Override
+    public void run() {
+      threads.run(this);
+    }
+
+    @Override
+    public Done get() {
+      task.run();
+      return Done.getInstance();
+    }
   }
 }

@@ -19,9 +19,14 @@ public final class Results {
    */
   static Done done(Reply reply) {
     if (reply.hasRefused()) {
-      throw new JournalException.NotContiguous(reply.getRefused().getMessage());
+      throw refusal(reply);
     }
     return Done.getInstance();
+  }
+
+  /** Returns the failure of a command that was refused. */
+  static JournalException refusal(Reply refused) {
+    return new JournalException.NotContiguous(refused.getRefused().getMessage());
   }
 
   /**

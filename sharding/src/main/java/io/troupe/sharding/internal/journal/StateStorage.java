@@ -151,8 +151,7 @@ public final class StateStorage {
     Optional<HostTerm> entity = owners.of(id);
     Supplier<CompletionStage<Done>> write =
         () -> plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity));
-    return changes.beside(
-        id, plugins.measured(id, 1, () -> pending.nowOrAfter(id, write), done -> 1));
+    return changes.beside(id, plugins.measured(id, () -> pending.nowOrAfter(id, write)));
   }
 
   private static CompletionStage<Done> write(

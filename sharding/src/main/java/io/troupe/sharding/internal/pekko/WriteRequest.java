@@ -3,13 +3,13 @@ package io.troupe.sharding.internal.pekko;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
-import scala.jdk.javaapi.CollectionConverters;
+import org.jspecify.annotations.Nullable;
+import scala.collection.Iterator;
 
 /**
  * A persistent actor's request to write events, which is an internal message of Pekko. The journal
@@ -19,13 +19,13 @@ import scala.jdk.javaapi.CollectionConverters;
 public final class WriteRequest {
   private final JournalProtocol.WriteMessages request;
   private final ActorRef journal;
-  private final List<AtomicWrite> writes = new ArrayList<>();
+  private final List<AtomicWrite> writes = new ArrayList<>(1);
 
   private WriteRequest(JournalProtocol.WriteMessages request, ActorRef journal) {
     this.request = request;
     this.journal = journal;
-    for (PersistentEnvelope envelope : CollectionConverters.asJava(request.messages())) {
-      if (envelope instanceof AtomicWrite write) {
+    for (Iterator<PersistentEnvelope> each = request.messages().iterator(); each.hasNext(); ) {
+      if (each.next() instanceof AtomicWrite write) {
         writes.add(write);
       }
     }
@@ -43,46 +43,64 @@ public final class WriteRequest {
     return writes;
   }
 
+  /** Returns whether there are events, and all are of one persistence id. */
+  public boolean isOfOneId() {
+    for (int i = 1; i < writes.size(); i++) {
+      if (!writes.get(i).persistenceId().equals(writes.get(0).persistenceId())) {
+        return false;
+      }
+    }
+    return !writes.isEmpty();
+  }
+
   /**
    * Tells the actor that the events are stored.
    *
    * @param rejections for each of {@link #writes}, why it was left out
    */
   public void succeed(List<Optional<Exception>> rejections) {
-    int instance = request.actorInstanceId();
-    answer(
-        JournalProtocol.WriteMessagesSuccessful$.MODULE$,
-        (write, event) ->
-            rejections.get(write).isPresent()
-                ? new JournalProtocol.WriteMessageRejected(
-                    event, rejections.get(write).get(), instance)
-                : new JournalProtocol.WriteMessageSuccess(event, instance));
+    request.persistentActor().tell(JournalProtocol.WriteMessagesSuccessful$.MODULE$, journal);
+    answerEach(rejections, null);
   }
 
   /** Tells the actor that the events may not be stored. */
   public void fail(Throwable cause) {
-    answer(
-        new JournalProtocol.WriteMessagesFailed(cause, writes.size()),
-        (write, event) ->
-            new JournalProtocol.WriteMessageFailure(event, cause, request.actorInstanceId()));
+    request
+        .persistentActor()
+        .tell(new JournalProtocol.WriteMessagesFailed(cause, writes.size()), journal);
+    answerEach(List.of(), cause);
   }
 
   /** Envelopes that are no writes stand for the actor's deferred handlers. */
-  private void answer(Object first, BiFunction<Integer, PersistentRepr, Object> ofEvent) {
+  private void answerEach(List<Optional<Exception>> rejections, @Nullable Throwable failure) {
     ActorRef actor = request.persistentActor();
-    actor.tell(first, journal);
+    int instance = request.actorInstanceId();
     int index = 0;
-    for (PersistentEnvelope envelope : CollectionConverters.asJava(request.messages())) {
+    for (Iterator<PersistentEnvelope> each = request.messages().iterator(); each.hasNext(); ) {
+      PersistentEnvelope envelope = each.next();
       if (envelope instanceof AtomicWrite write) {
-        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-          actor.tell(ofEvent.apply(index, event), event.sender());
+        Optional<Exception> rejection =
+            failure == null ? rejections.get(index++) : Optional.empty();
+        for (Iterator<PersistentRepr> events = write.payload().iterator(); events.hasNext(); ) {
+          PersistentRepr event = events.next();
+          actor.tell(answerFor(event, rejection, failure), event.sender());
         }
-        index++;
       } else {
         actor.tell(
-            new JournalProtocol.LoopMessageSuccess(envelope.payload(), request.actorInstanceId()),
+            new JournalProtocol.LoopMessageSuccess(envelope.payload(), instance),
             envelope.sender());
       }
     }
+  }
+
+  private Object answerFor(
+      PersistentRepr event, Optional<Exception> rejection, @Nullable Throwable failure) {
+    int instance = request.actorInstanceId();
+    if (failure != null) {
+      return new JournalProtocol.WriteMessageFailure(event, failure, instance);
+    }
+    return rejection.isPresent()
+        ? new JournalProtocol.WriteMessageRejected(event, rejection.get(), instance)
+        : new JournalProtocol.WriteMessageSuccess(event, instance);
   }
 }

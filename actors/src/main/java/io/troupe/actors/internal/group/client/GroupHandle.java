@@ -9,6 +9,7 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.common.Caller;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.Replies;
 import io.troupe.actors.internal.common.SupervisorActor;
@@ -80,6 +81,15 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   }
 
   @Override
+  public void write(C command, Consumer<Outcome<R>> done) {
+    Bytes encoded = Bytes.wrap(group.commands().encode(command));
+    Optional<Caller<Outcome<R>>> caller = callers.admit(encoded, done);
+    if (caller.isPresent()) {
+      callers.tell(new Request.Write(encoded, replyTo(caller.get()), caller.get().askedNanos()));
+    }
+  }
+
+  @Override
   public <T> void write(
       C command, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt) {
     write(command, Replies.to(replyTo, adapt));
@@ -108,7 +118,9 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   @Override
   public CompletionStage<Outcome<R>> readLocal(Q query) {
     CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
-    admit(Bytes.EMPTY, result::complete, reply -> new ClientCommand.LocalRead(query, reply));
+    callers
+        .admit(0, result::complete)
+        .ifPresent(caller -> callers.tell(new ClientCommand.LocalRead(query, replyTo(caller))));
     return result;
   }
 
@@ -254,24 +266,16 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
     return callers;
   }
 
-  private void write(C command, Consumer<Outcome<R>> done) {
-    Bytes encoded = Bytes.wrap(group.commands().encode(command));
-    admit(encoded, done, reply -> new Request.Write(encoded, reply, surroundings.nanoTime()));
-  }
-
   private void read(Q query, long maxAgeNanos, Consumer<Outcome<R>> done) {
-    admit(
-        Bytes.EMPTY,
-        done,
-        reply -> new Request.Read(query, reply, surroundings.nanoTime(), maxAgeNanos));
+    Optional<Caller<Outcome<R>>> caller = callers.admit(0, done);
+    if (caller.isPresent()) {
+      callers.tell(
+          new Request.Read(query, replyTo(caller.get()), caller.get().askedNanos(), maxAgeNanos));
+    }
   }
 
-  private void admit(
-      Bytes command, Consumer<Outcome<R>> done, Function<ReplyTo, ReplicaCommand> request) {
-    callers
-        .admit(command, done)
-        .map(caller -> new LocalReply<>(group.id(), group.replies(), caller))
-        .ifPresent(reply -> callers.tell(request.apply(reply)));
+  private ReplyTo replyTo(Caller<Outcome<R>> caller) {
+    return new LocalReply<>(group.id(), group.replies(), caller);
   }
 
   private record Outcomes<R>() implements Callers.Outcomes<Outcome<R>> {

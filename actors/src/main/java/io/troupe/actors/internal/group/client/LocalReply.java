@@ -15,7 +15,7 @@ public record LocalReply<R>(GroupId group, Codec<R> replies, Caller<Outcome<R>> 
   @Override
   @SuppressWarnings("unchecked") // the group's own state machine made it
   public void committed(Object reply, long index) {
-    caller.answer(() -> new Outcome.Committed<>((R) reply, index));
+    caller.answerWith(new Outcome.Committed<>((R) reply, index));
   }
 
   @Override
