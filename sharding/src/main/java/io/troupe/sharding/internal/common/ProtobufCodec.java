@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.common;
 
 import io.troupe.actors.Codec;
 import java.nio.ByteBuffer;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.CodedInputStream;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
@@ -16,7 +18,13 @@ public record ProtobufCodec<M extends MessageLite>(Parser<M> parser) implements 
   @Override
   public M decode(ByteBuffer bytes) {
     try {
-      return parser.parseFrom(bytes);
+      // Payloads are views of this one copy. Protobuf would copy a read-only buffer, and them
+      // again.
+      CodedInputStream in = ByteString.copyFrom(bytes.duplicate()).newCodedInput();
+      in.enableAliasing(true);
+      M message = parser.parseFrom(in);
+      in.checkLastTagWas(0);
+      return message;
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException(e);
     }

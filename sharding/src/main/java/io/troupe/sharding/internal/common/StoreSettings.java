@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param holdTimeout how long a request is tried again before it fails
  * @param compareInterval how often the replicas of a busy shard compare their digests
  * @param maxObjectBytes the largest command
+ * @param cacheBytes of heap for what all shards together know of their persistence ids
  * @param refills whether a damaged database is replaced, and filled from other replicas
  * @param scanBytesPerSecond 0 if the database is not verified in the background
  */
@@ -22,6 +23,7 @@ public record StoreSettings(
     int maxObjectBytes,
     boolean useNative,
     int writeBufferBytes,
+    int cacheBytes,
     boolean refills,
     long scanBytesPerSecond,
     Duration scanInterval) {
@@ -54,6 +56,7 @@ public record StoreSettings(
         bytes(system, "max-object-bytes"),
         system.getBoolean(SECTION + "state.native"),
         bytes(system, "state.write-buffer-size"),
+        bytes(system, "state.cache-size"),
         system.getBoolean(SECTION + "state.refill"),
         scanRate(system),
         scanInterval(system));

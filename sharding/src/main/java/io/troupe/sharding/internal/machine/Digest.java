@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.DigestRecord;
 import io.troupe.sharding.internal.proto.store.DigestReport;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -28,6 +29,10 @@ public final class Digest {
   private final ShardKeys keys;
   private final Overlay overlay;
   private final CRC32C command = new CRC32C();
+
+  /** The numbers that the current command has added, which have no part in {@link #command}. */
+  private long numbers;
+
   private DigestRecord.Builder record = DigestRecord.newBuilder();
   private boolean isKept;
 
@@ -42,6 +47,7 @@ public final class Digest {
     isKept = stored.isPresent();
     record = stored.orElse(DigestRecord.getDefaultInstance()).toBuilder();
     command.reset();
+    numbers = 0;
   }
 
   /** Stores the digest. Call it before the overlay is written. */
@@ -66,14 +72,32 @@ public final class Digest {
     command.update(bytes);
   }
 
+  /** Adds a record without encoding it. Its writer is also in the record of its newest event. */
+  void add(StreamRecord stream) {
+    add(stream.getNumber());
+    add(stream.getNewest());
+    add(stream.getDeletedTo());
+    add(stream.getClaim());
+    add(stream.getClaimedBy());
+    add(stream.getIsClaimed() ? 1 : 0);
+    add(stream.getTerm());
+    add(stream.getTermShard());
+    add(stream.getChangedIn());
+  }
+
+  private void add(long number) {
+    numbers = (numbers + number) * MULTIPLIER;
+  }
+
   /** Ends the current command. The text of a refusal may differ between releases. */
   void decided(Reply reply) {
     if (isKept) {
       long decision = reply.getDone().getNewest() * 16 + reply.getRefused().getReasonValue();
-      record.setDigest(
-          ((record.getDigest() + 1) * MULTIPLIER + command.getValue()) * MULTIPLIER + decision);
+      long changes = command.getValue() + numbers;
+      record.setDigest(((record.getDigest() + 1) * MULTIPLIER + changes) * MULTIPLIER + decision);
     }
     command.reset();
+    numbers = 0;
   }
 
   /** Notes the digest at this place of the log. */

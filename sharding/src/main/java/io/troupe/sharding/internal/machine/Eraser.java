@@ -27,7 +27,7 @@ record Eraser(
     if (!hadSnapshots && !hadState && stream.equals(StreamRecord.getDefaultInstance())) {
       return wasErased(id);
     }
-    overlay.delete(keys.stream(id));
+    events.erase(id);
     if (stream.getNumber() != 0) {
       overlay.delete(keys.name(stream.getNumber()));
       erasedEvents.add(stream.getNumber(), EntityTypes.of(id));

@@ -14,7 +14,6 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import troupe.shaded.protobuf.MessageLite;
 
 /**
  * The events of a shard's persistence ids. An event is stored only if it is the next one of its id
@@ -28,6 +27,7 @@ final class Events {
 
   private final ShardKeys keys;
   private final Overlay overlay;
+  private final Streams streams;
   private final Counters counters;
   private final OffsetIndex offsetIndex;
   private final Digest digest;
@@ -37,6 +37,7 @@ final class Events {
   Events(
       ShardKeys keys,
       Overlay overlay,
+      Streams streams,
       Counters counters,
       OffsetIndex offsetIndex,
       Digest digest,
@@ -47,15 +48,14 @@ final class Events {
     this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
+    this.streams = streams;
     this.counters = counters;
     this.offsetIndex = offsetIndex;
   }
 
   /** Returns what is known of a persistence id; number 0 if it never had an event. */
   StreamRecord stream(String persistenceId) {
-    return overlay
-        .get(keys.stream(persistenceId), StreamRecord.parser())
-        .orElse(StreamRecord.getDefaultInstance());
+    return streams.get(persistenceId);
   }
 
   Reply claim(Claim claim) {
@@ -125,7 +125,8 @@ final class Events {
           : Replies.refused(Refused.Reason.NOT_NEXT, refusal.get());
     }
     StreamRecord.Builder next = numbered(id, stream);
-    for (Event event : append.getEventsList()) {
+    for (int i = 0; i < append.getEventsCount(); i++) {
+      Event event = append.getEvents(i);
       put(next.getNumber(), event, next.getNewest(), append);
       next.setNewest(event.getSequenceNr());
     }
@@ -135,23 +136,24 @@ final class Events {
   }
 
   private void put(long stream, Event event, long previous, Append append) {
-    long passed = counters.passed();
-    Position position =
-        new Position(counters.nextOffset(append.getClock()), stream, event.getSequenceNr());
-    int inEntry = digest.isKept() ? counters.countInEntry() : 0;
+    long offset = counters.nextOffset(append.getClock());
     offsetIndex.add(
-        keys.ofType(EntityTypes.of(append.getPersistenceId())), position, passed, inEntry);
-    for (String tag : event.getTagsList()) {
-      offsetIndex.add(keys.tagged(tag), position, passed, inEntry);
-    }
-    put(
-        keys.event(stream, event.getSequenceNr()),
+        EntityTypes.of(append.getPersistenceId()),
+        event.getTagsList(),
+        new Position(offset, stream, event.getSequenceNr()),
+        digest.isKept() ? counters.countInEntry() : 0);
+    byte[] key = keys.event(stream, event.getSequenceNr());
+    byte[] value =
         EventRecord.newBuilder()
             .setEvent(event)
             .setPrevious(previous)
             .setWriter(append.getWriter())
-            .setOffset(position.offset())
-            .build());
+            .setOffset(offset)
+            .build()
+            .toByteArray();
+    digest.add(key);
+    digest.add(value);
+    overlay.put(key, value);
   }
 
   private static Optional<String> refusal(Append append, StreamRecord stream) {
@@ -262,14 +264,14 @@ final class Events {
   }
 
   private void put(String persistenceId, StreamRecord.Builder stream) {
-    put(keys.stream(persistenceId), stream.build());
+    StreamRecord record = stream.build();
+    digest.add(record);
+    streams.put(persistenceId, record);
   }
 
-  private void put(byte[] key, MessageLite record) {
-    byte[] value = record.toByteArray();
-    digest.add(key);
-    digest.add(value);
-    overlay.put(key, value);
+  /** Removes the record of a persistence id. */
+  void erase(String persistenceId) {
+    streams.put(persistenceId, StreamRecord.getDefaultInstance());
   }
 
   /** Returns the number that a persistence id had when it was erased; empty if it never was. */

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link Overlay} at one moment: the frozen database, with the changes that it lacked. */
@@ -17,8 +16,7 @@ final class FrozenOverlay implements Frozen {
 
   FrozenOverlay(Frozen written, NavigableMap<byte[], Optional<ByteBuffer>> changed) {
     this.written = written;
-    this.changed = new TreeMap<>(changed);
-    this.changed.replaceAll((key, value) -> value.map(ByteBuffer::duplicate));
+    this.changed = changed;
   }
 
   @Override

@@ -30,7 +30,7 @@ final class LoadedRecords {
   private final OffsetIndex offsetIndex;
   private final StateIndex stateIndex;
   private final Purge purge;
-  private final LoadedIds ids;
+  private final Streams streams;
 
   LoadedRecords(
       ShardKeys keys,
@@ -41,7 +41,7 @@ final class LoadedRecords {
       OffsetIndex offsetIndex,
       StateIndex stateIndex,
       Purge purge,
-      LoadedIds ids) {
+      Streams streams) {
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -50,11 +50,7 @@ final class LoadedRecords {
     this.offsetIndex = offsetIndex;
     this.stateIndex = stateIndex;
     this.purge = purge;
-    this.ids = ids;
-  }
-
-  LoadedIds ids() {
-    return ids;
+    this.streams = streams;
   }
 
   /**
@@ -78,7 +74,7 @@ final class LoadedRecords {
       return;
     }
     String id = history.getPersistenceId();
-    StreamRecord before = ids.add(id) ? StreamRecord.getDefaultInstance() : events.stream(id);
+    StreamRecord before = streams.get(id);
     StreamRecord.Builder stream =
         before.toBuilder()
             .setNewest(Math.max(before.getNewest(), history.getHighest()))
@@ -107,9 +103,9 @@ final class LoadedRecords {
         stream.setWriter(record.getWriter());
       }
     }
-    byte[] value = stream.build().toByteArray();
-    digest.add(value);
-    overlay.put(keys.stream(id), value);
+    StreamRecord after = stream.build();
+    digest.add(after);
+    streams.put(id, after);
   }
 
   private void load(SavedSnapshot saved, boolean replacesNothing) {
@@ -123,6 +119,7 @@ final class LoadedRecords {
         keys.snapshot(saved.getPersistenceId(), snapshot.getSequenceNr(), snapshot.getTimestamp());
     overlay.putLongs(key);
     overlay.put(ShardKeys.content(key), snapshot);
+    streams.snapshotSaved(saved.getPersistenceId(), snapshot.getSequenceNr());
   }
 
   private void load(DeletedSnapshots deleted) {

@@ -44,7 +44,6 @@ final class Loading {
 
   /** Takes the status that is stored. */
   void read() {
-    records.ids().stop();
     status =
         overlay.get(keys.loadStatus(), LoadStatus.parser()).orElse(LoadStatus.getDefaultInstance());
   }
@@ -107,7 +106,6 @@ final class Loading {
 
   private void begin(Load load) {
     if (status.getStage() == LoadStatus.Stage.EMPTY && !isInUse()) {
-      records.ids().start();
       put(
           status.toBuilder()
               .setStage(LoadStatus.Stage.LOADING)
@@ -137,7 +135,6 @@ final class Loading {
   private void open(Opening opening) {
     counters.pass(opening.getPassedOffset());
     counters.shiftBy(opening.getClockShift());
-    records.ids().stop();
     recent.stop(); // it has not seen what was loaded
     put(status.toBuilder().setStage(LoadStatus.Stage.RESTORED).setOpening(opening));
   }
@@ -146,7 +143,6 @@ final class Loading {
     if (status.getRecords() == 0) {
       status = LoadStatus.getDefaultInstance();
       overlay.delete(keys.loadStatus());
-      records.ids().stop();
     }
   }
 

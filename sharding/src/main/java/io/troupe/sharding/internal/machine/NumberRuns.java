@@ -1,49 +1,77 @@
 package io.troupe.sharding.internal.machine;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /** A set of numbers that takes little room if most of them follow one another. Not thread-safe. */
 final class NumberRuns {
-  /** The last number of each run, by its first. */
-  private final NavigableMap<Long, Long> runs = new TreeMap<>();
+  /** The first and the last number of each run, in order, up to {@link #end}. */
+  private long[] bounds;
+
+  private int end;
 
   /**
-   * @param bounds as {@link #bounds} returns them
+   * @param bounds as {@link #bounds()} returns them
    */
   NumberRuns(List<Long> bounds) {
-    for (int i = 0; i < bounds.size(); i += 2) {
-      runs.put(bounds.get(i), bounds.get(i + 1));
-    }
+    this.bounds = bounds.stream().mapToLong(Long::longValue).toArray();
+    this.end = bounds.size();
   }
 
   boolean contains(long number) {
-    Map.Entry<Long, Long> run = runs.floorEntry(number);
-    return run != null && run.getValue() >= number;
+    int next = runAfter(number);
+    return next > 0 && bounds[next - 1] >= number;
   }
 
   /** Adds a number that is not in the set. */
   void add(long number) {
-    Long endOfNext = runs.remove(number + 1);
-    Map.Entry<Long, Long> before = runs.floorEntry(number);
-    long first = before != null && before.getValue() == number - 1 ? before.getKey() : number;
-    runs.put(first, endOfNext == null ? number : endOfNext);
+    int next = runAfter(number);
+    boolean joinsPrevious = next > 0 && bounds[next - 1] == number - 1;
+    boolean joinsNext = next < end && bounds[next] == number + 1;
+    if (joinsPrevious && joinsNext) {
+      remove(next - 1, next + 1);
+    } else if (joinsPrevious) {
+      bounds[next - 1] = number;
+    } else if (joinsNext) {
+      bounds[next] = number;
+    } else {
+      if (end == bounds.length) {
+        bounds = Arrays.copyOf(bounds, 2 * end + 2);
+      }
+      System.arraycopy(bounds, next, bounds, next + 2, end - next);
+      bounds[next] = number;
+      bounds[next + 1] = number;
+      end += 2;
+    }
   }
 
   /** Drops the runs that end below a number. */
   void dropBelow(long number) {
-    while (!runs.isEmpty() && runs.firstEntry().getValue() < number) {
-      runs.pollFirstEntry();
+    int kept = 0;
+    while (kept < end && bounds[kept + 1] < number) {
+      kept += 2;
+    }
+    if (kept > 0) {
+      remove(0, kept);
     }
   }
 
   /** Returns the first and the last number of each run, in order. */
   List<Long> bounds() {
-    List<Long> bounds = new ArrayList<>();
-    runs.forEach((first, last) -> bounds.addAll(List.of(first, last)));
-    return bounds;
+    return Arrays.stream(bounds, 0, end).boxed().toList();
+  }
+
+  /** Returns the place of the first run that begins after a number. Most numbers are the newest. */
+  private int runAfter(long number) {
+    int next = end;
+    while (next > 0 && bounds[next - 2] > number) {
+      next -= 2;
+    }
+    return next;
+  }
+
+  private void remove(int from, int to) {
+    System.arraycopy(bounds, to, bounds, from, end - to);
+    end -= to - from;
   }
 }

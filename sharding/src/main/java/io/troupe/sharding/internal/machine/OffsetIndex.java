@@ -4,8 +4,10 @@ import io.troupe.persistence.database.StateDatabase;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -27,6 +29,14 @@ final class OffsetIndex {
   static final int TICKS_OF_ENTRY = 1 << 15;
   private static final int MAX_IN_ENTRY = 256;
   private static final int TICKS_OF_OVERFLOW = 128;
+
+  /** About so much memory the keys of the open entries may take. */
+  private static final int MAX_OPEN_BYTES = 64 << 10;
+
+  /** About how many bytes an open entry takes beyond its key and its positions. */
+  private static final int OPEN_ENTRY_BYTES = 200;
+
+  private static final int POSITION_BYTES = 3 * Long.BYTES;
   private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
   /**
@@ -41,46 +51,124 @@ final class OffsetIndex {
     }
 
     private byte[] bytes() {
-      return ByteBuffer.allocate(3 * Long.BYTES)
-          .putLong(offset)
-          .putLong(stream)
-          .putLong(number)
-          .array();
+      return writeTo(ByteBuffer.allocate(POSITION_BYTES)).array();
+    }
+
+    private ByteBuffer writeTo(ByteBuffer to) {
+      return to.putLong(offset).putLong(stream).putLong(number);
     }
   }
 
+  /** An entry that later events may fall into. */
+  private static final class OpenEntry extends Overlay.Entry {
+    private ByteBuffer positions;
+
+    private OpenEntry(byte[] key, ByteBuffer stored) {
+      super(key);
+      this.positions = ByteBuffer.allocate(stored.remaining() + 4 * POSITION_BYTES).put(stored);
+    }
+
+    private void add(Position position) {
+      if (positions.remaining() < POSITION_BYTES) {
+        positions = ByteBuffer.allocate(2 * positions.capacity()).put(positions.flip());
+      }
+      position.writeTo(positions);
+    }
+
+    @Override
+    byte[] value() {
+      return Arrays.copyOf(positions.array(), positions.position());
+    }
+
+    @Override
+    int valueBytes() {
+      return positions.position();
+    }
+  }
+
+  private final ShardKeys keys;
   private final Overlay overlay;
   private final StateDatabase database;
+  private final Counters counters;
   private final long offsetsOfEntry;
   private final long offsetsOfOverflow;
+  private final Map<String, OpenEntry> openByType = new HashMap<>();
+  private final Map<String, OpenEntry> openByTag = new HashMap<>();
+  private int openBytes;
+
+  /** The first offset that the open entries are for, and whether they are overflow entries. */
+  private long openFrom;
+
+  private boolean isOverflow;
+
+  /** An entry that begins after this offset is open, if it exists and can still get events. */
+  private long closedUpTo;
 
   /**
    * @param shards how many there are in all
    */
-  OffsetIndex(int shards, Overlay overlay, StateDatabase database) {
+  OffsetIndex(
+      ShardKeys keys, int shards, Overlay overlay, StateDatabase database, Counters counters) {
+    this.keys = keys;
     this.overlay = overlay;
     this.database = database;
+    this.counters = counters;
     this.offsetsOfEntry = (long) TICKS_OF_ENTRY * shards;
     this.offsetsOfOverflow = (long) TICKS_OF_OVERFLOW * shards;
+  }
+
+  /** Forgets the open entries, so that they are read again if they get more events. */
+  void reset() {
+    closeEntries();
+    closedUpTo = counters.passed();
+  }
+
+  private void closeEntries() {
+    openByType.clear();
+    openByTag.clear();
+    openBytes = 0;
   }
 
   /**
    * Adds the newest event of the shard.
    *
-   * @param index {@link ShardKeys#ofType} or {@link ShardKeys#tagged}
-   * @param passed an offset that this one exceeds, and no earlier one does
    * @param inEntry see {@link Counters#countInEntry}; 0 in a shard at level 1, which has no
    *     overflow
    */
-  void add(byte[] index, Position position, long passed, int inEntry) {
+  void add(String entityType, List<String> tags, Position position, int inEntry) {
     boolean overflows = inEntry > MAX_IN_ENTRY;
-    byte[] key = overflows ? overflowKey(index, position.offset) : key(index, position.offset);
-    long width = overflows ? offsetsOfOverflow : offsetsOfEntry;
-    if (passed / width < position.offset / width) { // there is no such entry yet
-      overlay.put(key, position.bytes());
-    } else {
-      overlay.append(key, position.bytes());
+    long from =
+        position.offset - position.offset % (overflows ? offsetsOfOverflow : offsetsOfEntry);
+    if (from != openFrom || overflows != isOverflow) {
+      closeEntries();
+      openFrom = from;
+      isOverflow = overflows;
     }
+    add(/* isTag= */ false, entityType, position);
+    for (int i = 0; i < tags.size(); i++) {
+      add(/* isTag= */ true, tags.get(i), position);
+    }
+    if (openBytes > MAX_OPEN_BYTES) {
+      reset();
+    }
+  }
+
+  private void add(boolean isTag, String name, Position position) {
+    Map<String, OpenEntry> open = isTag ? openByTag : openByType;
+    OpenEntry entry = open.get(name);
+    if (entry == null) {
+      entry = open(isTag ? keys.tagged(name) : keys.ofType(name));
+      open.put(name, entry);
+    }
+    entry.add(position);
+    overlay.put(entry);
+  }
+
+  private OpenEntry open(byte[] index) {
+    byte[] key = isOverflow ? overflowKey(index, openFrom) : key(index, openFrom);
+    openBytes += OPEN_ENTRY_BYTES + 2 * key.length;
+    ByteBuffer none = NONE.duplicate();
+    return new OpenEntry(key, openFrom > closedUpTo ? none : overlay.get(key).orElse(none));
   }
 
   /** Adds an event from a backup, without reading anything. */
@@ -90,6 +178,7 @@ final class OffsetIndex {
 
   /** Deletes the positions with these offsets from an index. */
   void delete(byte[] index, Set<Long> offsets) {
+    reset();
     Set<Long> left = new HashSet<>(offsets);
     keysOf(left, offset -> key(index, offset)).forEach(key -> deleteFrom(key, left));
     keysOf(left, offset -> overflowKey(index, offset)).forEach(key -> deleteFrom(key, left));

@@ -7,10 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
@@ -23,11 +23,51 @@ final class Overlay {
   /** About how many bytes of memory a change takes beyond its key and value. */
   private static final int CHANGE_BYTES = 100;
 
-  private static final ByteBuffer NONE = ByteBuffer.allocate(0);
+  /**
+   * A key with its value. One that changes often is put again after each change, which costs
+   * little: its value is encoded only when it is read or written.
+   */
+  abstract static class Entry {
+    private final byte[] key;
+    private boolean isUnwritten;
+    private int countedBytes;
+
+    Entry(byte[] key) {
+      this.key = key;
+    }
+
+    final byte[] key() {
+      return key;
+    }
+
+    /** Returns the value, in an array that never changes; null if the key is deleted. */
+    abstract byte @Nullable [] value();
+
+    /** Returns about how many bytes the value has. */
+    abstract int valueBytes();
+  }
+
+  private static final class FixedEntry extends Entry {
+    private final byte @Nullable [] value;
+
+    private FixedEntry(byte[] key, byte @Nullable [] value) {
+      super(key);
+      this.value = value;
+    }
+
+    @Override
+    byte @Nullable [] value() {
+      return value;
+    }
+
+    @Override
+    int valueBytes() {
+      return value == null ? 0 : value.length;
+    }
+  }
 
   private final StateDatabase database;
-  private final NavigableMap<byte[], Optional<ByteBuffer>> changed =
-      new TreeMap<>(Arrays::compareUnsigned);
+  private final NavigableMap<byte[], Entry> changed = new TreeMap<>(Arrays::compareUnsigned);
   private long bytes;
   private long freedBytes;
 
@@ -36,8 +76,12 @@ final class Overlay {
   }
 
   Optional<ByteBuffer> get(byte[] key) {
-    Optional<ByteBuffer> changedValue = changed.get(key);
-    return changedValue == null ? database.get(key) : changedValue.map(ByteBuffer::duplicate);
+    Entry entry = changed.get(key);
+    return entry == null ? database.get(key) : valueOf(entry);
+  }
+
+  private static Optional<ByteBuffer> valueOf(Entry entry) {
+    return Optional.ofNullable(entry.value()).map(ByteBuffer::wrap);
   }
 
   /** Returns the message under a key, or empty if there is none. */
@@ -46,7 +90,7 @@ final class Overlay {
   }
 
   void put(byte[] key, byte[] value) {
-    change(key, Optional.of(ByteBuffer.wrap(value)));
+    put(new FixedEntry(key, value));
   }
 
   void put(byte[] key, MessageLite value) {
@@ -61,18 +105,26 @@ final class Overlay {
     put(key, value.array());
   }
 
-  /** Adds bytes at the end of a value, or begins one with them. */
-  void append(byte[] key, byte[] more) {
-    ByteBuffer value = get(key).orElse(NONE);
-    int end = value.limit();
-    boolean hasRoom = !value.isReadOnly() && value.capacity() - end >= more.length;
-    ByteBuffer longer =
-        hasRoom ? value : ByteBuffer.allocate(2 * (end + more.length)).put(value).rewind();
-    change(key, Optional.of(longer.limit(end + more.length).put(end, more)));
+  /** Takes note that an entry is new or has changed. It replaces any other of its key. */
+  void put(Entry entry) {
+    if (!entry.isUnwritten) {
+      Entry before = changed.put(entry.key, entry);
+      if (before == null) {
+        bytes += CHANGE_BYTES + entry.key.length;
+      } else {
+        bytes -= before.countedBytes;
+        before.isUnwritten = false;
+      }
+      entry.isUnwritten = true;
+      entry.countedBytes = 0;
+    }
+    int valueBytes = entry.valueBytes();
+    bytes += valueBytes - entry.countedBytes;
+    entry.countedBytes = valueBytes;
   }
 
   void delete(byte[] key) {
-    change(key, Optional.empty());
+    put(new FixedEntry(key, null));
   }
 
   /** Counts the bytes of a value that is deleted, and that the database's files still hold. */
@@ -83,16 +135,6 @@ final class Overlay {
   /** Returns the sum of what was {@link #freed}. */
   long freedBytes() {
     return freedBytes;
-  }
-
-  private void change(byte[] key, Optional<ByteBuffer> value) {
-    Optional<ByteBuffer> before = changed.put(key, value);
-    bytes += valueBytes(value);
-    bytes += before == null ? CHANGE_BYTES + key.length : -valueBytes(before);
-  }
-
-  private static int valueBytes(Optional<ByteBuffer> value) {
-    return value.map(ByteBuffer::limit).orElse(0);
   }
 
   /** Returns whether there are changes to keys that begin with a prefix. */
@@ -118,15 +160,12 @@ final class Overlay {
           }
           return belongs;
         });
-    for (Map.Entry<byte[], Optional<ByteBuffer>> change : changed.tailMap(prefix).entrySet()) {
-      if (!ShardKeys.hasPrefix(change.getKey(), prefix)) {
+    for (Entry entry : changed.tailMap(prefix).values()) {
+      if (!ShardKeys.hasPrefix(entry.key, prefix)) {
         break;
       }
-      change
-          .getValue()
-          .ifPresentOrElse(
-              value -> found.put(change.getKey(), value.duplicate()),
-              () -> found.remove(change.getKey()));
+      valueOf(entry)
+          .ifPresentOrElse(value -> found.put(entry.key, value), () -> found.remove(entry.key));
     }
     return found;
   }
@@ -134,11 +173,11 @@ final class Overlay {
   /** Returns the first key from a key on, among those with a prefix. */
   Optional<byte[]> firstKey(byte[] from, byte[] prefix) {
     List<byte[]> firsts = new ArrayList<>(2);
-    for (Map.Entry<byte[], Optional<ByteBuffer>> change : changed.tailMap(from).entrySet()) {
-      if (!ShardKeys.hasPrefix(change.getKey(), prefix)) {
+    for (Entry entry : changed.tailMap(from).values()) {
+      if (!ShardKeys.hasPrefix(entry.key, prefix)) {
         break;
-      } else if (change.getValue().isPresent()) {
-        firsts.add(change.getKey());
+      } else if (entry.value() != null) {
+        firsts.add(entry.key);
         break;
       }
     }
@@ -157,28 +196,31 @@ final class Overlay {
 
   /** Returns all entries as they are now, without writing any. Close it. */
   StateDatabase.Frozen freeze() {
-    return new FrozenOverlay(database.freeze(), changed);
+    NavigableMap<byte[], Optional<ByteBuffer>> values = new TreeMap<>(Arrays::compareUnsigned);
+    changed.forEach((key, entry) -> values.put(key, valueOf(entry)));
+    return new FrozenOverlay(database.freeze(), values);
   }
 
   /** Writes all changes at once. */
   void write() {
     Changes changes = new Changes();
-    changed.forEach(
-        (key, value) ->
-            value.ifPresentOrElse(
-                bytes -> changes.put(key, bytesOf(bytes)), () -> changes.delete(key)));
+    for (Entry entry : changed.values()) {
+      byte[] value = entry.value();
+      if (value == null) {
+        changes.delete(entry.key);
+      } else {
+        changes.put(entry.key, value);
+      }
+    }
     database.write(changes);
     forget();
   }
 
-  private static byte[] bytesOf(ByteBuffer value) {
-    byte[] bytes = new byte[value.limit()];
-    value.get(0, bytes);
-    return bytes;
-  }
-
   /** Drops all changes. */
   void forget() {
+    for (Entry entry : changed.values()) {
+      entry.isUnwritten = false;
+    }
     changed.clear();
     bytes = 0;
   }

@@ -130,6 +130,16 @@ public record ShardKeys(int shard) {
     return sized('p', persistenceId, 2 * Long.BYTES).putLong(sequenceNr).putLong(timestamp).array();
   }
 
+  /** Returns the prefix of all keys of {@link #snapshot}. */
+  byte[] allSnapshots() {
+    return of('p', 0).array();
+  }
+
+  /** Returns the {@link #snapshots} prefix of a {@link #snapshot} key. */
+  static byte[] snapshotsOf(byte[] snapshotKey) {
+    return Arrays.copyOf(snapshotKey, snapshotKey.length - 2 * Long.BYTES);
+  }
+
   /** A Snapshot, whose {@link #snapshot} key is given. */
   static byte[] content(byte[] snapshotKey) {
     byte[] key = snapshotKey.clone();

@@ -27,6 +27,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Counters counters;
+  private final Streams streams;
+  private final OffsetIndex offsetIndex;
   private final RecentChanges recent;
   private final ChangeIndex changes;
   private final Holds holds;
@@ -58,6 +60,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
    * @param shards how many there are in all
    * @param durability of this shard, the same for all its machines
    * @param maxUnwrittenBytes when so many bytes are in memory only, they are written
+   * @param cacheBytes of memory for what is known of persistence ids
    */
   public ShardMachine(
       StateDatabase database,
@@ -65,19 +68,22 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       int shards,
       Durability durability,
       int maxUnwrittenBytes,
+      int cacheBytes,
       ReplicaLink link) {
     this.keys = new ShardKeys(shard);
     this.overlay = new Overlay(database);
     this.counters = new Counters(keys, shards, overlay);
-    OffsetIndex offsetIndex = new OffsetIndex(shards, overlay, database);
+    this.streams = new Streams(keys, database, overlay, cacheBytes);
+    this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
     this.recent = new RecentChanges(counters, shards);
     StateIndex stateIndex = new StateIndex(keys, overlay, database);
     this.changes = new ChangeIndex(keys, overlay);
     this.holds = new Holds(keys, overlay, counters, changes, link.cuts());
-    this.events = new Events(keys, overlay, counters, offsetIndex, digest, recent, changes);
-    this.snapshots = new Snapshots(keys, overlay, events, digest, changes);
+    this.events =
+        new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
+    this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
     this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent, changes);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
@@ -91,21 +97,21 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             digest,
             recent,
             new LoadedRecords(
-                keys,
-                overlay,
-                counters,
-                digest,
-                events,
-                offsetIndex,
-                stateIndex,
-                purge,
-                new LoadedIds(shards)));
+                keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge, streams));
     this.erasedEvents = new ErasedEvents(keys, database, overlay, offsetIndex);
     this.eraser =
         new Eraser(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);
     this.reader =
         new ShardReader(
-            keys, database, overlay, this::write, events, counters, offsetIndex, stateIndex);
+            keys,
+            database,
+            overlay,
+            this::write,
+            events,
+            streams,
+            counters,
+            offsetIndex,
+            stateIndex);
     this.transfer = new Transfer(keys, database);
     this.durability = durability;
     this.link = link;
@@ -119,6 +125,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   /** Takes from the database what is kept in memory, too. */
   private void readState() {
     counters.read();
+    streams.reset();
+    offsetIndex.reset();
     recent.stop();
     announcedOffset = 0;
     loading.read();
@@ -296,6 +304,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   public void destroy() {
     link.cuts().endAll();
     overlay.forget();
+    streams.reset();
+    offsetIndex.reset();
     durability.begin();
     transfer.deleteAll();
   }

@@ -36,6 +36,7 @@ final class ShardReader {
   private final Overlay overlay;
   private final Runnable write;
   private final Events events;
+  private final Streams streams;
   private final Counters counters;
   private final OffsetIndex offsetIndex;
   private final StateIndex stateIndex;
@@ -49,6 +50,7 @@ final class ShardReader {
       Overlay overlay,
       Runnable write,
       Events events,
+      Streams streams,
       Counters counters,
       OffsetIndex offsetIndex,
       StateIndex stateIndex) {
@@ -58,6 +60,7 @@ final class ShardReader {
     this.overlay = overlay;
     this.write = write;
     this.events = events;
+    this.streams = streams;
     this.counters = counters;
     this.offsetIndex = offsetIndex;
   }
@@ -255,6 +258,9 @@ final class ShardReader {
 
   private Page.Builder snapshot(ReadSnapshot query, PageBuilder page) {
     String id = query.getPersistenceId();
+    if (!streams.mayHaveSnapshotFrom(id, query.getCriteria().getMinSequenceNr())) {
+      return page.build(true);
+    }
     byte[] prefix = keys.snapshots(id);
     writeChanges(prefix);
     List<byte[]> matching = new ArrayList<>();

@@ -17,15 +17,23 @@ final class Snapshots {
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Events events;
+  private final Streams streams;
   private final Digest digest;
   private final ChangeIndex changes;
 
-  Snapshots(ShardKeys keys, Overlay overlay, Events events, Digest digest, ChangeIndex changes) {
+  Snapshots(
+      ShardKeys keys,
+      Overlay overlay,
+      Events events,
+      Streams streams,
+      Digest digest,
+      ChangeIndex changes) {
     this.changes = changes;
     this.digest = digest;
     this.keys = keys;
     this.overlay = overlay;
     this.events = events;
+    this.streams = streams;
   }
 
   /**
@@ -48,6 +56,7 @@ final class Snapshots {
     byte[] key = keys.snapshot(id, number, snapshot.getTimestamp());
     byte[] value = snapshot.toByteArray();
     digest.add(value);
+    streams.snapshotSaved(id, number);
     if (changes.generation() == 0) {
       overlay.putLongs(key);
     } else {
@@ -83,6 +92,10 @@ final class Snapshots {
   /** Returns whether there was any to delete. */
   private boolean delete(String persistenceId, Criteria.Builder criteria) {
     Criteria which = criteria.build();
+    if (!streams.mayHaveSnapshotFrom(persistenceId, which.getMinSequenceNr())) {
+      return false;
+    }
+    long highest = -1;
     Set<Long> deleted = new HashSet<>();
     List<byte[]> kept = new ArrayList<>();
     for (byte[] key : overlay.startingWith(keys.snapshots(persistenceId)).keySet()) {
@@ -94,8 +107,10 @@ final class Snapshots {
         deleted.add(ShardKeys.lastLongButOne(key));
       } else {
         kept.add(key);
+        highest = Math.max(highest, Math.max(0, ShardKeys.lastLongButOne(key)));
       }
     }
+    streams.foundSnapshotsUpTo(persistenceId, highest);
     // One that level 1 has left may take the place of a deleted one, and is new to a backup.
     kept.stream()
         .filter(key -> changes.generation() > 0 && deleted.contains(ShardKeys.lastLongButOne(key)))

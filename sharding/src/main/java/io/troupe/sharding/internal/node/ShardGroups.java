@@ -69,6 +69,7 @@ record ShardGroups(
                         count,
                         durability,
                         settings.maxUnwrittenBytes(count),
+                        settings.cacheBytes() / count,
                         link)),
         new ProtobufCodec<>(Command.parser()),
         new ProtobufCodec<>(Query.parser()),

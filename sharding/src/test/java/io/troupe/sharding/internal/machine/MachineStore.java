@@ -85,7 +85,13 @@ final class MachineStore implements Destination, AutoCloseable {
 
   private ShardMachine newMachine(int shard) {
     return new ShardMachine(
-        database, shard, shards(), Durability.atOpening(database, shard), 2_000, links.get(shard));
+        database,
+        shard,
+        shards(),
+        Durability.atOpening(database, shard),
+        2_000,
+        4_000,
+        links.get(shard));
   }
 
   /** Has each machine forget what it keeps in memory, as a replica does that gets a snapshot. */

@@ -33,15 +33,22 @@ final class OneShard implements AutoCloseable {
 
   private final Path directory;
   private final int number;
+  private final int cacheBytes;
   private final List<Command> log = new ArrayList<>();
   private final ReplicaLink link = new ReplicaLink(new LargeItems(64 << 20));
   private final LongAdder bytesMoved = new LongAdder();
   private final LongAdder compactions = new LongAdder();
+  private final LongAdder reads = new LongAdder();
   private StateDatabase database;
   private Durability durability;
   private ShardMachine machine;
 
   OneShard(Path directory, int number) throws IOException {
+    this(directory, number, 1 << 20);
+  }
+
+  OneShard(Path directory, int number, int cacheBytes) throws IOException {
+    this.cacheBytes = cacheBytes;
     this.directory = directory;
     this.number = number;
     this.database = StateDatabase.open(directory, true, WRITE_BUFFER_BYTES);
@@ -50,7 +57,8 @@ final class OneShard implements AutoCloseable {
   }
 
   private ShardMachine newMachine() {
-    return new ShardMachine(metered(), number, SHARDS, durability, MOST_UNWRITTEN_BYTES, link);
+    return new ShardMachine(
+        metered(), number, SHARDS, durability, MOST_UNWRITTEN_BYTES, cacheBytes, link);
   }
 
   /** Starts the machine anew, as a replica does whose journal has failed. */
@@ -81,6 +89,9 @@ final class OneShard implements AutoCloseable {
                       return visitor.visit(key, value);
                     };
           }
+          if (method.getName().equals("get") || method.getName().equals("scan")) {
+            reads.increment();
+          }
           Object result;
           try {
             result = method.invoke(database, arguments);
@@ -104,10 +115,16 @@ final class OneShard implements AutoCloseable {
     return bytesMoved.sum() - before;
   }
 
+  /** Returns how often the machine has read from its database. */
+  long reads() {
+    return reads.sum();
+  }
+
   /** Removes a key from the database, and so from what the machine finds. */
   void lose(byte[] key) {
     machine.durableIndex(); // writes what waits in memory
     database.write(new StateDatabase.Changes().delete(key));
+    restartMachine(); // without what it has cached
   }
 
   /** Returns how often the database was asked to give space back, which it never does here. */
