@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The example of {@code docs/internals/testing.md}. */
+/** Shows how to write a fault plan of one's own. */
 class OwnScenarioTest {
   @Test
   void a_leader_with_a_full_disk_that_is_cut_off_afterwards_loses_nothing() {
