@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -61,6 +62,8 @@ public final class GroupCommit {
   private int lastWrites;
   private long lastNanos;
   private LongConsumer onSync = nanos -> {};
+  private Executor wakes = Runnable::run;
+  private boolean isWakeDue;
   private volatile JournalException.@Nullable Unavailable failure;
   private boolean closing;
 
@@ -88,6 +91,14 @@ public final class GroupCommit {
     onSync = listener;
   }
 
+  /**
+   * Sets who wakes the writer thread. It may wait a moment for that, so that writes which come
+   * together share a batch. Call it before {@link #start}.
+   */
+  public void wakeBy(Executor executor) {
+    wakes = executor;
+  }
+
   public void start() {
     writer.start();
   }
@@ -113,10 +124,21 @@ public final class GroupCommit {
       queuedBytes += puts.bytes();
       queuedEntries += puts.size();
       queuedWrites++;
-      if (underWay == null && isWorthASync()) {
-        work.signal();
+      if (underWay == null && isWorthASync() && !isWakeDue) {
+        isWakeDue = true;
+        wakes.execute(this::wake);
       }
       return batch.done.future();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void wake() {
+    lock.lock();
+    try {
+      isWakeDue = false;
+      work.signal();
     } finally {
       lock.unlock();
     }

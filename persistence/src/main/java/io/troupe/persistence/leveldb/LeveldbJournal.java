@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.annotation.InternalApi;
@@ -89,14 +90,19 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   /**
-   * Opens the journal as {@link #open(Config, String)} does, and times its syncs.
+   * Opens the journal as {@link #open(Config, String)} does, for the logs of a node. If it was open
+   * already, the last two arguments have no effect.
    *
-   * @param onSync is told how many nanoseconds it took to write and sync each batch, unless the
-   *     journal was open already. It runs on the journal's thread, and must neither block nor throw
+   * @param onSync is told how many nanoseconds it took to write and sync each batch. It runs on the
+   *     journal's thread, and must neither block nor throw
+   * @param wakes runs what wakes the journal's thread, at once or when more writes have gathered
    */
-  public static Opened open(Config config, String path, LongConsumer onSync) throws IOException {
+  @InternalApi
+  public static Opened open(Config config, String path, LongConsumer onSync, Executor wakes)
+      throws IOException {
     JournalSettings settings = settingsAt(config, path);
-    return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync))::release;
+    return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes))
+        ::release;
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.persistence.AtomicWrite;
@@ -59,16 +60,18 @@ public final class EventStore implements Leases.Shared {
    * @throws JournalException.Damaged if something is missing or altered
    */
   public static EventStore open(JournalSettings settings) throws IOException {
-    return open(settings, nanos -> {});
+    return open(settings, nanos -> {}, Runnable::run);
   }
 
-  /** Does the same, and tells {@code onSync} how many nanoseconds each batch took. */
-  public static EventStore open(JournalSettings settings, LongConsumer onSync) throws IOException {
+  /** Does the same; see {@link GroupCommit#onSync} and {@link GroupCommit#wakeBy}. */
+  public static EventStore open(JournalSettings settings, LongConsumer onSync, Executor wakes)
+      throws IOException {
     JournalFromFormat3.run(settings);
     StoreDirectory directory = StoreDirectory.open(settings);
     try {
       EventStore store = new EventStore(directory);
       store.commits.onSync(onSync);
+      store.commits.wakeBy(wakes);
       store.commits.start();
       store.purge.start();
       return store;

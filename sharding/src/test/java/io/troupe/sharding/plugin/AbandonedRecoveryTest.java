@@ -52,6 +52,7 @@ class AbandonedRecoveryTest extends OnJournal {
     return ConfigFactory.parseString(
             """
             troupe.dispatcher.fork-join-executor.parallelism-max = 1
+            troupe.dispatcher.cycle.blocked-after = 1h
             troupe.sharding.journal.recovery-event-timeout = 500ms
             pekko.actor.serializers.step = "%s"
             pekko.actor.serialization-bindings { "%s" = step }

@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigValueFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.cycle.CyclePool;
+import io.troupe.actors.internal.cycle.Step;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.leveldb.LeveldbJournal;
@@ -129,7 +131,10 @@ final class NodeJournal implements AutoCloseable {
       identity.check();
       embedded =
           LeveldbJournal.open(
-              journal.withFallback(settings.config()), OWN_JOURNAL, nanos -> onSync.accept(nanos));
+              journal.withFallback(settings.config()),
+              OWN_JOURNAL,
+              nanos -> onSync.accept(nanos),
+              wake -> CyclePool.at(Step.WAKE, wake));
       identity.remember();
       if (!settings.config().getBoolean(EMBEDDED_JOURNAL + ".fsync")) {
         LOG.warn(

@@ -18,7 +18,7 @@ final class Envelopes {
   private boolean isFlushDue;
 
   /**
-   * @param flushLater has {@link #flush} called after the messages that wait for the gateway
+   * @param flushLater has {@link #flush} called at the end of the node's cycle
    */
   Envelopes(GatewaySetup setup, Peers peers, Recipients recipients, Runnable flushLater) {
     this.setup = setup;

@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.cycle.CyclePool;
+import io.troupe.actors.internal.cycle.Step;
 import io.troupe.actors.internal.transport.GatewayCommand.CheckSupport;
 import io.troupe.actors.internal.transport.GatewayCommand.ConnectionReset;
 import io.troupe.actors.internal.transport.GatewayCommand.Flush;
@@ -45,7 +47,8 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     Greeter greeter = new Greeter(setup, self.path(), context.getSystem().settings().config());
     this.handshake = new Handshake(setup, peers, greeter);
     this.liveness = new Liveness(setup, peers, recipients, greeter);
-    this.envelopes = new Envelopes(setup, peers, recipients, () -> self.tell(new Flush()));
+    Runnable flush = () -> self.tell(new Flush());
+    this.envelopes = new Envelopes(setup, peers, recipients, () -> CyclePool.at(Step.SEND, flush));
     setup.direct().ifPresent(port -> port.receive(envelope -> receiveDirect(envelope, self)));
     context.spawn(
         BeatActor.create(peers.all(), setup.surroundings(), self), "beats", BeatActor.DISPATCHER);

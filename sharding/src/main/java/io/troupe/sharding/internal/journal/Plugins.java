@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.journal;
 
-import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.sharding.internal.client.Shard;
@@ -39,16 +38,15 @@ public final class Plugins implements Extension {
   private final Executor executor;
   private final Recoveries recoveries = new Recoveries();
   private final IdsFromPaths idsFromPaths = new IdsFromPaths();
-  private final BlockedThreads threads;
+  private final BlockedCallers callers;
   private final PluginIds ids;
   private final Claims claims;
 
   private Plugins(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
-    this.threads = BlockedThreads.get(system);
+    this.callers = new BlockedCallers(system.scheduler());
     this.ids = new PluginIds(system.settings().config());
-    Executor dispatcher = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
-    this.executor = task -> dispatcher.execute(new MayBlock(threads, task));
+    this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
     this.claims = new Claims(this);
   }
 
@@ -67,9 +65,9 @@ public final class Plugins implements Extension {
     return executor;
   }
 
-  /** Runs users' code on this thread. If it blocks, another thread works for the dispatcher. */
+  /** Runs users' code on a caller's thread. If it blocks, another works for that dispatcher. */
   public <T> T mayBlock(Supplier<T> code) {
-    return threads.run(code);
+    return callers.run(code);
   }
 
   /** Returns a result to which callers may attach their code, and which fails with the cause. */
@@ -138,20 +136,5 @@ public final class Plugins implements Extension {
     return shardOf(persistenceId)
         .thenCompose(shard -> shard.read(built, isAbandoned))
         .thenApplyAsync(decode, executor);
-  }
-
-  /** A task beside which another thread works for the dispatcher if it blocks. */
-  private record MayBlock(BlockedThreads threads, Runnable task)
-      implements Runnable, Supplier<Done> {
-    @Override
-    public void run() {
-      threads.run(this);
-    }
-
-    @Override
-    public Done get() {
-      task.run();
-      return Done.getInstance();
-    }
   }
 }

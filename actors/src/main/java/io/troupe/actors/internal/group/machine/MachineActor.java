@@ -4,13 +4,11 @@ import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
-import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.LogPosition;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -28,7 +26,6 @@ final class MachineActor {
 
   private final MachineRunner<?, ?, ?> runner;
   private final MachineSnapshots snapshots;
-  private final BlockedThreads threads;
   private final SlowMachineWarning slowness;
   private final ActorRef<ReplicaCommand> replica;
   private final ActorRef<SnapshotCommand> files;
@@ -46,7 +43,6 @@ final class MachineActor {
     StateMachine<C, Q, R> machine = group.machine().get();
     this.runner = new MachineRunner<>(group.id(), machine, group.commands(), skippedIndexes);
     this.snapshots = new MachineSnapshots(machine, actor, replica, files);
-    this.threads = BlockedThreads.get(actor.getSystem());
     this.slowness = new SlowMachineWarning(group.id());
     this.replica = replica;
     this.files = files;
@@ -72,12 +68,10 @@ final class MachineActor {
             Behaviors.withStash(
                 MAX_STASHED,
                 stash -> {
-                  Supplier<MachineActor> open =
-                      () ->
-                          new MachineActor(
-                              group, skippedIndexes, replica, files, done, actor, stash);
                   try {
-                    return BlockedThreads.get(actor.getSystem()).run(open).running();
+                    return new MachineActor(
+                            group, skippedIndexes, replica, files, done, actor, stash)
+                        .running();
                   } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
                     return fail(replica, MachineFailure.ofDisk("opening its state", thrown));
                   }
@@ -88,7 +82,7 @@ final class MachineActor {
     return Behaviors.receiveMessage(
         command -> {
           long startedNanos = System.nanoTime();
-          Behavior<MachineCommand> next = threads.run(() -> handle(command));
+          Behavior<MachineCommand> next = handle(command);
           if (isBatch(command)) {
             slowness.batchTook(Duration.ofNanos(System.nanoTime() - startedNanos));
             done.run();

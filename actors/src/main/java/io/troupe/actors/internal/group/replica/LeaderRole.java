@@ -8,8 +8,8 @@ import io.troupe.actors.internal.group.client.Request;
 import java.util.Optional;
 
 /**
- * A leader gathers what is in its mailbox into frames and rounds of reads. There is no timer: the
- * first request asks for a flush after all that has arrived by then.
+ * A leader gathers its requests into frames and rounds of reads. There is no timer: the first
+ * request asks for a flush at the end of the node's cycle.
  */
 record LeaderRole(
     GroupContext context,
@@ -56,7 +56,9 @@ record LeaderRole(
 
   @Override
   public void onProgress() {
-    writes.propose();
+    if (writes.hasQueued()) {
+      timer.flushSoon();
+    }
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaStorage;
-import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.actors.spi.IndependentPersistentActor;
 import io.troupe.persistence.DurableFile;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Props;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
@@ -117,7 +115,7 @@ public final class ReplicaEraser {
         for (Path snapshot : snapshots()) {
           DurableFile.delete(snapshot);
         }
-        BlockedThreads.get(Adapter.toTyped(getContext().getSystem())).runLong(this::destroyState);
+        destroyState();
         DurableFile.delete(setup.storage().snapshotDirectory());
         setup.done().complete(Done.getInstance());
         getContext().stop(getSelf());
@@ -126,11 +124,10 @@ public final class ReplicaEraser {
       }
     }
 
-    private Done destroyState() {
+    private void destroyState() {
       if (setup.group().machine().get() instanceof DiskStateMachine<?, ?, ?> disk) {
         disk.destroy();
       }
-      return Done.getInstance();
     }
 
     private List<Path> snapshots() throws IOException {

@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.cycle.CyclePool;
+import io.troupe.actors.internal.cycle.Step;
 import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
 import io.troupe.actors.internal.group.GroupContext;
@@ -7,15 +9,15 @@ import io.troupe.actors.internal.group.ReplicaCommand;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Sends the replica actor the messages that it asks of itself: a tick by a deadline, and a flush
- * after all that is in its mailbox.
+ * Sends the replica actor the messages that it asks of itself: a tick by a deadline, and a flush at
+ * the end of the node's cycle.
  */
 final class ReplicaTimer {
   /** The messages that were in the mailbox when {@link #flushSoon} was called have been handled. */
   record Flush() implements ReplicaCommand {}
 
   private final GroupContext context;
-  private final ActorRef<ReplicaCommand> replica;
+  private final Runnable flush;
   private final Deadlines.Alarm alarm;
   private final ElectionStagger stagger;
   private boolean isFlushAsked;
@@ -29,7 +31,7 @@ final class ReplicaTimer {
       Deadlines deadlines,
       ElectionStagger stagger) {
     this.context = context;
-    this.replica = replica;
+    this.flush = () -> replica.tell(new Flush());
     this.alarm = deadlines.newAlarm(() -> replica.tell(new ReplicaCommand.Tick()));
     this.stagger = stagger;
   }
@@ -38,7 +40,7 @@ final class ReplicaTimer {
   void flushSoon() {
     if (!isFlushAsked) {
       isFlushAsked = true;
-      replica.tell(new Flush());
+      CyclePool.at(Step.PROPOSE, flush);
     }
   }
 

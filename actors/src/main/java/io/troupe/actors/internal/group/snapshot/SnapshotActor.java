@@ -2,7 +2,6 @@ package io.troupe.actors.internal.group.snapshot;
 
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.DurableFileWriter;
@@ -103,20 +102,16 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
 
   @Override
   public Receive<SnapshotCommand> createReceive() {
-    // Most of these run the state machine's own code, which must not hold up the snapshots of
-    // others.
-    BlockedThreads threads = BlockedThreads.get(getContext().getSystem());
     return newReceiveBuilder()
-        .onMessage(SnapshotCommand.Save.class, work -> threads.runLong(() -> onSave(work)))
+        .onMessage(SnapshotCommand.Save.class, this::onSave)
         .onMessage(SnapshotCommand.OnDisk.class, this::onOnDisk)
-        .onMessage(SnapshotCommand.Frozen.class, work -> threads.runLong(() -> onFrozen(work)))
-        .onMessage(SnapshotCommand.CloseIdle.class, idle -> threads.runLong(this::onCloseIdle))
-        .onMessage(
-            SnapshotCommand.SendChunk.class, work -> threads.runLong(() -> onSendChunk(work)))
+        .onMessage(SnapshotCommand.Frozen.class, this::onFrozen)
+        .onMessage(SnapshotCommand.CloseIdle.class, idle -> onCloseIdle())
+        .onMessage(SnapshotCommand.SendChunk.class, this::onSendChunk)
         .onMessage(SnapshotCommand.StoreChunk.class, this::onStoreChunk)
-        .onMessage(SnapshotCommand.Restore.class, work -> threads.runLong(() -> onRestore(work)))
+        .onMessage(SnapshotCommand.Restore.class, this::onRestore)
         .onMessage(SnapshotCommand.Prune.class, this::onPrune)
-        .onSignal(PostStop.class, signal -> threads.runLong(this::onStop))
+        .onSignal(PostStop.class, signal -> onStop())
         .build();
   }
 

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.entity.hosting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.LeaderConfirmation;
-import io.troupe.actors.spi.BlockedThreads;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.Measurements;
@@ -99,7 +98,6 @@ final class HostActor implements ConfirmationRounds.Host {
   private final RememberedEntities remembered;
   private final DroppedMessages dropped;
   private final Measurements.OfType measured;
-  private final BlockedThreads threads;
   private final BiConsumer<String, String> erasureWatcher;
 
   private HostActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
@@ -125,7 +123,6 @@ final class HostActor implements ConfirmationRounds.Host {
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.store().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
-    this.threads = BlockedThreads.get(context.getSystem());
     ActorRef self = classic.self();
     this.erasureWatcher =
         (type, entityId) -> {
@@ -152,7 +149,7 @@ final class HostActor implements ConfirmationRounds.Host {
         .onMessage(Deliver.class, deliver -> same(() -> onDeliver(deliver.message())))
         .onMessage(Task.class, task -> same(task.task()))
         .onMessage(SetLimit.class, limit -> same(() -> entities.setLimit(limit.entities())))
-        .onMessage(Leave.class, leave -> threads.run(this::leave))
+        .onMessage(Leave.class, leave -> leave())
         .onMessage(LeaseEnded.class, ended -> onLeaseEnded())
         .onAnyMessage(message -> same(() -> onEntityMessage(message)))
         .onSignal(Terminated.class, signal -> same(() -> onTerminated(idOf(signal))))
@@ -161,12 +158,9 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   /** A step may block, on a full mailbox of an entity. Other hosts then get another thread. */
-  private Behavior<Object> same(Runnable step) {
-    return threads.run(
-        () -> {
-          step.run();
-          return Behaviors.same();
-        });
+  private static Behavior<Object> same(Runnable step) {
+    step.run();
+    return Behaviors.same();
   }
 
   /** An entity that must be remembered first takes a round, also under the lease. */
