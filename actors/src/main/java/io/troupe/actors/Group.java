@@ -15,10 +15,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * A handle on a replicated group, the same on every node: requests go to the leader, wherever it
- * is. Thread-safe. Every request gets exactly one {@link Outcome}, at the latest after {@code
- * troupe.client.request-timeout}; at most {@code troupe.client.max-pending-commands} requests and
- * {@code troupe.client.max-pending-bytes} of commands wait on one node, beyond which the outcome is
- * {@code Rejected(OVERLOADED)} at once.
+ * is. Thread-safe. Every request gets exactly one {@link Outcome}, at the latest two seconds after
+ * {@code troupe.client.request-timeout}; at most {@code troupe.client.max-pending-commands}
+ * requests and {@code troupe.client.max-pending-bytes} of commands wait on one node, beyond which
+ * the outcome is {@code Rejected(OVERLOADED)} at once.
  *
  * <p>Requests that wait at the same time are concurrent, whoever made them: they may take effect in
  * any order. Where the order matters, make the next request when the previous one has its outcome.

@@ -11,9 +11,9 @@ import org.apache.pekko.actor.typed.ActorRef;
  * compete back off at random. The members named in the configuration are the acceptors; other nodes
  * may propose and learn as well.
  *
- * <p>Thread-safe. Every proposal gets exactly one {@link Decision}, at the latest after {@code
- * troupe.paxos.request-timeout}; at most {@code troupe.paxos.max-pending-requests} wait on one
- * node.
+ * <p>Thread-safe. Every proposal gets exactly one {@link Decision}, at the latest two seconds after
+ * {@code troupe.paxos.request-timeout}; at most {@code troupe.paxos.max-pending-requests} wait on
+ * one node.
  *
  * @param <V> the values
  */

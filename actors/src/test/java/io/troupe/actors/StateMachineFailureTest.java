@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a group, and of those who wait, when user code throws (fault F27). */
+/** What becomes of a group, and of those who wait, when user code throws. */
 class StateMachineFailureTest {
   @TempDir Path directory;
 

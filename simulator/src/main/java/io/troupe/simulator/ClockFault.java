@@ -1,6 +1,6 @@
 package io.troupe.simulator;
 
-/** The monotonic clock of a node is wrong (F17). */
+/** The monotonic clock of a node is wrong. */
 public sealed interface ClockFault extends Fault {
 
   /** A clock runs too fast or too slow, by parts per million. */

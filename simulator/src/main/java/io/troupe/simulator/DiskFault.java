@@ -1,9 +1,9 @@
 package io.troupe.simulator;
 
-/** Disks are slow, full, fail, or lose what they held (F11-F16). */
+/** Disks are slow, full, fail, or lose what they held. */
 public sealed interface DiskFault extends Fault {
 
-  /** Each sync of one node takes longer, or does not return before the fault ends (F15). */
+  /** Each sync of one node takes longer, or does not return before the fault ends. */
   record SlowDisk(Target who, long extraNanos, long forNanos) implements DiskFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -13,7 +13,7 @@ public sealed interface DiskFault extends Fault {
     }
   }
 
-  /** Nothing can be written, until space returns (F13). */
+  /** Nothing can be written, until space returns. */
   record FullDisk(Target who, long forNanos) implements DiskFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -24,7 +24,7 @@ public sealed interface DiskFault extends Fault {
   }
 
   /**
-   * The next sync of one node fails, and the process is restarted later (F14). What the failed sync
+   * The next sync of one node fails, and the process is restarted later. What the failed sync
    * should have made durable may be there afterwards, or not.
    */
   record FailedSync(Target who, Loss loss, long forNanos) implements DiskFault {
@@ -44,8 +44,7 @@ public sealed interface DiskFault extends Fault {
   }
 
   /**
-   * One node dies, and one of its stored records cannot be read any more, until somebody mends it
-   * (F11).
+   * One node dies, and one of its stored records cannot be read any more, until somebody mends it.
    *
    * @param place which record, modulo how many there are
    */
@@ -68,7 +67,7 @@ public sealed interface DiskFault extends Fault {
     }
   }
 
-  /** The snapshots that one node has cannot be read, until somebody mends them (F11). */
+  /** The snapshots that one node has cannot be read, until somebody mends them. */
   record UnreadableSnapshots(Target who, long forNanos) implements DiskFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -87,7 +86,7 @@ public sealed interface DiskFault extends Fault {
 
   /**
    * The next write of one node is acknowledged, but went elsewhere; later the node dies and is
-   * started again (F16). Its data is lost.
+   * started again. Its data is lost.
    *
    * @param replaced whether an operator replaces the disk afterwards
    */
@@ -111,7 +110,7 @@ public sealed interface DiskFault extends Fault {
   }
 
   /**
-   * One node dies and comes back on an empty disk (F12).
+   * One node dies and comes back on an empty disk.
    *
    * @param replaced whether an operator lets it in again
    */

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/** Messages do not arrive, arrive late, or once more (F1-F7). */
+/** Messages do not arrive, arrive late, or once more. */
 public sealed interface NetworkFault extends Fault {
-  /** The nodes on one side hear nothing of the others, and the other way round (F1). */
+  /** The nodes on one side hear nothing of the others, and the other way round. */
   record Split(List<Integer> side, long forNanos) implements NetworkFault {
     public Split {
       side = List.copyOf(side);
@@ -23,7 +23,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** One node is cut off (F1). */
+  /** One node is cut off. */
   record Isolate(Target who, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -32,7 +32,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** The messages of one node are lost, but it hears everything (F2). */
+  /** The messages of one node are lost, but it hears everything. */
   record Mute(Target who, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -41,7 +41,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** One node hears nothing, but its messages arrive (F2). */
+  /** One node hears nothing, but its messages arrive. */
   record Deafen(Target who, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -50,7 +50,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** One direction of one link is cut (F2). */
+  /** One direction of one link is cut. */
   record CutLink(int from, int to, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -60,7 +60,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** Every node hears the hub only (F3). */
+  /** Every node hears the hub only. */
   record Bridge(Target hub, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -69,7 +69,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** One direction of one link is slow (F7). */
+  /** One direction of one link is slow. */
   record SlowLink(int from, int to, long extraNanos, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -80,7 +80,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** The latest messages to one node arrive once more, spread over a while (F5). */
+  /** The latest messages to one node arrive once more, spread over a while. */
   record Echo(Target who, long overNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -88,7 +88,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** One node is cut off, but the latest messages to it arrive once more (F1, F5). */
+  /** One node is cut off, but the latest messages to it arrive once more. */
   record IsolateWithOldMessages(Target who, long forNanos) implements NetworkFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -100,7 +100,7 @@ public sealed interface NetworkFault extends Fault {
 
   /**
    * Something between the nodes resets all their connections at one moment, and every node is told,
-   * although all others live (F24). What was on its way is lost, and what is sent for a while.
+   * although all others live. What was on its way is lost, and what is sent for a while.
    */
   record ResetConnections(long forNanos) implements NetworkFault {
     @Override

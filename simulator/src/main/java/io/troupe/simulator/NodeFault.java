@@ -2,10 +2,10 @@ package io.troupe.simulator;
 
 import io.troupe.protocols.NodeId;
 
-/** Nodes die, stand still, are misled, or hand over (F8, F9, F18, F22). */
+/** Nodes die, stand still, are misled, or hand over. */
 public sealed interface NodeFault extends Fault {
   /**
-   * One node dies and comes back (F8, F9).
+   * One node dies and comes back.
    *
    * @param noticed whether all others see their connection to it reset
    */
@@ -22,7 +22,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** All nodes die and come back one after the other (F8, F9). */
+  /** All nodes die and come back one after the other. */
   record CrashAll(Loss loss, long downNanos) implements NodeFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -34,7 +34,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** One node dies at its next write of a kind, and comes back (F8 at a durable step). */
+  /** One node dies at its next write of a kind, and comes back. */
   record CrashOnWrite(Target who, String eventKind, Loss loss, long downNanos)
       implements NodeFault {
     @Override
@@ -44,7 +44,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** The latest messages to one node arrive once more right after its next write of a kind (F5). */
+  /** The latest messages to one node arrive once more right after its next write of a kind. */
   record EchoOnWrite(Target who, String eventKind, long overNanos) implements NodeFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -54,7 +54,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** One node stands still, then finds its mailbox full (F18). */
+  /** One node stands still, then finds its mailbox full. */
   record Pause(Target who, long forNanos) implements NodeFault {
     @Override
     public void strike(FaultyWorld world) {
@@ -65,11 +65,11 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * A node is cut off from all others but one, and later from that one, too (F1, F24). It may rely
-   * on the last one for a while.
+   * A node is cut off from all others but one, and later from that one, too. It may rely on the
+   * last one for a while.
    *
    * @param lastsNanos how much longer than the others the last one reaches it
-   * @param delayNanos how much later than usual the messages of the last one arrive (F7)
+   * @param delayNanos how much later than usual the messages of the last one arrive
    */
   record LastContact(Target who, long lastsNanos, long delayNanos, long forNanos, End end)
       implements NodeFault {
@@ -77,7 +77,7 @@ public sealed interface NodeFault extends Fault {
     public enum End {
       /** It is told that its connection was reset. */
       IS_TOLD,
-      /** It dies, and comes back at once (F8). */
+      /** It dies, and comes back at once. */
       RESTARTS,
       /**
        * It is told, and is cut off itself as soon as it hears of a new term. The first node reaches
@@ -140,7 +140,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** Leadership is to be handed over (F22). */
+  /** Leadership is to be handed over. */
   record Transfer(int to) implements NodeFault {
     @Override
     public void strike(FaultyWorld world) {

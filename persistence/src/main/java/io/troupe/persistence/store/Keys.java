@@ -34,12 +34,12 @@ final class Keys {
     return ofId(STREAM, persistenceId);
   }
 
-  /** Returns the key of an event: {@code 03 stream sequence-number}. */
   /** Returns the prefix of the keys of all events. */
   static byte[] events() {
     return new byte[] {EVENT};
   }
 
+  /** Returns the key of an event: {@code 03 stream sequence-number}. */
   static byte[] event(long stream, long sequenceNr) {
     return ByteBuffer.allocate(EVENT_BYTES).put(EVENT).putLong(stream).putLong(sequenceNr).array();
   }
