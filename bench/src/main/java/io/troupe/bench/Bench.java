@@ -23,7 +23,6 @@ import picocli.CommandLine.Command;
       QueriesBenchmark.class,
       BackupBenchmark.class,
       CellCommand.class,
-      EventsCellCommand.class,
       GroupsCellCommand.class,
       JournalCellCommand.class,
       RegisterCellCommand.class
@@ -33,8 +32,7 @@ final class Bench {
   private Bench() {}
 
   public static void main(String[] args) {
-    // With less, the JVM starts a thread whenever a client handles the answer to an ask.
-    System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
+    shareTheCommonPool();
     CommandLine commands = new CommandLine(new Bench()).setCaseInsensitiveEnumValuesAllowed(true);
     if (args.length == 0) {
       commands.usage(System.out);
@@ -42,5 +40,12 @@ final class Bench {
     }
     // Explicit: systems under test leave threads behind.
     System.exit(commands.execute(args));
+  }
+
+  /**
+   * With a smaller pool, the JVM starts a thread whenever a client handles the answer to an ask.
+   */
+  static void shareTheCommonPool() {
+    System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
   }
 }

@@ -104,7 +104,7 @@ final class CellCommand implements Callable<Integer> {
     return driver.written();
   }
 
-  private static void verify(ReplicatedSystem group, Written written, String when) {
+  static void verify(ReplicatedSystem group, Written written, String when) {
     ReadBack.awaitCatchUp(group.applied(), written, CATCH_UP_SECONDS_MAX);
     List<String> problems = ReadBack.problems(group.applied(), written);
     if (!problems.isEmpty()) {

@@ -40,6 +40,10 @@ enum Figure {
   NOT_HANDED_OVER("not handed over", "%,.0f"),
   /** Groups led by the node that leads most. */
   MOST_LED("most led", "%,.0f"),
+  /** Events in the store in the middle of the measured time. */
+  STORED_EVENTS("events in the store", "%,.0f"),
+  /** Entities that have stored an event and have left memory. */
+  SLEEPING_ENTITIES("sleeping entities", "%,.0f"),
   /** Events that were acknowledged, read back, and compared. */
   VERIFIED("read back", "%,.0f");
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +20,10 @@ import java.util.stream.Stream;
  */
 record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings) {
 
+  static final String CLASS_PATH = System.getProperty("java.class.path");
+
   private static final int LOG_LINES_SHOWN = 20;
+  private static final long MAX_END_SECONDS = 10;
 
   /**
    * HotSpot samples threads by SIGUSR2, which SOFAJRaft takes over to dump its state into the
@@ -51,18 +55,17 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
     Path directory = Files.createDirectory(scratch.resolve(name));
     Path log = scratch.resolve(name + ".log");
     Path resultFile = scratch.resolve(name + ".properties");
-    ProcessBuilder builder =
-        new ProcessBuilder(command(name, arguments, directory, resultFile))
-            .directory(scratch.toFile())
+    List<String> all = new ArrayList<>(arguments);
+    all.addAll(List.of("--dir", directory.toString(), "--result", resultFile.toString()));
+    Process child =
+        java(name, List.of(), CLASS_PATH, Bench.class, all)
             .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
-    builder.environment().put("_JAVA_SR_SIGNUM", SAMPLING_SIGNAL);
-    Process child = builder.start();
+            .redirectOutput(log.toFile())
+            .start();
     try {
       int exit = child.waitFor();
       if (exit != 0) {
-        throw new RunFailed(
-            name + " failed: " + reason(log, exit) + "\nThe end of its log:\n" + tail(log));
+        throw failure(name, log, exit);
       }
       return MeasuredRun.load(resultFile);
     } finally {
@@ -71,10 +74,17 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
     }
   }
 
-  private List<String> command(
-      String name, List<String> arguments, Path directory, Path resultFile) {
+  /**
+   * Returns the command of a JVM.
+   *
+   * @param name of its recording
+   * @param ownFlags which the flags of every child override
+   */
+  ProcessBuilder java(
+      String name, List<String> ownFlags, String classPath, Class<?> main, List<String> arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ownFlags);
     command.addAll(jvmFlags);
     recordings.ifPresent(
         into ->
@@ -82,10 +92,17 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
                 "-XX:StartFlightRecording=settings=profile,dumponexit=true,filename="
                     + into.resolve(name + ".jfr").toAbsolutePath()));
     command.add("-Djava.io.tmpdir=" + scratch);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(arguments);
-    command.addAll(List.of("--dir", directory.toString(), "--result", resultFile.toString()));
-    return command;
+    ProcessBuilder builder = new ProcessBuilder(command).directory(scratch.toFile());
+    builder.environment().put("_JAVA_SR_SIGNUM", SAMPLING_SIGNAL);
+    return builder;
+  }
+
+  /** Returns why a child ended, as its log tells. */
+  static RunFailed failure(String name, Path log, int exit) throws IOException {
+    return new RunFailed(
+        name + " failed: " + reason(log, exit) + "\nThe end of its log:\n" + tail(log));
   }
 
   private static String reason(Path log, int exit) throws IOException {
@@ -113,14 +130,23 @@ record ForkedJvm(List<String> jvmFlags, Path scratch, Optional<Path> recordings)
 
   /** Ends the children, and deletes their files. Runs on Ctrl-C, too. */
   static void cleanUp(Path scratch) {
-    ProcessHandle.current()
-        .children()
-        .peek(ProcessHandle::destroyForcibly)
-        .forEach(child -> child.onExit().join());
+    ProcessHandle.current().children().forEach(ForkedJvm::end);
     try {
       delete(scratch);
     } catch (IOException e) {
       System.err.println("could not delete " + scratch + ": " + e);
+    }
+  }
+
+  /** Kills a child, and then ends the servers that it has started. */
+  static void end(ProcessHandle child) {
+    List<ProcessHandle> servers = child.descendants().toList();
+    child.destroyForcibly();
+    child.onExit().join();
+    servers.forEach(ProcessHandle::destroy);
+    for (ProcessHandle server : servers) {
+      server.onExit().completeOnTimeout(server, MAX_END_SECONDS, TimeUnit.SECONDS).join();
+      server.destroyForcibly();
     }
   }
 

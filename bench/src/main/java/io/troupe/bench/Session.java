@@ -26,7 +26,7 @@ final class Session {
 
   @Option(
       names = "--warmup",
-      description = "Seconds of load before each measurement; more while the JVM compiles.")
+      description = "Seconds of warm-up; bench/README.md says how each command uses them.")
   private double warmupSeconds;
 
   @Option(names = "--rounds", description = "Runs of each in each cell; medians count.")
@@ -85,13 +85,43 @@ final class Session {
       Function<Turn<C>, List<String>> arguments,
       Function<Results<C>, String> tables) {}
 
+  /** Measures, and returns the report without its first lines. */
+  interface Measurement {
+    String report(ForkedJvm forks) throws ForkedJvm.RunFailed, IOException, InterruptedException;
+  }
+
+  double seconds() {
+    return seconds;
+  }
+
+  double warmupSeconds() {
+    return warmupSeconds;
+  }
+
+  int rounds() {
+    return rounds;
+  }
+
+  /** Does the same as {@link #report}, with a fresh JVM for each run of a plan. */
+  <C extends Results.Load> int run(CommandSpec spec, Plan<C> plan)
+      throws IOException, InterruptedException {
+    return report(
+        spec,
+        forks -> {
+          Results<C> results = measure(plan, forks);
+          return method(plan)
+              + results.settings()
+              + plan.tables().apply(results)
+              + results.failures();
+        });
+  }
+
   /**
-   * Measures everything in a directory that is gone afterwards, and puts out the report.
+   * Measures in a directory that is gone afterwards, and puts out the report.
    *
    * @return the exit code: 1 if a run failed
    */
-  <C extends Results.Load> int run(CommandSpec spec, Plan<C> plan)
-      throws IOException, InterruptedException {
+  int report(CommandSpec spec, Measurement measurement) throws IOException, InterruptedException {
     check(spec);
     Path scratch = Files.createTempDirectory(parentDirectory.toAbsolutePath(), "troupe-bench-");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> ForkedJvm.cleanUp(scratch), "clean-up"));
@@ -102,12 +132,8 @@ final class Session {
     }
     String report;
     try {
-      Results<C> results = measure(plan, new ForkedJvm(jvmFlags, scratch, recordings));
       report =
-          head(plan, machine, spec)
-              + results.settings()
-              + plan.tables().apply(results)
-              + results.failures();
+          head(machine, spec) + measurement.report(new ForkedJvm(jvmFlags, scratch, recordings));
     } catch (ForkedJvm.RunFailed e) {
       System.err.println();
       System.err.println(e.getMessage());
@@ -150,13 +176,16 @@ final class Session {
     return results;
   }
 
-  private String head(Plan<?> plan, Machine machine, CommandSpec spec) {
+  private static String head(Machine machine, CommandSpec spec) {
+    return "Machine: %s.%n%nCommand: `bench/run %s`%n%n"
+        .formatted(machine, String.join(" ", spec.commandLine().getParseResult().originalArgs()));
+  }
+
+  private String method(Plan<?> plan) {
     return String.format(
         Locale.ROOT,
-        "Machine: %s.%n%nCommand: `bench/run %s`%n%n%s A fresh JVM (`%s`) for each run, %s s of"
-            + " warm-up, %s s measured, median of %d round(s).%n%n",
-        machine,
-        String.join(" ", spec.commandLine().getParseResult().originalArgs()),
+        "%s A fresh JVM (`%s`) for each run, %s s of warm-up, %s s measured, median of %d"
+            + " round(s).%n%n",
         plan.what(),
         String.join(" ", jvmFlags),
         warmupSeconds,

@@ -22,11 +22,11 @@ public final class MetricsCost implements AutoCloseable {
   private static final Duration TURN = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private final StoredEvents store;
+  private final Tallies store;
   private final Meter meter = new Meter(ENTITIES);
 
   public MetricsCost(Path directory) {
-    this.store = new StoredEvents(StoredEvents.TROUPE, directory);
+    this.store = new Tallies(directory);
   }
 
   /** Prints both rates, and the cost with its error. Every other pair has its turns reversed. */

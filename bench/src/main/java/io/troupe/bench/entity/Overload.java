@@ -19,7 +19,7 @@ public final class Overload implements AutoCloseable {
   private static final int SECONDS_AFTER = 10;
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  private final StoredEvents store;
+  private final Tallies store;
   private final Duration timeout;
   private final LongAdder answered = new LongAdder();
   private final LongAdder answerNanos = new LongAdder();
@@ -29,7 +29,7 @@ public final class Overload implements AutoCloseable {
 
   /** Starts three nodes. */
   public Overload(Path directory, Duration timeout) {
-    this.store = new StoredEvents(StoredEvents.TROUPE, directory);
+    this.store = new Tallies(directory);
     this.timeout = timeout;
   }
 

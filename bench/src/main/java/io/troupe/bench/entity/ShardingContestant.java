@@ -36,25 +36,6 @@ enum ShardingContestant {
     ClusterSharding sharding(ActorSystem<?> system) {
       return ClusterSharding.get(system);
     }
-  },
-
-  /** Cluster Sharding on PostgreSQL. The server's address comes with {@code slick.db.url}. */
-  DATABASE(
-      """
-      pekko.persistence.journal.plugin = jdbc-journal
-      pekko.persistence.snapshot-store.plugin = jdbc-snapshot-store
-      jdbc-journal.slick = ${slick}
-      jdbc-snapshot-store.slick = ${slick}
-      jdbc-read-journal.slick = ${slick}
-      slick {
-        profile = "slick.jdbc.PostgresProfile$"
-        db { driver = org.postgresql.Driver, numThreads = 20, maxConnections = 20, minConnections = 20 }
-      }
-      """) {
-    @Override
-    ClusterSharding sharding(ActorSystem<?> system) {
-      return ClusterSharding.get(system);
-    }
   };
 
   /** The role of nodes that run entities; the client has none. */

@@ -1,0 +1,48 @@
+package io.troupe.bench;
+
+import io.troupe.bench.events.Deployment;
+import io.troupe.bench.events.Store;
+import java.util.Arrays;
+import java.util.List;
+
+/** Those who take turns in {@link EventsBenchmark}. */
+enum Contestant {
+  TROUPE("troupe", "Troupe", new Deployment(Store.TROUPE, 3, 0)),
+  RELEASE(Release.COMMIT, "`" + Release.COMMIT + "`", new Deployment(Store.TROUPE, 3, 0)),
+  PG3("postgresql-3", "PG3", new Deployment(Store.POSTGRESQL, 3, 2)),
+  PG1("postgresql", "PG1", new Deployment(Store.POSTGRESQL, 1, 0)),
+  NOTHING_3("nothing-3", "three nodes without a store", new Deployment(Store.NOTHING, 3, 0)),
+  NOTHING("nothing", "one node without a store", new Deployment(Store.NOTHING, 1, 0));
+
+  private final String option;
+  private final String title;
+  private final Deployment deployment;
+
+  Contestant(String option, String title, Deployment deployment) {
+    this.option = option;
+    this.title = title;
+    this.deployment = deployment;
+  }
+
+  /** Returns the values that {@code --stores} takes. */
+  static List<String> options() {
+    return Arrays.stream(values()).map(Contestant::option).toList();
+  }
+
+  static Contestant ofOption(String option) {
+    return values()[options().indexOf(option)];
+  }
+
+  String option() {
+    return option;
+  }
+
+  /** Returns the name in the report. */
+  String title() {
+    return title;
+  }
+
+  Deployment deployment() {
+    return deployment;
+  }
+}

@@ -1,0 +1,158 @@
+package io.troupe.bench.events;
+
+import io.troupe.bench.events.Account.Command;
+import io.troupe.bench.events.Account.Posted;
+import io.troupe.bench.events.Account.Reply;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** Numbered entities of one type, with a record of what each was sent and has acknowledged. */
+final class Accounts {
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
+
+  /** The requests under way at a time outside of a measurement. */
+  private static final int PARALLELISM = 32;
+
+  private final Nodes nodes;
+  private final EntityTypeKey<Command> type;
+  private final String prefix;
+  private final AtomicIntegerArray sent;
+  private final AtomicIntegerArray acknowledged;
+  private final LongAdder events = new LongAdder();
+
+  /** The node at which each entity was last seen. */
+  private final byte[] homes;
+
+  /** Takes the ids {@code prefix-0} up to, and without, {@code prefix-capacity}. */
+  Accounts(Nodes nodes, EntityTypeKey<Command> type, String prefix, int capacity) {
+    this.nodes = nodes;
+    this.type = type;
+    this.prefix = prefix + "-";
+    this.sent = new AtomicIntegerArray(capacity);
+    this.acknowledged = new AtomicIntegerArray(capacity);
+    this.homes = new byte[capacity];
+  }
+
+  /** Has an entity store an event, asked at the given node. */
+  CompletionStage<Reply> post(int entity, int node) {
+    sent.incrementAndGet(entity);
+    return ask(entity, node, Account.Post::random)
+        .thenApplyAsync(
+            reply -> {
+              acknowledged.incrementAndGet(entity);
+              events.increment();
+              return reply;
+            },
+            Runnable::run);
+  }
+
+  /** Asks an entity for what it has in memory. */
+  CompletionStage<Reply> get(int entity, int node) {
+    return ask(entity, node, Account.Get::new);
+  }
+
+  /** Returns the node that ran an entity when {@link #start} asked it. */
+  int home(int entity) {
+    return homes[entity];
+  }
+
+  /** Returns how many events were acknowledged. */
+  long events() {
+    return events.sum();
+  }
+
+  /** Returns when the first entities are in memory. */
+  void start(int count) {
+    forEach(
+        IntStream.range(0, count),
+        entity ->
+            askTwice(entity, Account.Get::new)
+                .thenApply(reply -> homes[entity] = (byte) reply.node()));
+  }
+
+  /** Has entities leave memory. */
+  void stop(IntStream entities) {
+    forEach(entities, entity -> askTwice(entity, Account.Stop::new));
+  }
+
+  /** A message may be lost while the cluster forms, or while a shard moves. */
+  private CompletionStage<Reply> askTwice(int entity, Function<ActorRef<Reply>, Command> command) {
+    int node = entity % nodes.size();
+    return ask(entity, node, command)
+        .toCompletableFuture()
+        .exceptionallyCompose(lost -> ask(entity, node, command));
+  }
+
+  private CompletionStage<Reply> ask(
+      int entity, int node, Function<ActorRef<Reply>, Command> command) {
+    return nodes.sharding(node).entityRefFor(type, prefix + entity).ask(command, ASK_TIMEOUT);
+  }
+
+  /**
+   * Reads all events from the journal, and returns their number.
+   *
+   * @throws java.util.concurrent.CompletionException if one is missing, changed or surplus
+   */
+  long readBack(String readJournal) {
+    CurrentEventsByPersistenceIdQuery journal =
+        PersistenceQuery.get(nodes.system(0))
+            .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal);
+    LongAdder read = new LongAdder();
+    forEach(
+        IntStream.range(0, sent.length()).filter(entity -> sent.get(entity) > 0),
+        entity ->
+            journal
+                .currentEventsByPersistenceId(persistenceId(entity), 0, Long.MAX_VALUE)
+                .runFold(0L, Accounts::countIntact, nodes.system(0))
+                .thenApply(
+                    stored -> {
+                      checkCount(entity, stored);
+                      read.add(stored);
+                      return stored;
+                    }));
+    return read.sum();
+  }
+
+  private String persistenceId(int entity) {
+    return PersistenceId.of(type.name(), prefix + entity).id();
+  }
+
+  private static long countIntact(long before, EventEnvelope next) {
+    if (next.event() instanceof Posted event && event.number() == before + 1 && event.isIntact()) {
+      return before + 1;
+    }
+    throw new IllegalStateException(
+        "event %d of %s is not what was written: %s"
+            .formatted(before + 1, next.persistenceId(), next.event()));
+  }
+
+  private void checkCount(int entity, long stored) {
+    if (stored < acknowledged.get(entity) || stored > sent.get(entity)) {
+      throw new IllegalStateException(
+          "%s was sent %d events and acknowledged %d, but the journal has %d"
+              .formatted(
+                  persistenceId(entity), sent.get(entity), acknowledged.get(entity), stored));
+    }
+  }
+
+  private <T> void forEach(IntStream entities, IntFunction<CompletionStage<T>> request) {
+    Source.from(entities.boxed().toList())
+        .mapAsyncUnordered(PARALLELISM, request::apply)
+        .runWith(Sink.ignore(), nodes.system(0))
+        .toCompletableFuture()
+        .join();
+  }
+}

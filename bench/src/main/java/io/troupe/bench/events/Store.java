@@ -1,0 +1,73 @@
+package io.troupe.bench.events;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.ReplicatedSharding;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+
+/** The place where entities keep their events, and its settings. */
+public enum Store {
+  TROUPE(
+      "troupe.sharding.query",
+      """
+      pekko.persistence.journal.plugin = troupe.sharding.journal
+      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
+      """),
+
+  /** The plugin's defaults, with one pool for each node, and no limit that the load could reach. */
+  POSTGRESQL(
+      "jdbc-read-journal",
+      """
+      pekko.persistence.journal.plugin = jdbc-journal
+      pekko.persistence.snapshot-store.plugin = jdbc-snapshot-store
+      jdbc-journal { use-shared-db = slick, bufferSize = 100000, circuit-breaker.call-timeout = 90s }
+      jdbc-snapshot-store { use-shared-db = slick, circuit-breaker.call-timeout = 90s }
+      jdbc-read-journal.use-shared-db = slick
+      pekko-persistence-jdbc.shared-databases.slick {
+        profile = "slick.jdbc.PostgresProfile$"
+        db { driver = org.postgresql.Driver, queueSize = 100000 }
+      }
+      """),
+
+  /** Forgets all events, and has no snapshots: the price of the entities alone. */
+  NOTHING(
+      "",
+      """
+      pekko.persistence.journal.plugin = forgetful
+      forgetful {
+        class = io.troupe.bench.entity.ForgetfulJournal
+        plugin-dispatcher = pekko.actor.default-dispatcher
+        write-response-global-order = off
+      }
+      """);
+
+  static final String UNDER_LEASE = "troupe.sharding.entities.under-lease";
+
+  private final String readJournal;
+  private final String settings;
+
+  Store(String readJournal, String settings) {
+    this.readJournal = readJournal;
+    this.settings = settings;
+  }
+
+  ClusterSharding sharding(ActorSystem<?> system) {
+    return this == TROUPE ? ReplicatedSharding.get(system) : ClusterSharding.get(system);
+  }
+
+  /** Returns the id of the read journal, if anything is stored. */
+  Optional<String> readJournal() {
+    return Optional.of(readJournal).filter(id -> !id.isEmpty());
+  }
+
+  Config config() {
+    Config config = ConfigFactory.parseString(settings);
+    // Release 58752d80 does not know the key.
+    return this == TROUPE && ConfigFactory.defaultReference().hasPath(UNDER_LEASE)
+        ? ConfigFactory.parseString(UNDER_LEASE + " = [" + Account.UNDER_LEASE.name() + "]")
+            .withFallback(config)
+        : config;
+  }
+}
