@@ -47,14 +47,10 @@ final class Contest {
             .sum();
   }
 
-  /** Returns the tables of the report. */
+  /** Returns the tables of the report. After a failure, {@link ForkedJvm#cleanUp} ends the JVMs. */
   String run() throws RunFailed, IOException, InterruptedException {
-    try {
-      for (Stage stage : Stage.values()) {
-        run(stage, phases.keySet().stream().filter(phase -> phase.stage() == stage).toList());
-      }
-    } finally {
-      stopAll();
+    for (Stage stage : Stage.values()) {
+      run(stage, phases.keySet().stream().filter(phase -> phase.stage() == stage).toList());
     }
     return report.toString();
   }
@@ -146,13 +142,7 @@ final class Contest {
     for (Contestant contestant : running.keySet()) {
       say("reading back from " + contestant.option());
       report.addReadBack(contestant, jvmOf(contestant).readBack());
-    }
-    stopAll();
-  }
-
-  private void stopAll() throws IOException {
-    for (ContestantJvm jvm : running.values()) {
-      jvm.close();
+      jvmOf(contestant).stop();
     }
     running.clear();
   }

@@ -7,21 +7,19 @@ import java.util.List;
 
 /** Those who take turns in {@link EventsBenchmark}. */
 enum Contestant {
-  TROUPE("troupe", "Troupe", new Deployment(Store.TROUPE, 3, 0)),
-  RELEASE(Release.COMMIT, "`" + Release.COMMIT + "`", new Deployment(Store.TROUPE, 3, 0)),
-  PG3("postgresql-3", "PG3", new Deployment(Store.POSTGRESQL, 3, 2)),
-  PG1("postgresql", "PG1", new Deployment(Store.POSTGRESQL, 1, 0)),
-  NOTHING_3("nothing-3", "three nodes without a store", new Deployment(Store.NOTHING, 3, 0)),
-  NOTHING("nothing", "one node without a store", new Deployment(Store.NOTHING, 1, 0));
+  TROUPE("troupe", "Troupe"),
+  RELEASE(Release.COMMIT, "`" + Release.COMMIT + "`"),
+  PG3("postgresql-3", "PG3"),
+  PG1("postgresql", "PG1"),
+  NOTHING_3("nothing-3", "three nodes without a store"),
+  NOTHING("nothing", "one node without a store");
 
   private final String option;
   private final String title;
-  private final Deployment deployment;
 
-  Contestant(String option, String title, Deployment deployment) {
+  Contestant(String option, String title) {
     this.option = option;
     this.title = title;
-    this.deployment = deployment;
   }
 
   /** Returns the values that {@code --stores} takes. */
@@ -43,6 +41,12 @@ enum Contestant {
   }
 
   Deployment deployment() {
-    return deployment;
+    return switch (this) {
+      case TROUPE, RELEASE -> new Deployment(Store.TROUPE, 3, 0);
+      case PG3 -> new Deployment(Store.POSTGRESQL, 3, 2);
+      case PG1 -> new Deployment(Store.POSTGRESQL, 1, 0);
+      case NOTHING_3 -> new Deployment(Store.NOTHING, 3, 0);
+      case NOTHING -> new Deployment(Store.NOTHING, 1, 0);
+    };
   }
 }

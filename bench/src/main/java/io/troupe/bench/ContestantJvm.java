@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A JVM with all nodes of one contestant, which waits between its turns. */
-final class ContestantJvm implements AutoCloseable {
+final class ContestantJvm {
   /**
    * Lets the compiler use the rests of the warm-up: it works on two cores, and does not drop a
    * method from its queue because nobody has called it for 50 ms.
@@ -88,8 +88,7 @@ final class ContestantJvm implements AutoCloseable {
   }
 
   /** Lets the JVM end in order, so that a profiler writes its file, and deletes its data. */
-  @Override
-  public void close() throws IOException {
+  void stop() throws IOException {
     requests.close();
     process.onExit().completeOnTimeout(process, MAX_STOP_SECONDS, TimeUnit.SECONDS).join();
     ForkedJvm.end(process.toHandle());

@@ -1,7 +1,6 @@
 package io.troupe.bench.entity;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -28,13 +27,7 @@ final class EntityNode {
   /** Starts a node in this JVM; the client has port 0. */
   static ActorSystem<Void> start(
       ShardingContestant contestant, int port, List<Integer> ports, Path directory) {
-    return start(contestant, port, ports, directory, ConfigFactory.empty());
-  }
-
-  /** Starts a node with settings of its own. */
-  static ActorSystem<Void> start(
-      ShardingContestant contestant, int port, List<Integer> ports, Path directory, Config own) {
-    Config config = own.withFallback(contestant.config(port, ports, directory));
+    Config config = contestant.config(port, ports, directory);
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "tally", config.resolve());
     contestant
         .sharding(system)
