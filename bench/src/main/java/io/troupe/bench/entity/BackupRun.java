@@ -1,5 +1,7 @@
 package io.troupe.bench.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.persistence.Directories;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Targets;
@@ -15,6 +17,11 @@ import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.protocols.ring.KeySpace;
+import java.util.Collections;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -37,7 +44,8 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * One backup and its restore, of entities with one event of 1 KB each. The store is filled from a
- * generated backup, whose ids are not sorted: so they lie on disk as if they had been written.
+ * generated backup, whose ids are shuffled: so they lie on disk as if they had been written in a
+ * random order.
  */
 public final class BackupRun {
   /** The first lines of a table of {@link #row}s. */
@@ -51,6 +59,9 @@ public final class BackupRun {
   private static final int NODES = 3;
   private static final int EVENT_BYTES = 1_024;
   private static final int SAMPLES = 100;
+
+  /** A real backup has the records of so many shards side by side. */
+  private static final int SHARDS_AT_ONCE = 4;
 
   /** The offsets of the generated events are so far apart, as at 10,000 events in a second. */
   private static final long MICROS_BETWEEN_EVENTS = 100;
@@ -153,7 +164,9 @@ public final class BackupRun {
     try (BackupTarget opened = Targets.open(target.toUri())) {
       BackupWriter writer = BackupWriter.full(opened, now, random);
       byte[] payload = new byte[EVENT_BYTES];
-      for (int entity = 0; entity < entities; entity++) {
+      long passed = 0;
+      for (String id : shuffledIds()) {
+        passed += MICROS_BETWEEN_EVENTS;
         random.nextBytes(payload);
         Serialized.Builder counted =
             Serialized.newBuilder()
@@ -164,18 +177,33 @@ public final class BackupRun {
             EventRecord.newBuilder()
                 .setEvent(Event.newBuilder().setSequenceNr(1).setTimestamp(now).setEvent(counted))
                 .setWriter(new UUID(random.nextLong(), random.nextLong()).toString())
-                .setOffset((entity + 1) * MICROS_BETWEEN_EVENTS);
+                .setOffset(passed);
         History.Builder history =
             History.newBuilder()
-                .setPersistenceId(Tally.TYPE.name() + "|" + TallyCluster.name(entity))
+                .setPersistenceId(id)
                 .setHighest(1)
                 .addEvents(event);
         writer.add(BackupRecord.newBuilder().setHistory(history).build());
       }
-      long passed = entities * MICROS_BETWEEN_EVENTS;
       writer.complete(
           Moment.newBuilder().setMillis(now).setShards(1).setPassedOffset(passed).build());
     }
+  }
+
+  /** Returns all persistence ids, shuffled within each few shards. */
+  private List<String> shuffledIds() {
+    KeySpace keys = KeySpace.of(ConfigFactory.defaultReference().getInt("troupe.sharding.shards"));
+    List<String> ids =
+        IntStream.range(0, entities)
+            .mapToObj(entity -> Tally.TYPE.name() + "|" + TallyCluster.name(entity))
+            .collect(Collectors.toCollection(ArrayList::new));
+    Collections.shuffle(ids, new Random(entities));
+    return ids.stream()
+        .collect(Collectors.groupingBy(id -> keys.shardOf(id.getBytes(UTF_8)) / SHARDS_AT_ONCE))
+        .values()
+        .stream()
+        .flatMap(List::stream)
+        .toList();
   }
 
   private JvmGroup nodes(String name) throws IOException {

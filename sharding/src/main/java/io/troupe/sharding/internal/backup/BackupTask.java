@@ -13,12 +13,14 @@ import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +32,12 @@ final class BackupTask {
 
   /** So many cuts are taken at most, if replicas lose them. */
   private static final int MAX_CUTS = 5;
+
+  /**
+   * Pages of so many shards are read side by side, and so lie side by side in the pieces. A restore
+   * loads them in that order: with fewer it would wait for commits, with more for compactions.
+   */
+  private static final int SHARDS_AT_ONCE = 4;
 
   /**
    * The backup to be taken.
@@ -148,10 +156,12 @@ final class BackupTask {
   /** The pages of one cut on their way into one writer. */
   private final class Copy {
     private final Cut cut;
-    private final List<Cut.Pages> pages;
+
+    /** The shards that are not copied to their end, in the order of their numbers. */
+    private final List<Cut.Pages> unfinished;
+
     private final BackupWriter writer;
     private final boolean isFull;
-    private int shard;
     private long records;
 
     /** Blocks. */
@@ -159,10 +169,10 @@ final class BackupTask {
       SplittableRandom random = new SplittableRandom(cut.id());
       this.cut = cut;
       this.isFull = base.isEmpty();
-      this.pages =
+      this.unfinished =
           IntStream.range(0, cut.shards())
               .mapToObj(it -> isFull ? cut.records(it) : cut.changes(it, baseOf(base.get(), it)))
-              .toList();
+              .collect(Collectors.toCollection(ArrayList::new));
       this.writer =
           isFull
               ? BackupWriter.full(order.target(), order.store(), random)
@@ -172,7 +182,7 @@ final class BackupTask {
     private CompletionStage<Optional<Manifest>> run(Moment moment) {
       report();
       return steps
-          .repeat(() -> pages.get(shard).next().thenCompose(this::onPage))
+          .repeat(this::copyPages)
           .thenCompose(all -> steps.blocking(() -> complete(moment)))
           .exceptionallyCompose(
               failure ->
@@ -181,25 +191,28 @@ final class BackupTask {
                       .thenCompose(abandoned -> CompletableFuture.failedStage(failure)));
     }
 
-    private CompletionStage<Boolean> onPage(Optional<List<BackupRecord>> page) {
-      if (page.isPresent()) {
-        return steps.blocking(() -> add(page.get()));
-      }
-      shard++;
-      report();
-      return CompletableFuture.completedStage(shard < cut.shards());
+    /** Copies the next page of a few shards, and returns whether any page is left. */
+    private CompletionStage<Boolean> copyPages() {
+      return Steps.all(unfinished.stream().limit(SHARDS_AT_ONCE).map(Cut.Pages::next))
+          .thenCompose(pages -> steps.blocking(() -> add(pages)));
     }
 
-    private boolean add(List<BackupRecord> page) throws IOException {
-      for (BackupRecord record : page) {
-        writer.add(record);
+    private boolean add(List<List<BackupRecord>> pages) throws IOException {
+      for (List<BackupRecord> page : pages) {
+        for (BackupRecord record : page) {
+          writer.add(record);
+        }
+        records += page.size();
       }
-      records += page.size();
-      return true;
+      if (unfinished.removeIf(shard -> !shard.hasNext())) {
+        report();
+      }
+      return !unfinished.isEmpty();
     }
 
     private void report() {
-      order.progress().accept(new Progress("copying shards", shard, cut.shards()));
+      int done = cut.shards() - unfinished.size();
+      order.progress().accept(new Progress("copying shards", done, cut.shards()));
     }
 
     private Optional<Manifest> complete(Moment moment) throws IOException {

@@ -72,14 +72,12 @@ final class StoreReader {
   }
 
   private static void read(Cut.Pages pages, Scope scope, RecordSink sink) throws IOException {
-    Optional<List<BackupRecord>> page = Blocking.await(pages.next());
-    while (page.isPresent()) {
-      for (BackupRecord record : page.get()) {
+    while (pages.hasNext()) {
+      for (BackupRecord record : Blocking.await(pages.next())) {
         if (scope.contains(record)) {
           sink.add(record);
         }
       }
-      page = Blocking.await(pages.next());
     }
   }
 }

@@ -16,7 +16,9 @@ import troupe.shaded.protobuf.Parser;
 
 /** The state of one replica at a cut. */
 final class FrozenShard {
-  private static final int MAX_BATCH_ENTRIES = 256;
+  /** Few, because those that find no room in a page are read again for the next one. */
+  private static final int MAX_BATCH_ENTRIES = 32;
+
   private static final int MAX_BATCH_BYTES = 96 << 10;
 
   /** A key with its value. */

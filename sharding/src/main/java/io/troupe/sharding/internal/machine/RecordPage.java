@@ -27,6 +27,9 @@ final class RecordPage {
   /** A page ends with the record that reaches this size. */
   private static final int FULL_BYTES = 96 << 10;
 
+  /** A page also ends after so many batches of entries, which may have given no record. */
+  private static final int MAX_BATCHES = 32;
+
   private final ShardKeys keys;
   private final FrozenShard state;
   private final CutPage.Builder page;
@@ -70,21 +73,24 @@ final class RecordPage {
       byte[] prefix,
       BiFunction<Entry, CutCursor, Optional<CutCursor>> add) {
     byte[] next = from.getKey().isEmpty() ? first : from.getKey().toByteArray();
-    Batch batch = state.batch(next, prefix);
-    for (Entry entry : batch.entries()) {
-      ByteString key = ByteString.copyFrom(entry.key());
-      CutCursor at = key.equals(from.getKey()) ? from : cursor(from, key);
-      Optional<CutCursor> rest = isFull() ? Optional.of(at) : add.apply(entry, at);
-      if (rest.isPresent()) {
-        page.setNext(rest.get());
-        return false;
+    for (int batches = 0; batches < MAX_BATCHES && !isFull(); batches++) {
+      Batch batch = state.batch(next, prefix);
+      for (Entry entry : batch.entries()) {
+        ByteString key = ByteString.copyFrom(entry.key());
+        CutCursor at = key.equals(from.getKey()) ? from : cursor(from, key);
+        Optional<CutCursor> rest = isFull() ? Optional.of(at) : add.apply(entry, at);
+        if (rest.isPresent()) {
+          page.setNext(rest.get());
+          return false;
+        }
+        next = Arrays.copyOf(entry.key(), entry.key().length + 1);
       }
-      next = entry.key();
+      if (batch.isLast()) {
+        return true;
+      }
     }
-    if (!batch.isLast()) {
-      page.setNext(cursor(from, ByteString.copyFrom(Arrays.copyOf(next, next.length + 1))));
-    }
-    return batch.isLast();
+    page.setNext(cursor(from, ByteString.copyFrom(next)));
+    return false;
   }
 
   private static CutCursor cursor(CutCursor inSection, ByteString key) {

@@ -24,11 +24,6 @@ import troupe.shaded.protobuf.ByteString;
  * the chain.
  */
 final class ChainReader {
-  /**
-   * Pieces are read from so many parts of a backup in turn, as neighbours are of the same shard.
-   */
-  private static final int PARTS = 16;
-
   /** Histories are split, because a larger command would be sent in pieces, which is slow. */
   private static final int MAX_HISTORY_BYTES = 32 << 10;
 
@@ -84,16 +79,12 @@ final class ChainReader {
     long total = chain.stream().mapToLong(it -> Manifests.describe(it).records()).sum();
     long done = 0;
     for (Manifest manifest : chain) {
-      int pieces = manifest.getPiecesCount();
-      int inPart = (pieces + PARTS - 1) / PARTS;
-      for (int first = 0; first < inPart; first++) {
-        for (int index = first; index < pieces; index += inPart) {
-          for (BackupRecord record : catalog.records(manifest, index)) {
-            pass(record, manifest.getNumber(), sink);
-          }
-          done += manifest.getPieces(index).getRecords();
-          progress.accept(new Progress("loading records", done, total));
+      for (int index = 0; index < manifest.getPiecesCount(); index++) {
+        for (BackupRecord record : catalog.records(manifest, index)) {
+          pass(record, manifest.getNumber(), sink);
         }
+        done += manifest.getPieces(index).getRecords();
+        progress.accept(new Progress("loading records", done, total));
       }
     }
   }

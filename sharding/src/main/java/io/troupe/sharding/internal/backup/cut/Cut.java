@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -111,15 +112,17 @@ public final class Cut implements AutoCloseable {
       this.request = request;
     }
 
+    /** Returns whether a page is left. There is at least one. */
+    public boolean hasNext() {
+      return next != null;
+    }
+
     /**
-     * Returns the next records, which may be none, or empty after the last. They take about 100 KB,
-     * or more if one is that large. Fails with {@link Lost}.
+     * Returns the next records, which may be none. They take about 100 KB, or more if one is that
+     * large. Fails with {@link Lost}.
      */
-    public CompletionStage<Optional<List<BackupRecord>>> next() {
-      CutCursor from = next;
-      if (from == null) {
-        return CompletableFuture.completedStage(Optional.empty());
-      }
+    public CompletionStage<List<BackupRecord>> next() {
+      CutCursor from = Objects.requireNonNull(next, "the last page has been read");
       return throttle
           .awaitTurn()
           .thenCompose(turn -> read(request.toBuilder().setFrom(from).build()))
@@ -127,7 +130,7 @@ public final class Cut implements AutoCloseable {
               page -> {
                 throttle.add(page.getSerializedSize());
                 next = page.hasNext() ? page.getNext() : null;
-                return Optional.of(page.getRecordsList());
+                return page.getRecordsList();
               });
     }
   }
