@@ -109,7 +109,7 @@ public final class Database implements AutoCloseable {
   }
 
   private void scan(Cursor cursor, byte[] from, Visitor visitor) {
-    cursor.seek(from);
+    cursor.moveTo(from);
     boolean goesOn = true;
     while (goesOn && cursor.hasNext()) {
       requireOpen();
@@ -190,9 +190,11 @@ public final class Database implements AutoCloseable {
   /** The entries of one moment. */
   final class Frozen implements AutoCloseable {
     private final Leveldb.Entries iterator;
+    private final Cursor entries;
 
     private Frozen(Leveldb.Entries iterator) {
       this.iterator = iterator;
+      this.entries = new Cursor(List.of(new Cursor.Stored(iterator)), Database.this);
     }
 
     /** Passes the entries from a key on to the visitor, until it has enough. */
@@ -202,7 +204,6 @@ public final class Database implements AutoCloseable {
             if (!frozen.contains(this)) {
               throw new IllegalStateException("this snapshot of the database is closed");
             }
-            Cursor entries = new Cursor(List.of(new Cursor.Stored(iterator)), Database.this);
             Database.this.scan(entries, from, visitor);
             return true;
           });

@@ -150,7 +150,10 @@ public interface StateDatabase extends AutoCloseable {
   /** Returns all entries as they are now. Close it: it holds up the deletion of old files. */
   Frozen freeze();
 
-  /** All entries of one moment, for one reader. */
+  /**
+   * All entries of one moment, for one reader. A scan costs much less if it begins with the entry
+   * after the last one that was visited.
+   */
   interface Frozen extends AutoCloseable {
     /** Passes the entries from a key on to the visitor, until it has enough. */
     void scan(byte[] from, Visitor visitor);

@@ -82,12 +82,11 @@ final class ChangePage {
   private Optional<Long> addHistory(String id, ChangeRecord change, long from) {
     StreamRecord stream = state.require(keys.stream(id), StreamRecord.parser());
     if (from > 0) {
-      return page.addHistory(id, stream, from);
+      return page.addHistory(StreamGroup.Member.of(id, stream), from);
     }
     long inLastGeneration = change.getHighestBefore() + 1;
     return page.addHistory(
-        id,
-        stream,
+        StreamGroup.Member.of(id, stream),
         change.getHistoryIn() == base
             ? inLastGeneration
             : firstAfterBase(stream, inLastGeneration));

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
 
 /** The state of one replica at a cut. */
 final class FrozenShard {
-  /** Few, because those that find no room in a page are read again for the next one. */
-  private static final int MAX_BATCH_ENTRIES = 32;
-
+  private static final int MAX_BATCH_ENTRIES = 256;
   private static final int MAX_BATCH_BYTES = 96 << 10;
 
   /** A key with its value. */
@@ -35,6 +35,9 @@ final class FrozenShard {
   private final ShardKeys keys;
   private final Frozen frozen;
   private final ShardSummary summary;
+
+  /** Kept from one page to the next, while there is more to read of it. */
+  private @Nullable StreamGroup streams;
 
   FrozenShard(ShardKeys keys, Frozen frozen, ShardSummary summary) {
     this.keys = keys;
@@ -64,6 +67,19 @@ final class FrozenShard {
     return get(keys.base(base.getGeneration()))
         .filter(stored -> stored.getLong(0) == base.getCut())
         .map(stored -> stored.getLong(Long.BYTES));
+  }
+
+  /** Returns the group of streams that begins at a key; the first group for an empty key. */
+  StreamGroup streams(ByteString from) {
+    if (streams == null || !streams.beginsAt(from)) {
+      streams = new StreamGroup(keys, frozen, from);
+    }
+    return streams;
+  }
+
+  /** Frees the memory of the last {@link #streams}. */
+  void dropStreams() {
+    streams = null;
   }
 
   /** Returns the first few entries from a key on, among those with a prefix. */

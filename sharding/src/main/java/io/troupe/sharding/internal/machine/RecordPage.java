@@ -13,10 +13,10 @@ import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.proto.store.StreamRecord;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -26,9 +26,6 @@ import troupe.shaded.protobuf.ByteString;
 final class RecordPage {
   /** A page ends with the record that reaches this size. */
   private static final int FULL_BYTES = 96 << 10;
-
-  /** A page also ends after so many batches of entries, which may have given no record. */
-  private static final int MAX_BATCHES = 32;
 
   private final ShardKeys keys;
   private final FrozenShard state;
@@ -43,20 +40,47 @@ final class RecordPage {
 
   /** Adds the records from a cursor on, of one section at most. */
   void addAll(CutCursor from) {
-    Section section = from.getSection();
-    byte[] prefix =
-        switch (section) {
-          case HISTORIES -> keys.allStreams();
-          case SNAPSHOTS -> keys.allContents();
-          case STATES -> keys.state("");
-          case REMEMBERED -> keys.allRemembered();
+    boolean isAtEnd =
+        switch (from.getSection()) {
+          case HISTORIES -> addHistories(from);
+          case SNAPSHOTS -> addEach(from, keys.allContents(), this::addIfLatestSnapshot);
+          case STATES -> addEach(from, keys.state(""), this::addState);
+          case REMEMBERED -> addEach(from, keys.allRemembered(), this::addRemembered);
           case UNRECOGNIZED ->
               throw new IllegalArgumentException(
                   "a query of a later release of Troupe: upgrade this node");
         };
-    if (addEntries(from, prefix, prefix, this::addEntry) && section != Section.REMEMBERED) {
-      page.setNext(CutCursor.newBuilder().setSectionValue(section.getNumber() + 1));
+    if (isAtEnd && from.getSection() != Section.REMEMBERED) {
+      page.setNext(CutCursor.newBuilder().setSectionValue(from.getSectionValue() + 1));
     }
+  }
+
+  /** Adds histories of one group of streams, and returns whether those were the last of all. */
+  private boolean addHistories(CutCursor from) {
+    StreamGroup group = state.streams(from.getKey());
+    for (StreamGroup.Member stream : group.from(from.getStream())) {
+      long first = stream.number() == from.getStream() ? from.getNumber() : 0;
+      Optional<Long> rest = isFull() ? Optional.of(first) : addHistory(stream, first);
+      if (rest.isPresent()) {
+        page.setNext(from.toBuilder().setStream(stream.number()).setNumber(rest.get()));
+        return false;
+      }
+    }
+    state.dropStreams();
+    group.next().ifPresent(key -> page.setNext(cursor(from, key)));
+    return group.next().isEmpty();
+  }
+
+  /** Does what {@link #addEntries} does, for entries that give one record at most. */
+  private boolean addEach(CutCursor from, byte[] prefix, Consumer<Entry> add) {
+    return addEntries(
+        from,
+        prefix,
+        prefix,
+        (entry, at) -> {
+          add.accept(entry);
+          return Optional.empty();
+        });
   }
 
   /**
@@ -73,79 +97,69 @@ final class RecordPage {
       byte[] prefix,
       BiFunction<Entry, CutCursor, Optional<CutCursor>> add) {
     byte[] next = from.getKey().isEmpty() ? first : from.getKey().toByteArray();
-    for (int batches = 0; batches < MAX_BATCHES && !isFull(); batches++) {
-      Batch batch = state.batch(next, prefix);
-      for (Entry entry : batch.entries()) {
-        ByteString key = ByteString.copyFrom(entry.key());
-        CutCursor at = key.equals(from.getKey()) ? from : cursor(from, key);
-        Optional<CutCursor> rest = isFull() ? Optional.of(at) : add.apply(entry, at);
-        if (rest.isPresent()) {
-          page.setNext(rest.get());
-          return false;
-        }
-        next = Arrays.copyOf(entry.key(), entry.key().length + 1);
+    Batch batch = state.batch(next, prefix);
+    for (Entry entry : batch.entries()) {
+      ByteString key = ByteString.copyFrom(entry.key());
+      CutCursor at = key.equals(from.getKey()) ? from : cursor(from, key);
+      Optional<CutCursor> rest = isFull() ? Optional.of(at) : add.apply(entry, at);
+      if (rest.isPresent()) {
+        page.setNext(rest.get());
+        return false;
       }
-      if (batch.isLast()) {
-        return true;
-      }
+      next = entry.key();
     }
-    page.setNext(cursor(from, ByteString.copyFrom(next)));
-    return false;
+    if (!batch.isLast()) {
+      page.setNext(cursor(from, ByteString.copyFrom(Arrays.copyOf(next, next.length + 1))));
+    }
+    return batch.isLast();
   }
 
   private static CutCursor cursor(CutCursor inSection, ByteString key) {
     return CutCursor.newBuilder().setSection(inSection.getSection()).setKey(key).build();
   }
 
-  private Optional<CutCursor> addEntry(Entry entry, CutCursor at) {
+  private void addIfLatestSnapshot(Entry entry) {
     byte[] key = entry.key();
-    switch (at.getSection()) {
-      case HISTORIES -> {
-        StreamRecord stream = Overlay.parse(entry.value(), StreamRecord.parser());
-        return addHistory(ShardKeys.idInState(key), stream, at.getNumber())
-            .map(next -> at.toBuilder().setNumber(next).build());
-      }
-      case SNAPSHOTS -> {
-        String id = ShardKeys.sizedTextIn(key);
-        byte[] listed = keys.snapshot(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key));
-        if (Arrays.equals(listed, state.latestSnapshot(listed))) {
-          addSnapshot(id, Overlay.parse(entry.value(), Snapshot.parser()));
-        }
-      }
-      case STATES ->
-          addState(ShardKeys.idInState(key), Overlay.parse(entry.value(), StateRecord.parser()));
-      default -> {
-        String type = ShardKeys.sizedTextIn(key);
-        RememberedEntity.Builder entity =
-            RememberedEntity.newBuilder().setType(type).setEntityId(keys.entityIn(key, type));
-        add(BackupRecord.newBuilder().setRemembered(entity));
-      }
+    String id = ShardKeys.sizedTextIn(key);
+    byte[] listed = keys.snapshot(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key));
+    if (Arrays.equals(listed, state.latestSnapshot(listed))) {
+      addSnapshot(id, Overlay.parse(entry.value(), Snapshot.parser()));
     }
-    return Optional.empty();
+  }
+
+  private void addState(Entry entry) {
+    addState(ShardKeys.idInState(entry.key()), Overlay.parse(entry.value(), StateRecord.parser()));
+  }
+
+  private void addRemembered(Entry entry) {
+    String type = ShardKeys.sizedTextIn(entry.key());
+    RememberedEntity.Builder entity =
+        RememberedEntity.newBuilder().setType(type).setEntityId(keys.entityIn(entry.key(), type));
+    add(BackupRecord.newBuilder().setRemembered(entity));
   }
 
   /**
    * Adds the events of an id from a sequence number on, and returns the number at which the next
    * page goes on. Each event names the one before it, so that a missing one is noticed.
    */
-  Optional<Long> addHistory(String id, StreamRecord stream, long from) {
-    if (stream.getNumber() == 0) { // claimed only
+  Optional<Long> addHistory(StreamGroup.Member stream, long from) {
+    if (stream.number() == 0) { // claimed only
       return Optional.empty();
     }
     History.Builder history =
         History.newBuilder()
-            .setPersistenceId(id)
-            .setHighest(stream.getNewest())
-            .setDeletedTo(stream.getDeletedTo());
-    long[] last = {Math.max(from - 1, stream.getDeletedTo())};
+            .setPersistenceId(stream.id())
+            .setHighest(stream.newest())
+            .setDeletedTo(stream.deletedTo());
+    long[] last = {Math.max(from - 1, stream.deletedTo())};
     long[] historyBytes = {0};
     boolean[] isCutShort = {false};
-    byte[] prefix = keys.events(stream.getNumber());
-    if (last[0] < stream.getNewest()) {
+    byte[] prefix = keys.events(stream.number());
+    if (last[0] < stream.newest()) {
       state
           .entries()
           .scan(
-              keys.event(stream.getNumber(), last[0] + 1),
+              keys.event(stream.number(), last[0] + 1),
               (key, value) -> {
                 if (!ShardKeys.hasPrefix(key, prefix)) {
                   return false;
@@ -162,10 +176,10 @@ final class RecordPage {
                 }
                 history.addEvents(event);
                 last[0] = ShardKeys.lastLong(key);
-                return last[0] < stream.getNewest();
+                return last[0] < stream.newest();
               });
     }
-    if (last[0] < stream.getNewest() && !isCutShort[0]) {
+    if (last[0] < stream.newest() && !isCutShort[0]) {
       throw state.missing("an event");
     }
     add(BackupRecord.newBuilder().setHistory(history));

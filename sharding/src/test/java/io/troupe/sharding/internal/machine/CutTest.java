@@ -32,7 +32,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import troupe.shaded.protobuf.ByteString;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -224,6 +228,28 @@ class CutTest {
     assertThat(chain.add(since(base, next)).facts())
         .hasSize(3)
         .isEqualTo(new CutContent().add(all(next)).facts());
+  }
+
+  @Test
+  void a_cut_has_each_history_once_when_the_ids_fill_several_groups() {
+    List<String> ids =
+        LongStream.range(0, 150).mapToObj(id -> id * 7 % 150 + "x".repeat(60_000)).toList();
+    shard.applyAll(ids.stream().map(id -> WRITER.append(id, 1, 2)).toList());
+    ReadCut.Builder request = ReadCut.newBuilder().setCut(cut().getCut());
+
+    List<String> read = new ArrayList<>();
+    Set<ByteString> groups = new HashSet<>();
+    CutCursor at = CutCursor.getDefaultInstance();
+    while (at.getSection() == CutCursor.Section.HISTORIES) {
+      groups.add(at.getKey());
+      CutPage page = page(shard, request.setFrom(at));
+      page.getRecordsList().forEach(record -> read.add(record.getHistory().getPersistenceId()));
+      at = page.getNext();
+    }
+
+    assertThat(groups).hasSize(2);
+    assertThat(read.stream().map(ids::indexOf).sorted())
+        .containsExactlyElementsOf(IntStream.range(0, 150).boxed().toList());
   }
 
   @Test

@@ -74,7 +74,7 @@ public final class Cut implements AutoCloseable {
   }
 
   /**
-   * Returns all records of a shard: first the histories, in the order of their ids, then snapshots,
+   * Returns all records of a shard: first the histories, then snapshots,
    * durable states and remembered entities. The histories of one id follow each other, in the order
    * of their events.
    */
