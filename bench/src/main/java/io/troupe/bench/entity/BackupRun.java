@@ -2,7 +2,9 @@ package io.troupe.bench.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.Directories;
+import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -17,11 +19,6 @@ import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
-import com.typesafe.config.ConfigFactory;
-import io.troupe.protocols.ring.KeySpace;
-import java.util.Collections;
-import java.util.Random;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -34,11 +31,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import troupe.shaded.protobuf.ByteString;
 
@@ -179,10 +179,7 @@ public final class BackupRun {
                 .setWriter(new UUID(random.nextLong(), random.nextLong()).toString())
                 .setOffset(passed);
         History.Builder history =
-            History.newBuilder()
-                .setPersistenceId(id)
-                .setHighest(1)
-                .addEvents(event);
+            History.newBuilder().setPersistenceId(id).setHighest(1).addEvents(event);
         writer.add(BackupRecord.newBuilder().setHistory(history).build());
       }
       writer.complete(

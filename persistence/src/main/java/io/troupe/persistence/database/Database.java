@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -30,6 +31,9 @@ public final class Database implements AutoCloseable {
   /** All calls wait while a reopening waits for those that are under way. */
   private static final long REOPEN_WAIT_MILLIS = 20;
 
+  /** The longest that {@link #freeze} waits for a reopening. */
+  private static final long FREEZE_WAIT_MILLIS = 1_000;
+
   private final Path path;
   private final Opener opener;
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
@@ -40,6 +44,7 @@ public final class Database implements AutoCloseable {
   private @Nullable Leveldb db;
 
   private volatile boolean closed;
+  private volatile CountDownLatch dueReopening = new CountDownLatch(0);
   private volatile long maxSearchedBytes = Long.MAX_VALUE;
 
   /** Writers share it. Guards {@link #compactions}. */
@@ -179,12 +184,33 @@ public final class Database implements AutoCloseable {
    * Returns all entries that LevelDB has now. They can be read once, whatever is written meanwhile.
    */
   Frozen freeze() {
+    if (frozen.isEmpty()) {
+      awaitDueReopening();
+    }
     return using(
         open -> {
           Frozen now = new Frozen(reading(open::entries));
           frozen.add(now);
           return now;
         });
+  }
+
+  private void awaitDueReopening() {
+    try {
+      boolean unused = dueReopening.await(FREEZE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Has {@link #freeze} wait while nothing is frozen, until the result is counted down. Otherwise
+   * backups that follow each other would leave no time for {@link #tryReopen}.
+   */
+  CountDownLatch announceReopening() {
+    CountDownLatch due = new CountDownLatch(1);
+    dueReopening = due;
+    return due;
   }
 
   /** The entries of one moment. */

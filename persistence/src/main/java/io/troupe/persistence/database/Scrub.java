@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -30,6 +31,7 @@ public final class Scrub {
   private static final int MAX_PASSES = 5;
 
   private static final long REOPEN_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long FROZEN_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
   private final Database database;
   private final RangeCompaction compaction;
@@ -89,9 +91,7 @@ public final class Scrub {
         }
         compaction.run(ranges, key -> database.get(key) != null);
       } while (hasDeletion(ranges, lastWrite));
-      while (!reopen()) {
-        LockSupport.parkNanos(REOPEN_PAUSE_NANOS);
-      }
+      reopen();
     }
     Directories.sync(database.path());
   }
@@ -136,7 +136,18 @@ public final class Scrub {
         (key, write) -> write <= lastWrite && ranges.stream().anyMatch(range -> range.has(key)));
   }
 
-  private boolean reopen() throws IOException, InterruptedException {
+  private void reopen() throws IOException, InterruptedException {
+    CountDownLatch due = database.announceReopening();
+    try {
+      while (!tryReopen()) {
+        LockSupport.parkNanos(database.hasFrozen() ? FROZEN_PAUSE_NANOS : REOPEN_PAUSE_NANOS);
+      }
+    } finally {
+      due.countDown();
+    }
+  }
+
+  private boolean tryReopen() throws IOException, InterruptedException {
     if (database.hasFrozen()) {
       return false;
     }

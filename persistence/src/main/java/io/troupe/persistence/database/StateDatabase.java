@@ -147,7 +147,10 @@ public interface StateDatabase extends AutoCloseable {
   /** Passes the entries from a key on to the visitor, until it has enough. */
   void scan(byte[] from, Visitor visitor);
 
-  /** Returns all entries as they are now. Close it: it holds up the deletion of old files. */
+  /**
+   * Returns all entries as they are now. Close it: it holds up the deletion of old files. If a
+   * {@link #scrub} has waited for the last one to be closed, this gives it up to a second to end.
+   */
   Frozen freeze();
 
   /**

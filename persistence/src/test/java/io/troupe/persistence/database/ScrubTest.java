@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +116,26 @@ class ScrubTest {
         assertThat(values).containsExactly("SECRET");
       }
       scrub.join();
+      assertThat(filesWith("SECRET", directory)).isEmpty();
+    }
+  }
+
+  @Test
+  @Timeout(30)
+  void a_scrub_ends_although_each_frozen_state_is_followed_by_the_next() throws Exception {
+    try (StateDatabase database = StateDatabase.open(directory, true, BUFFER_BYTES)) {
+      database.write(new Changes().put(bytes("bb"), bytes("SECRET")));
+      StateDatabase.Frozen frozen = database.freeze();
+      database.write(new Changes().delete(bytes("bb")));
+      CompletableFuture<Boolean> scrub =
+          database.scrub(List.of(bytes("b"))).thenApply(done -> true).toCompletableFuture();
+
+      while (!scrub.copy().completeOnTimeout(false, 300, TimeUnit.MILLISECONDS).get()) {
+        frozen.close();
+        frozen = database.freeze();
+      }
+
+      frozen.close();
       assertThat(filesWith("SECRET", directory)).isEmpty();
     }
   }

@@ -148,6 +148,25 @@ class StateDatabaseTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  void a_frozen_scan_begins_at_its_key_wherever_the_last_one_has_ended(boolean useNative)
+      throws IOException {
+    try (StateDatabase database = open(useNative)) {
+      writeUpTo(database, 1, 10);
+      database.write(new Changes().delete(key(3)));
+      List<Long> found = new ArrayList<>();
+
+      try (Frozen frozen = database.freeze()) {
+        for (long from : new long[] {1, 2, 3, 4, 6, 7, 2, 10, 11, 10}) {
+          frozen.scan(key(from), (key, value) -> !found.add(ByteBuffer.wrap(key, 1, 8).getLong()));
+        }
+      }
+
+      assertThat(found).containsExactly(1L, 2L, 4L, 4L, 6L, 7L, 2L, 10L, 10L);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   void what_is_still_frozen_does_not_keep_the_database_open(boolean useNative) throws IOException {
     StateDatabase database = open(useNative);
     Frozen frozen = database.freeze();

@@ -34,15 +34,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import troupe.shaded.protobuf.ByteString;
-import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import troupe.shaded.protobuf.ByteString;
 
 /** One shard's part in a cut: its hold, its frozen state, and its index of changes. */
 class CutTest {

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -74,9 +73,8 @@ public final class Cut implements AutoCloseable {
   }
 
   /**
-   * Returns all records of a shard: first the histories, then snapshots,
-   * durable states and remembered entities. The histories of one id follow each other, in the order
-   * of their events.
+   * Returns all records of a shard: first the histories, then snapshots, durable states and
+   * remembered entities. The histories of one id follow each other, in the order of their events.
    */
   public Pages records(int shard) {
     return new Pages(request(shard, Optional.empty()));
