@@ -2,7 +2,9 @@ package io.troupe.persistence.leveldb;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.commit.JournalSettings;
+import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Leases;
@@ -14,12 +16,14 @@ import io.troupe.persistence.store.RejectedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
@@ -38,7 +42,7 @@ import scala.concurrent.Future;
  * io.troupe.persistence.JournalException.NotContiguous}: then it was not.
  */
 public final class LeveldbJournal extends AsyncWriteJournal {
-  private static final Iterable<Optional<Exception>> ALL_WRITTEN = List.of();
+  private static final String PATH = "troupe.persistence.leveldb.journal";
   private static final Future<Boolean> NOTHING_WRITTEN = Futures.successful(true);
 
   private static final Leases<JournalSettings, EventStore> OPEN = new Leases<>();
@@ -48,6 +52,11 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   private final ExecutionContext reads;
   private final Recoveries recoveries = new Recoveries();
   private final Duration eventTimeout;
+  private final JournalAdapters adapters = new JournalAdapters(this);
+  private final WriteAnswers answers;
+
+  /** Whether the settings ask for something that only Pekko's own handling of writes does. */
+  private final boolean leavesWritesToPekko;
 
   /** A journal that stays open until this is closed, and until no actor uses it any more. */
   @FunctionalInterface
@@ -62,6 +71,13 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     this.codec = new PersistentReprCodec(context().system());
     this.reads = context().system().dispatchers().lookup(config.getString("replay-dispatcher"));
     this.eventTimeout = config.getDuration("recovery-event-timeout");
+    Duration callTimeout = config.getDuration("circuit-breaker.call-timeout");
+    this.answers =
+        new WriteAnswers(context().system().scheduler(), context().dispatcher(), callTimeout);
+    this.leavesWritesToPekko =
+        callTimeout.isZero()
+            || Stream.of("circuit-breaker.max-failures", "write-response-global-order")
+                .anyMatch(key -> Settings.isChanged(config, key, PATH));
     this.lease = OPEN.acquirePatiently(settings.directory(), settings, EventStore::open);
     Interception.install(this, this::onMessage);
   }
@@ -148,6 +164,11 @@ public final class LeveldbJournal extends AsyncWriteJournal {
 
   /** Keeps a replay that an actor has given up from reaching the actor's next incarnation. */
   private void onMessage(Object message, Consumer<Object> pekko) {
+    Optional<WriteRequest> write = WriteRequest.of(message, self());
+    if (write.isPresent() && !leavesWritesToPekko) {
+      onWrite(write.get());
+      return;
+    }
     Optional<RecoveryMessages.Replay> request = RecoveryMessages.asReplay(message);
     if (request.isEmpty()) {
       pekko.accept(message);
@@ -169,31 +190,48 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     }
   }
 
+  /** As in Pekko, an event adapter that throws has all writes of the request rejected. */
+  private void onWrite(WriteRequest request) {
+    List<AtomicWrite> adapted;
+    try {
+      adapted = adapters.toJournal(request);
+    } catch (Exception rejected) {
+      request.succeed(Collections.nCopies(request.writes().size(), Optional.of(rejected)));
+      return;
+    }
+    try {
+      List<Optional<Exception>> rejections = new ArrayList<>(adapted.size());
+      Future<Boolean> durable = write(adapted, rejections);
+      answers.add(request, rejections, durable);
+    } catch (RuntimeException refused) {
+      request.fail(refused);
+    }
+  }
+
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
     try {
-      return write(writes);
+      List<Optional<Exception>> rejections = new ArrayList<>();
+      return write(writes, rejections).map(done -> rejections, ExecutionContext.parasitic$.MODULE$);
     } catch (RuntimeException e) {
       return Futures.failed(e);
     }
   }
 
-  private Future<Iterable<Optional<Exception>>> write(Iterable<AtomicWrite> writes) {
-    List<Optional<Exception>> outcomes = new ArrayList<>();
-    boolean rejected = false;
+  /** Queues the writes, and adds for each to {@code rejections} why it was left out. */
+  private Future<Boolean> write(
+      Iterable<AtomicWrite> writes, List<Optional<Exception>> rejections) {
     EventStore store = lease.value();
     Future<Boolean> durable = NOTHING_WRITTEN;
     for (AtomicWrite write : writes) {
       try {
         durable = store.write(write, codec);
-        outcomes.add(Optional.empty());
+        rejections.add(Optional.empty());
       } catch (RejectedException e) {
-        outcomes.add(Optional.of(e.reason()));
-        rejected = true;
+        rejections.add(Optional.of(e.reason()));
       }
     }
-    Iterable<Optional<Exception>> result = rejected ? outcomes : ALL_WRITTEN;
-    return durable.map(done -> result, ExecutionContext.parasitic$.MODULE$);
+    return durable;
   }
 
   @Override

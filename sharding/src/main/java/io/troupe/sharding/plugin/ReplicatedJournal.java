@@ -1,13 +1,13 @@
 package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.journal.EventStorage;
 import io.troupe.sharding.internal.journal.Results;
-import io.troupe.sharding.internal.pekko.JournalAdapters;
-import io.troupe.sharding.internal.pekko.WriteRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package io.troupe.sharding.internal.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.client.HostTerm;
-import io.troupe.sharding.internal.pekko.JournalAdapters;
-import io.troupe.sharding.internal.pekko.WriteRequest;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.Query;

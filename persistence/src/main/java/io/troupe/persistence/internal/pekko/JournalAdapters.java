@@ -1,6 +1,7 @@
-package io.troupe.sharding.internal.pekko;
+package io.troupe.persistence.internal.pekko;
 
 import java.util.List;
+import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.AsyncWriteJournal;
 import scala.jdk.javaapi.CollectionConverters;
@@ -15,6 +16,11 @@ public final class JournalAdapters {
 
   public PersistentRepr toJournal(PersistentRepr event) {
     return journal.adaptToJournal(event);
+  }
+
+  /** Returns the writes of a request, with their events adapted. */
+  public List<AtomicWrite> toJournal(WriteRequest request) {
+    return CollectionConverters.asJava(journal.preparePersistentBatch(request.envelopes()));
   }
 
   public List<PersistentRepr> fromJournal(PersistentRepr event) {

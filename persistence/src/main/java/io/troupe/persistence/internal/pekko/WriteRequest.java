@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.pekko;
+package io.troupe.persistence.internal.pekko;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +10,12 @@ import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Iterator;
+import scala.collection.immutable.Seq;
 
 /**
- * A persistent actor's request to write events, which is an internal message of Pekko. The journal
- * answers it itself: Pekko would run event adapters in the journal's actor, where one that blocks
- * holds up all writers, and would pass each answer through several more tasks.
+ * A persistent actor's request to write events, which is an internal message of Pekko. Troupe's
+ * journals answer it themselves: Pekko would take a timer and several tasks for each, and would run
+ * event adapters in the journal's actor, where one that blocks holds up all writers.
  */
 public final class WriteRequest {
   private final JournalProtocol.WriteMessages request;
@@ -41,6 +42,10 @@ public final class WriteRequest {
   /** Returns the events, to which no adapter has been applied. */
   public List<AtomicWrite> writes() {
     return writes;
+  }
+
+  Seq<PersistentEnvelope> envelopes() {
+    return request.messages();
   }
 
   /** Returns whether there are events, and all are of one persistence id. */

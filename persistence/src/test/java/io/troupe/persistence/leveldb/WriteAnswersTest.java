@@ -1,0 +1,68 @@
+package io.troupe.persistence.leveldb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.persistence.internal.pekko.WriteRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.dispatch.Futures;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.PersistentEnvelope;
+import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Promise;
+import scala.jdk.javaapi.CollectionConverters;
+
+class WriteAnswersTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final ActorSystem SYSTEM = ActorSystem.create("WriteAnswersTest");
+
+  private final TestKit writer = new TestKit(SYSTEM);
+  private final Promise<Boolean> commit = Futures.promise();
+
+  @AfterAll
+  static void end() {
+    TestKit.shutdownActorSystem(SYSTEM);
+  }
+
+  private static WriteAnswers answers(Duration timeout) {
+    return new WriteAnswers(SYSTEM.scheduler(), ExecutionContext.parasitic$.MODULE$, timeout);
+  }
+
+  private void add(WriteAnswers answers) {
+    var nothing = CollectionConverters.asScala(List.<PersistentEnvelope>of()).toList();
+    Object message = new JournalProtocol.WriteMessages(nothing, writer.getRef(), 1);
+    answers.add(
+        WriteRequest.of(message, ActorRef.noSender()).orElseThrow(), List.of(), commit.future());
+  }
+
+  @Test
+  void all_writes_of_a_commit_are_answered_when_it_ends_also_one_that_comes_late() {
+    WriteAnswers answers = answers(Duration.ofHours(1));
+    add(answers);
+    add(answers);
+    assertThat(writer.msgAvailable()).isFalse();
+
+    commit.success(true);
+    add(answers);
+
+    assertThat(writer.receiveN(3, PATIENCE))
+        .containsOnly(JournalProtocol.WriteMessagesSuccessful$.MODULE$);
+  }
+
+  @Test
+  void a_write_to_a_disk_that_hangs_fails_and_gets_no_second_answer() {
+    add(answers(Duration.ofMillis(1)));
+
+    assertThat(writer.expectMsgClass(PATIENCE, JournalProtocol.WriteMessagesFailed.class).cause())
+        .isInstanceOf(TimeoutException.class)
+        .hasMessageContaining("circuit-breaker.call-timeout");
+    commit.success(true);
+    assertThat(writer.msgAvailable()).isFalse();
+  }
+}
