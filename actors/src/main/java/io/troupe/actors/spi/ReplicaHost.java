@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -95,6 +96,16 @@ public interface ReplicaHost {
 
   /** Returns the Pekko address at which a node was last met, if it is known. */
   Optional<String> addressOf(NodeId peer);
+
+  /** Returns the link to the incarnation of a node that was last met, if it is known. */
+  Optional<PeerLink> linkTo(NodeId peer);
+
+  /**
+   * Gives {@code receiver}, in place of an earlier one, what other nodes send through a {@link
+   * PeerLink.Connection}. It runs on the thread that also reads heartbeats, and must neither block
+   * nor throw.
+   */
+  void onDirectFrame(Consumer<byte[]> receiver);
 
   /**
    * Returns the Pekko addresses of the other nodes that {@linkplain #isReachable are reachable}.

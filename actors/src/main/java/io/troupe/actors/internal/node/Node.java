@@ -15,6 +15,7 @@ import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.actors.spi.SurroundingsSetup;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
@@ -150,6 +152,17 @@ public final class Node implements ReplicaHost {
   @Override
   public Optional<String> addressOf(NodeId node) {
     return Optional.ofNullable(met.get(node)).map(MetNode::address);
+  }
+
+  @Override
+  public Optional<PeerLink> linkTo(NodeId node) {
+    MetNode peer = met.get(node);
+    return peer == null ? Optional.empty() : Optional.of(peer.link());
+  }
+
+  @Override
+  public void onDirectFrame(Consumer<byte[]> receiver) {
+    running().direct().ifPresent(port -> port.receiveFrames(receiver));
   }
 
   @Override

@@ -121,7 +121,7 @@ final class NodeStart {
     onEnd(system, journal::close);
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
-    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level);
+    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level, port);
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {

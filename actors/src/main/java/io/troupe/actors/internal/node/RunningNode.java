@@ -1,9 +1,11 @@
 package io.troupe.actors.internal.node;
 
+import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -19,4 +21,5 @@ record RunningNode(
     ActorRef<NodeCommand> actor,
     PaxosStart paxos,
     SupportTable support,
-    Compatibility compatibility) {}
+    Compatibility compatibility,
+    Optional<DirectPort> direct) {}

@@ -3,8 +3,10 @@ package io.troupe.actors.internal.transport;
 import io.troupe.actors.internal.transport.direct.DirectConnection;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.spi.PeerLink;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -13,10 +15,17 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 
 /** The connections to one incarnation of another node. Any thread may send. */
-final class Links {
+final class Links implements PeerLink {
+  private final GatewaySetup setup;
+  private final Hello hello;
   private final ActorRef<Object> gateway;
   private final @Nullable DirectConnection direct;
   private final Runnable stopWatching;
+
+  /** The second connection, once it was asked for. Guarded by this. */
+  private @Nullable DirectConnection forFrames;
+
+  private boolean isClosed;
 
   /**
    * Begins to connect to the sender of a hello.
@@ -24,6 +33,8 @@ final class Links {
    * @param context of this node's gateway
    */
   Links(GatewaySetup setup, Hello hello, ActorContext<Object> context) {
+    this.setup = setup;
+    this.hello = hello;
     Address at = AddressFromURIString.parse(hello.address());
     this.gateway = setup.surroundings().gatewayAt(hello.address(), hello.uid());
     this.direct =
@@ -69,7 +80,39 @@ final class Links {
     }
   }
 
-  void close() {
+  @Override
+  public String address() {
+    return hello.address();
+  }
+
+  @Override
+  public long incarnation() {
+    return hello.incarnation();
+  }
+
+  @Override
+  public long ownIncarnation() {
+    return setup.identity().incarnation();
+  }
+
+  @Override
+  public synchronized Optional<Connection> connection() {
+    if (forFrames == null && direct != null && !isClosed) {
+      String host = AddressFromURIString.parse(hello.address()).getHost().get();
+      forFrames =
+          setup
+              .direct()
+              .orElseThrow()
+              .connectForFrames(hello.node(), host, hello.direct().orElseThrow());
+    }
+    return forFrames == null ? Optional.empty() : forFrames.present();
+  }
+
+  synchronized void close() {
+    isClosed = true;
+    if (forFrames != null) {
+      forFrames.close();
+    }
     if (direct != null) {
       direct.close();
     }

@@ -40,14 +40,13 @@ final class Peers {
   /** Adds the sender of a hello, in the place of any peer with its id or its address. */
   void add(Hello hello) {
     close(peer -> peer.address().equals(hello.address()) || peer.node().equals(hello.node()));
-    Peer peer = new Peer(setup, hello, connect.apply(hello));
+    Links links = connect.apply(hello);
+    Peer peer = new Peer(setup, hello, links);
     byNode.put(hello.node(), peer);
     int understood = hello.levels().understood();
     setup
         .met()
-        .put(
-            hello.node(),
-            new MetNode(hello.address(), peer::isReachable, () -> !peer.isLost(), understood));
+        .put(hello.node(), new MetNode(links, peer::isReachable, () -> !peer.isLost(), understood));
   }
 
   void remove(Peer peer) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Serialized;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
@@ -10,13 +11,18 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.Serialization$;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.UnsafeByteOperations;
 
@@ -27,9 +33,27 @@ import troupe.shaded.protobuf.UnsafeByteOperations;
 public final class EntityMessageSerializer extends SerializerWithStringManifest {
   private static final int IDENTIFIER = 1742004;
   private static final Map<Class<?>, String> MANIFESTS =
-      Map.of(FindHost.class, "F", HostFound.class, "H", ToHost.class, "T", Returned.class, "R");
+      Map.of(
+          FindHost.class,
+          "F",
+          HostFound.class,
+          "H",
+          ToHost.class,
+          "T",
+          Returned.class,
+          "R",
+          Batch.class,
+          "B");
+
+  private static final String REPLY = "A";
+
+  /** The answer to an ask, for the temporary actor of that name. */
+  record Reply(String replyTo, Object message) {}
 
   private final ExtendedActorSystem system;
+
+  /** Made when it is first needed: Pekko's serialization is still starting when this is created. */
+  private volatile @Nullable ObjectCodec codec;
 
   public EntityMessageSerializer(ExtendedActorSystem system) {
     this.system = system;
@@ -50,7 +74,44 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
    */
   @Override
   public byte[] toBinary(Object object) {
-    Origin origin = ((RegionMessage) object).origin();
+    return object instanceof Batch batch
+        ? batch.content().toByteArray()
+        : envelope((RegionMessage) object).build().toByteArray();
+  }
+
+  /** Returns a message as part of a batch. Throws as {@link #toBinary} does. */
+  ByteString toPart(RegionMessage message) {
+    return envelope(message).setKind(manifest(message)).build().toByteString();
+  }
+
+  /** Returns a reply as part of a batch. Throws what its serializer throws. */
+  ByteString toPart(Reply reply) {
+    return withContent(RegionEnvelope.newBuilder(), codec().serialize(reply.message()))
+        .setKind(REPLY)
+        .setReplyTo(reply.replyTo())
+        .build()
+        .toByteString();
+  }
+
+  private ObjectCodec codec() {
+    ObjectCodec made = codec;
+    if (made == null) {
+      made = new ObjectCodec(system);
+      codec = made;
+    }
+    return made;
+  }
+
+  private static RegionEnvelope.Builder withContent(
+      RegionEnvelope.Builder envelope, Serialized content) {
+    return envelope
+        .setSerializerId(content.serializerId())
+        .setManifest(content.manifest())
+        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()));
+  }
+
+  private RegionEnvelope.Builder envelope(RegionMessage object) {
+    Origin origin = object.origin();
     RegionEnvelope.Builder envelope =
         RegionEnvelope.newBuilder()
             .setType(origin.type())
@@ -65,14 +126,14 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     } else if (object instanceof Returned returned) {
       write(returned.message(), envelope);
     }
-    return envelope.build().toByteArray();
+    return envelope;
   }
 
   private void write(EntityMessage message, RegionEnvelope.Builder envelope) {
     Object travelling = Objects.requireNonNullElse(message.envelope(), message.content());
     Serialized content;
     try {
-      content = new ObjectCodec(system).serialize(travelling);
+      content = codec().serialize(travelling);
     } catch (Exception e) {
       throw new IllegalArgumentException(
           "a message of "
@@ -87,38 +148,66 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
               + ")",
           e);
     }
-    envelope
+    withContent(envelope, content)
         .setEntityId(message.entityId())
         .setNumber(message.number())
         .setSinceNanos(message.sinceNanos())
-        .setSerializerId(content.serializerId())
-        .setManifest(content.manifest())
-        .setMessage(UnsafeByteOperations.unsafeWrap(content.bytes()))
         .setIsEnvelope(message.envelope() != null)
         .setIsUnderLease(message.isUnderLease());
     if (message.sender() != null) {
-      envelope.setSender(Serialization.serializedActorPath(message.sender()));
+      ActorRef sender = message.sender();
+      envelope.setSender(
+          Serialization$.MODULE$.withTransportInformation(
+              system, () -> Serialization.serializedActorPath(sender)));
     }
   }
 
   @Override
   public Object fromBinary(byte[] bytes, String manifest) {
     try {
-      RegionEnvelope read = RegionEnvelope.parseFrom(bytes);
-      return switch (manifest) {
-        case "F" -> new FindHost(origin(read));
-        case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType(), leader(read));
-        case "T" -> new ToHost(origin(read), read.getHost(), message(read));
-        case "R" -> new Returned(origin(read), message(read));
-        default ->
-            throw new IllegalArgumentException(
-                "a message to an entity has the unknown manifest "
-                    + manifest
-                    + ": run the same version of Troupe on all nodes");
-      };
+      return manifest.equals("B")
+          ? new Batch(RegionBatch.parseFrom(bytes))
+          : read(RegionEnvelope.parseFrom(bytes), manifest);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("a message to an entity is not readable", e);
+      throw unreadable(e);
     }
+  }
+
+  /** Returns the {@link RegionMessage} or {@link Reply} that a part of a batch has. */
+  Object fromPart(ByteString part) {
+    try {
+      RegionEnvelope read = RegionEnvelope.parseFrom(part);
+      return read.getKind().equals(REPLY)
+          ? new Reply(read.getReplyTo(), content(read))
+          : read(read, read.getKind());
+    } catch (InvalidProtocolBufferException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private static IllegalArgumentException unreadable(Exception cause) {
+    return new IllegalArgumentException("a message to an entity is not readable", cause);
+  }
+
+  private RegionMessage read(RegionEnvelope read, String manifest) {
+    return switch (manifest) {
+      case "F" -> new FindHost(origin(read));
+      case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType(), leader(read));
+      case "T" -> new ToHost(origin(read), read.getHost(), message(read));
+      case "R" -> new Returned(origin(read), message(read));
+      default ->
+          throw new IllegalArgumentException(
+              "a message to an entity has the unknown manifest "
+                  + manifest
+                  + ": run the same version of Troupe on all nodes");
+    };
+  }
+
+  private Object content(RegionEnvelope read) {
+    return codec()
+        .deserialize(
+            new Serialized(
+                read.getSerializerId(), read.getManifest(), read.getMessage().toByteArray()));
   }
 
   private static Origin origin(RegionEnvelope read) {
@@ -131,9 +220,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   }
 
   private EntityMessage message(RegionEnvelope read) {
-    Serialized content =
-        new Serialized(read.getSerializerId(), read.getManifest(), read.getMessage().toByteArray());
-    Object message = new ObjectCodec(system).deserialize(content);
+    Object message = content(read);
     return new EntityMessage(
         read.getEntityId(),
         message,

@@ -24,6 +24,7 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.entity.routing.Route;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,6 +44,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.sharding.ShardRegion;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,7 +156,10 @@ final class RegionActor extends AbstractBehavior<Object> {
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
+        .onMessage(ShardingEnvelope.class, this::onSent) // the frequent ones first
         .onMessage(ToHost.class, this::onToHost)
+        .onMessage(UnderLease.class, this::onSent)
+        .onMessage(Addressed.class, this::accept)
         .onMessage(FindHost.class, this::onFindHost)
         .onMessage(HostFound.class, this::onHostFound)
         .onMessage(Returned.class, this::onReturned)
@@ -169,8 +174,7 @@ final class RegionActor extends AbstractBehavior<Object> {
         .onMessage(StopEntities.class, this::onStopEntities)
         .onMessage(ShardRegion.SetActiveEntityLimit.class, this::onSetLimit)
         .onMessage(ShardRegion.ShardRegionQuery.class, this::onQuery)
-        .onMessage(Addressed.class, this::accept)
-        .onAnyMessage(message -> extractor.address(message, classic).map(this::accept).orElse(this))
+        .onAnyMessage(this::onSent)
         .build();
   }
 
@@ -220,6 +224,11 @@ final class RegionActor extends AbstractBehavior<Object> {
     return this;
   }
 
+  private Behavior<Object> onSent(Object message) {
+    Optional<Addressed> addressed = extractor.address(message, classic);
+    return addressed.isPresent() ? accept(addressed.get()) : this;
+  }
+
   private Behavior<Object> accept(Addressed addressed) {
     org.apache.pekko.actor.ActorRef sender = classic.sender();
     route(
@@ -262,23 +271,36 @@ final class RegionActor extends AbstractBehavior<Object> {
   }
 
   private Destination destination(int shard) {
-    return destinations.computeIfAbsent(
-        shard, number -> new Destination(new Route(routes, number)));
+    Destination destination = destinations.get(shard);
+    if (destination == null) {
+      destination = new Destination(new Route(routes, shard));
+      destinations.put(shard, destination);
+    }
+    return destination;
   }
 
   /** A message for a host of this node does not pass the region's mailbox again. */
   private void post(NodeId node, RegionMessage message) {
     if (!node.equals(routes.self())) {
-      if (!setup.transport().send(node, message) && message instanceof Returned returned) {
-        backlog.drop(
-            returned.message(), "their shard has moved, and the node that sent them is gone");
-        keepTrying();
+      Optional<String> whyDropped = setup.transport().send(node, message);
+      if (whyDropped.isPresent()) {
+        drop(message, whyDropped.get());
       }
     } else if (message instanceof ToHost sent) {
       onToHost(sent);
     } else {
       getContext().getSelf().tell(message);
     }
+  }
+
+  /** Questions and answers need no report: the route asks again. */
+  private void drop(RegionMessage message, String why) {
+    if (message instanceof ToHost sent) {
+      backlog.drop(sent.message(), why);
+    } else if (message instanceof Returned returned) {
+      backlog.drop(returned.message(), why);
+    }
+    keepTrying();
   }
 
   private Behavior<Object> onFindHost(FindHost find) {

@@ -2,13 +2,17 @@ package io.troupe.sharding.internal.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.pekko.LargeMessages;
 import java.net.URLEncoder;
@@ -22,7 +26,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Carries messages between the regions of different nodes. Thread-safe. */
+/**
+ * Carries messages between the regions of different nodes: as {@link BatchedTraffic}, or one by one
+ * through Artery before level 2 and for types with large messages. Thread-safe.
+ */
 final class RegionTransport {
   private static final String NAME = "troupe-entities";
 
@@ -40,17 +47,23 @@ final class RegionTransport {
    */
   private record Region(ActorRef<Object> actor, boolean isLarge) {}
 
+  private static final int BATCHES_LEVEL = 2;
+
   private record Destination(String address, boolean isLarge) {}
 
   private final ActorSystem<?> system;
   private final ReplicaHost host;
+  private final Compatibility compatibility;
+  private final BatchedTraffic batches;
   private final Map<Destination, Consumer<Object>> destinations = new ConcurrentHashMap<>();
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
 
   /** Starts the actor that receives other nodes' messages. */
-  RegionTransport(ActorSystem<?> system) {
+  RegionTransport(ActorSystem<?> system, NodeId self) {
     this.system = system;
     this.host = ReplicaHost.get(system);
+    this.compatibility = host.compatibility();
+    this.batches = new BatchedTraffic(system, self, this::toRegion);
     system.systemActorOf(
         Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
@@ -67,13 +80,22 @@ final class RegionTransport {
         .anyMatch(path -> LargeMessages.isDestination(system.classicSystem(), path));
   }
 
-  /** Sends to the region on another node. Returns false if its address is not known. */
-  boolean send(NodeId node, RegionMessage message) {
+  /** Sends to the region on another node; or returns why the message is dropped. */
+  Optional<String> send(NodeId node, RegionMessage message) {
+    PeerLink peer = host.linkTo(node).orElse(null);
+    if (peer == null) {
+      return Optional.of(
+          message instanceof Returned
+              ? "their shard has moved, and the node that sent them is gone"
+              : "the node of their shard is gone");
+    }
     Region region = regions.get(message.origin().type());
     boolean isLarge = region != null && region.isLarge();
-    Optional<String> address = host.addressOf(node);
-    address.ifPresent(at -> senderTo(new Destination(at, isLarge)).accept(message));
-    return address.isPresent();
+    if (!isLarge && compatibility.level() >= BATCHES_LEVEL) {
+      return batches.send(node, message);
+    }
+    senderTo(new Destination(peer.address(), isLarge)).accept(message);
+    return Optional.empty();
   }
 
   private Consumer<Object> senderTo(Destination destination) {
@@ -88,14 +110,24 @@ final class RegionTransport {
                 : host.surroundings().actorAt(to.address(), PATH));
   }
 
-  private Behavior<RegionMessage> onMessage(RegionMessage message) {
+  private Behavior<Object> onMessage(Object message) {
+    if (message instanceof Batch batch) {
+      batches.receive(batch.content());
+    } else if (message instanceof RegionMessage single) {
+      toRegion(single);
+    } else {
+      return Behaviors.unhandled();
+    }
+    return Behaviors.same();
+  }
+
+  private void toRegion(RegionMessage message) {
     Region region = regions.get(message.origin().type());
     if (region != null) {
       region.actor().tell(message);
     } else {
       refusal(message).ifPresent(answer -> send(message.origin().node(), answer));
     }
-    return Behaviors.same();
   }
 
   /** Returns the answer of a node that runs no entities of the message's type. */

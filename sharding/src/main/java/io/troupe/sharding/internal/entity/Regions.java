@@ -70,7 +70,7 @@ public final class Regions implements Extension {
     this.settings = EntitySettings.read(system.settings().config());
     this.store = StoreNode.get(system);
     store.monitor().watchEntityTypes(started.keySet());
-    this.transport = new RegionTransport(system);
+    this.transport = new RegionTransport(system, store.self());
     this.differences = new Differences(system, store.mayHoldShards());
     this.state =
         system.systemActorOf(

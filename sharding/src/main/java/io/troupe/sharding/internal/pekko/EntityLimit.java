@@ -63,6 +63,9 @@ public final class EntityLimit {
 
   /** Returns the entities that must be passivated, each once. */
   public List<String> takeExcess() {
+    if (excess.isEmpty()) {
+      return List.of();
+    }
     List<String> taken = List.copyOf(excess);
     excess.clear();
     return taken;

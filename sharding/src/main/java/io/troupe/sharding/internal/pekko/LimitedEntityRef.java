@@ -93,7 +93,7 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
             refPrefix(),
             org.apache.pekko.actor.ActorRef.noSender(),
             AskTimeoutException::new);
-    M made = message.apply(Adapter.toTyped(replyTo));
+    M made = message.apply(Adapter.toTyped(new AskReplies.ReplyTo(replyTo)));
     replyTo.messageClassName_$eq(made.getClass().getName());
     tell(made);
     return (Future<R>) replyTo.result().future();

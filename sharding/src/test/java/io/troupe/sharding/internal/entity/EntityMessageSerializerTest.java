@@ -1,14 +1,20 @@
 package io.troupe.sharding.internal.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.EntityMessageSerializer.Reply;
+import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.RegionBatch;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +64,36 @@ class EntityMessageSerializerTest {
         assertThat(serializer.toBinary(golden.message())).isEqualTo(bytes);
         assertThat(serializer.fromBinary(bytes, golden.manifest())).isEqualTo(golden.message());
       }
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void a_batch_keeps_its_bytes() throws IOException {
+    ActorTestKit kit = ActorTestKit.create();
+    try (InputStream golden = getClass().getResourceAsStream("/golden/entity-batch-level-2.txt")) {
+      EntityMessageSerializer serializer =
+          new EntityMessageSerializer((ExtendedActorSystem) Adapter.toClassic(kit.system()));
+      Reply reply = new Reply("$a", "m");
+      Batch batch =
+          new Batch(
+              RegionBatch.newBuilder()
+                  .setNode("n")
+                  .setIncarnation(1)
+                  .setToIncarnation(2)
+                  .setNumber(3)
+                  .setAcknowledged(4)
+                  .addEnvelopes(serializer.toPart(SENT))
+                  .addEnvelopes(serializer.toPart(reply))
+                  .build());
+      byte[] bytes = HexFormat.of().parseHex(new String(golden.readAllBytes(), UTF_8).strip());
+
+      assertThat(serializer.manifest(batch)).isEqualTo("B");
+      assertThat(serializer.toBinary(batch)).isEqualTo(bytes);
+      assertThat(((Batch) serializer.fromBinary(bytes, "B")).content().getEnvelopesList())
+          .map(serializer::fromPart)
+          .containsExactly(SENT, reply);
     } finally {
       kit.shutdownTestKit();
     }

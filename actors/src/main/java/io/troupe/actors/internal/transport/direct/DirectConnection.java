@@ -5,10 +5,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.EncodedEnvelope;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.spi.PeerLink;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
@@ -52,6 +54,9 @@ public final class DirectConnection {
 
   /** The connection, once the token has been sent on it. */
   private volatile @Nullable OutgoingChannel ready;
+
+  /** The same, for bytes. */
+  private volatile @Nullable Frames frames;
 
   private volatile boolean isClosed;
   private volatile long readyNanos;
@@ -113,6 +118,34 @@ public final class DirectConnection {
     }
     channel.send(frame);
     return true;
+  }
+
+  /** Returns the connection that there is now, for a sender who must notice when it ends. */
+  public Optional<PeerLink.Connection> present() {
+    return Optional.ofNullable(frames);
+  }
+
+  private final class Frames implements PeerLink.Connection {
+    private final OutgoingChannel channel;
+
+    private Frames(OutgoingChannel channel) {
+      this.channel = channel;
+    }
+
+    @Override
+    public boolean send(byte[] frame) {
+      if (frame.length > maxFrameBytes || !channel.isActive() || !channel.isWritable()) {
+        return false;
+      }
+      ByteBuf buffer = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + frame.length);
+      channel.send(buffer.writeInt(frame.length).writeBytes(frame));
+      return true;
+    }
+
+    @Override
+    public void close() {
+      channel.close();
+    }
   }
 
   /** Replaces the connection, as nothing that is sent on it seems to arrive. */
@@ -183,6 +216,7 @@ public final class DirectConnection {
               if (written.isSuccess()) {
                 readyNanos = System.nanoTime();
                 ready = (OutgoingChannel) channel;
+                frames = new Frames((OutgoingChannel) channel);
                 failures = 0;
               }
               if (isClosed) {
@@ -196,6 +230,7 @@ public final class DirectConnection {
     boolean hadWorked =
         ready != null && System.nanoTime() - readyNanos > MILLISECONDS.toNanos(PAUSE_MILLIS);
     ready = null;
+    frames = null;
     failures++;
     if (failures == FAILURES_TO_WARN) {
       LOG.warn(

@@ -8,6 +8,7 @@ import io.troupe.actors.internal.wire.WireSerializer;
 import io.troupe.protocols.NodeId;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -57,6 +58,7 @@ public final class DirectPort implements AutoCloseable {
   private final Channel server;
   private final DirectAccess access;
   private volatile Consumer<Envelope> gateway = tooEarly -> {};
+  private volatile Consumer<byte[]> frames = tooEarly -> {};
 
   private DirectPort(DirectSettings settings, ExtendedActorSystem system, Resolver resolver) {
     this.settings = settings;
@@ -111,6 +113,16 @@ public final class DirectPort implements AutoCloseable {
     gateway = receiver;
   }
 
+  /** Does the same with what arrives on connections of {@link #connectForFrames}. */
+  public void receiveFrames(Consumer<byte[]> receiver) {
+    frames = receiver;
+  }
+
+  /** A connection says by its token what it brings. */
+  private static long tokenForFrames(DirectAccess access) {
+    return ~access.token();
+  }
+
   private void receiveFrom(Channel channel) {
     String host = settings.bound().getHostString();
     if (tls != null) {
@@ -122,9 +134,17 @@ public final class DirectPort implements AutoCloseable {
             new LengthFieldBasedFrameDecoder(
                 LENGTH_BYTES + settings.maxFrameBytes(), 0, LENGTH_BYTES, 0, LENGTH_BYTES),
             new IncomingFrames(
-                access.token(),
-                session -> tls != null && tls.trustsClient(host, session),
-                bytes -> gateway.accept((Envelope) serializer.fromBinary(bytes, "E"))));
+                Map.of(
+                    access.token(),
+                    bytes -> gateway.accept((Envelope) serializer.fromBinary(bytes, "E")),
+                    tokenForFrames(access),
+                    bytes -> frames.accept(bytes)),
+                session -> tls != null && tls.trustsClient(host, session)));
+  }
+
+  /** Returns a connection as {@link #connect} does, for other bytes than envelopes. */
+  public DirectConnection connectForFrames(NodeId node, String host, DirectAccess there) {
+    return connect(node, host, new DirectAccess(there.port(), tokenForFrames(there)));
   }
 
   /** Returns a connection to a node, which is made in the background, again and again. */

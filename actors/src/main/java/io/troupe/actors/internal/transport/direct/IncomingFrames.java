@@ -1,10 +1,12 @@
 package io.troupe.actors.internal.transport.direct;
 
 import io.troupe.actors.internal.wire.WireFormatException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import troupe.shaded.io.netty.buffer.ByteBuf;
@@ -13,7 +15,7 @@ import troupe.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
 import troupe.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
-/** Reads what one connection brings: the token of this node, and then messages. */
+/** Reads what one connection brings: a token of this node, and then messages. */
 @SuppressWarnings("FutureReturnValueIgnored") // closing does not fail, and nobody waits for it
 final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingFrames.class);
@@ -21,19 +23,19 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
   /** A connection that has not sent the token by then is closed. */
   private static final int TOKEN_TIMEOUT_SECONDS = 5;
 
-  private final long token;
+  private final Map<Long, Consumer<byte[]>> receivers;
   private final Predicate<SSLSession> isTrusted;
-  private final Consumer<byte[]> messages;
-  private boolean hasToken;
+
+  /** Null until the token has come. */
+  private @Nullable Consumer<byte[]> messages;
 
   /**
+   * @param receivers of messages, by token; may throw {@link WireFormatException}
    * @param isTrusted asked once TLS is agreed
-   * @param messages takes a message; may throw {@link WireFormatException}
    */
-  IncomingFrames(long token, Predicate<SSLSession> isTrusted, Consumer<byte[]> messages) {
-    this.token = token;
+  IncomingFrames(Map<Long, Consumer<byte[]>> receivers, Predicate<SSLSession> isTrusted) {
+    this.receivers = receivers;
     this.isTrusted = isTrusted;
-    this.messages = messages;
   }
 
   @Override
@@ -42,7 +44,7 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
         .executor()
         .schedule(
             () -> {
-              if (!hasToken) {
+              if (messages == null) {
                 context.close();
               }
             },
@@ -66,7 +68,7 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-    if (hasToken) {
+    if (messages != null) {
       byte[] bytes = new byte[frame.readableBytes()];
       frame.readBytes(bytes);
       try {
@@ -77,8 +79,9 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
             context.channel().remoteAddress(),
             unreadable);
       }
-    } else if (frame.readableBytes() == Long.BYTES && frame.readLong() == token) {
-      hasToken = true;
+    } else if (frame.readableBytes() == Long.BYTES
+        && receivers.containsKey(frame.getLong(frame.readerIndex()))) {
+      messages = receivers.get(frame.readLong());
     } else {
       LOG.debug(
           "the connection from {} is closed: it did not send this node's token",

@@ -83,7 +83,12 @@ final class EntityActors {
   }
 
   private Active active(String entityId) {
-    return entities.computeIfAbsent(entityId, id -> new Active(spawn.apply(id), clock.getAsLong()));
+    Active entity = entities.get(entityId);
+    if (entity == null) {
+      entity = new Active(spawn.apply(entityId), clock.getAsLong());
+      entities.put(entityId, entity);
+    }
+    return entity;
   }
 
   /** Gives an entity a message, and starts it if need be. Returns false if the buffer is full. */
@@ -149,7 +154,9 @@ final class EntityActors {
 
   /** Passivates the entities that are beyond the limit. */
   void passivateExcess() {
-    limit.takeExcess().forEach(id -> passivate(entities.get(id), type.stopMessage()));
+    for (String entityId : limit.takeExcess()) {
+      passivate(entities.get(entityId), type.stopMessage());
+    }
   }
 
   /** Passivates the entities that had no message since then. */

@@ -146,7 +146,7 @@ final class HostActor implements ConfirmationRounds.Host {
       starts.startRemembered(remembered, setup.settings().startRate());
     }
     return Behaviors.receive(Object.class)
-        .onMessage(Deliver.class, deliver -> same(() -> onDeliver(deliver.message())))
+        .onMessage(Deliver.class, this::onDeliver)
         .onMessage(Task.class, task -> same(task.task()))
         .onMessage(SetLimit.class, limit -> same(() -> entities.setLimit(limit.entities())))
         .onMessage(Leave.class, leave -> leave())
@@ -164,7 +164,8 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   /** An entity that must be remembered first takes a round, also under the lease. */
-  private void onDeliver(ToHost sent) {
+  private Behavior<Object> onDeliver(Deliver deliver) {
+    ToHost sent = deliver.message();
     HostSettings settings = setup.settings();
     String entityId = sent.message().entityId();
     boolean isUnderLease =
@@ -176,6 +177,7 @@ final class HostActor implements ConfirmationRounds.Host {
     } else if (!rounds.add(sent, !isUnderLease)) {
       drop(sent, "troupe.sharding.entities.max-held-messages are waiting already");
     }
+    return Behaviors.same();
   }
 
   /**

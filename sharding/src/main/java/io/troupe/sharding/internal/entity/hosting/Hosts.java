@@ -97,12 +97,15 @@ public final class Hosts {
   }
 
   private ShardHost host(int shard) {
-    return hosts.computeIfAbsent(
-        shard,
-        number ->
-            new ShardHost(
-                sent -> post.accept(sent.origin().node(), sent.returned()),
-                settings.maxUnconfirmed()));
+    ShardHost host = hosts.get(shard);
+    if (host == null) {
+      host =
+          new ShardHost(
+              sent -> post.accept(sent.origin().node(), sent.returned()),
+              settings.maxUnconfirmed());
+      hosts.put(shard, host);
+    }
+    return host;
   }
 
   /** Gives no answer while a host that leaves may have messages. The route asks again. */

@@ -1,0 +1,174 @@
+package io.troupe.sharding.internal.entity.link;
+
+import io.troupe.actors.spi.PeerLink;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.entity.RegionBatch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * The traffic of regions with one incarnation of another node, in both directions. Messages arrive
+ * at most once, and in order. Those that come while the dispatcher has other work share a batch, so
+ * batches grow with the load. Thread-safe.
+ */
+public final class Link {
+  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+
+  /**
+   * Batches are acknowledged within this time, unless one in the other direction does it sooner.
+   */
+  public static final Duration TICK = Duration.ofMillis(50);
+
+  /** The bytes that a message adds to a batch, beside its own. */
+  private static final int FIELD_BYTES = 4;
+
+  /**
+   * The parts that the links of a node share.
+   *
+   * @param numbers gives a larger number each time, from 1
+   * @param executor opens batches; never on the calling thread
+   * @param whenIdle runs a task when that executor has no other work; never on the calling thread
+   * @param nextTick runs a task after {@link #TICK}
+   * @param batchBytes which only a batch of one message exceeds
+   * @param minMessages for which a queue has room however large they are
+   * @param open takes a batch that has arrived; may block
+   */
+  public record Setup(
+      NodeId self,
+      LongSupplier numbers,
+      Executor executor,
+      Executor whenIdle,
+      Executor nextTick,
+      int batchBytes,
+      int minMessages,
+      Consumer<RegionBatch> open) {}
+
+  private final Setup setup;
+  private final Consumer<Object> artery;
+  private final BatchSender sender;
+  private final Inbox inbox;
+  private final List<ByteString> waiting = new ArrayList<>();
+  private volatile PeerLink peer;
+  private int waitingBytes;
+  private long received;
+  private boolean owesAcknowledgement;
+  private boolean isFlushDue;
+  private boolean isTickDue;
+  private boolean isDropping;
+
+  /**
+   * @param artery sends a {@link Batch} to the node
+   */
+  public Link(Setup setup, PeerLink peer, Consumer<Object> artery) {
+    this.setup = setup;
+    this.peer = peer;
+    this.artery = artery;
+    this.sender =
+        new BatchSender(
+            () -> peer().connection(),
+            batch -> artery.accept(new Batch(batch)),
+            setup.minMessages());
+    this.inbox = new Inbox(setup.minMessages(), setup.executor(), setup.open());
+  }
+
+  public PeerLink peer() {
+    return peer;
+  }
+
+  /** Goes on with the same incarnation, which the gateway has forgotten and met again. */
+  public void setPeer(PeerLink again) {
+    peer = again;
+  }
+
+  /** Sends a message with the next batch. Returns false if too much is unacknowledged. */
+  public synchronized boolean send(ByteString envelope) {
+    if (sender.isFull()) {
+      return false;
+    }
+    int bytes = envelope.size() + FIELD_BYTES;
+    if (waitingBytes + bytes > setup.batchBytes()) {
+      sendWaiting();
+    }
+    waiting.add(envelope);
+    waitingBytes += bytes;
+    if (!isFlushDue) {
+      isFlushDue = true;
+      setup.whenIdle().execute(this::flush);
+    }
+    return true;
+  }
+
+  private synchronized void flush() {
+    isFlushDue = false;
+    sendWaiting();
+  }
+
+  private void sendWaiting() {
+    if (!waiting.isEmpty()) {
+      sender.send(
+          newBatch().setNumber(setup.numbers().getAsLong()).addAllEnvelopes(waiting).build());
+      waiting.clear();
+      waitingBytes = 0;
+      tickSoon();
+    }
+  }
+
+  private RegionBatch.Builder newBatch() {
+    owesAcknowledgement = false;
+    return RegionBatch.newBuilder()
+        .setNode(setup.self().value())
+        .setIncarnation(peer.ownIncarnation())
+        .setToIncarnation(peer.incarnation())
+        .setAcknowledged(received);
+  }
+
+  /** Takes a batch from either path. Does not block. */
+  public synchronized void receive(RegionBatch batch) {
+    if (batch.getIncarnation() != peer.incarnation()
+        || batch.getToIncarnation() != peer.ownIncarnation()) {
+      return;
+    }
+    sender.onAcknowledged(batch.getAcknowledged());
+    if (batch.getNumber() > received) {
+      received = batch.getNumber();
+      boolean isTaken = inbox.offer(batch);
+      if (!isTaken && !isDropping) {
+        LOG.warn(
+            "messages to entities from node {} are dropped: they come faster than they are"
+                + " deserialized",
+            batch.getNode());
+      }
+      isDropping = !isTaken;
+    }
+    if (batch.getNumber() > 0) {
+      owesAcknowledgement = true;
+      tickSoon();
+    }
+  }
+
+  private void tickSoon() {
+    if (!isTickDue) {
+      isTickDue = true;
+      setup.nextTick().execute(this::tick);
+    }
+  }
+
+  /** A bare acknowledgement takes Artery: nothing would show that its connection had failed. */
+  private synchronized void tick() {
+    isTickDue = false;
+    if (owesAcknowledgement) {
+      artery.accept(new Batch(newBatch().build()));
+    }
+    sender.tick();
+    if (!sender.isIdle()) {
+      tickSoon();
+    }
+  }
+}

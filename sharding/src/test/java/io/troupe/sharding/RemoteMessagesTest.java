@@ -1,0 +1,161 @@
+package io.troupe.sharding;
+
+import static io.troupe.sharding.Nodes.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.PeerLink;
+import io.troupe.actors.spi.ReplicaHost;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Node 0 runs all entities. Guests send to them: node 1 directly, node 2 through Artery. */
+@Execution(ExecutionMode.SAME_THREAD) // one test breaks the connection of all
+class RemoteMessagesTest {
+  @SuppressWarnings("NullAway.Init")
+  private static Nodes nodes;
+
+  private record Question(ActorRef<Object> replyTo) implements Serializable {}
+
+  private final TestProbe<Object> got = TestProbe.create(nodes.system(0));
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    nodes = new Nodes(directory, 1, "troupe.sharding.shards = 2");
+    nodes.startGuest();
+    nodes.startGuest("troupe.gateway.direct.enabled = off");
+    for (int node = 0; node < 3; node++) {
+      ReplicatedSharding.get(nodes.system(node));
+    }
+    for (int node = 0; node < 3; node++) {
+      ReplicaHost host = ReplicaHost.get(nodes.system(node));
+      TestProbe.create(nodes.system(0))
+          .awaitAssert(PATIENCE, () -> assertThat(host.compatibility().level()).isGreaterThan(1));
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    nodes.close();
+  }
+
+  /** Returns an entity that passes all on to {@link #got}, as a node reaches it. */
+  private EntityRef<Object> entity(int node, String type) {
+    EntityTypeKey<Object> key = EntityTypeKey.create(Object.class, type);
+    for (int each : List.of(0, node)) {
+      ReplicatedSharding.get(nodes.system(each))
+          .init(
+              Entity.of(
+                  key,
+                  context ->
+                      Behaviors.monitor(
+                          Object.class,
+                          got.ref(),
+                          Behaviors.receiveMessage(any -> Behaviors.same()))));
+    }
+    return ReplicatedSharding.get(nodes.system(node)).entityRefFor(key, "a");
+  }
+
+  private static Optional<PeerLink.Connection> connectionOf(int node) {
+    return ReplicaHost.get(nodes.system(node))
+        .linkTo(ReplicaHost.get(nodes.system(0)).self().orElseThrow())
+        .flatMap(PeerLink::connection);
+  }
+
+  @Test
+  void messages_keep_their_order_while_the_direct_connection_breaks_and_comes_back() {
+    EntityRef<Object> entity = entity(1, "broken");
+    entity.tell("start");
+    got.expectMessage(PATIENCE, "start");
+    Set<PeerLink.Connection> closed = new HashSet<>();
+    int parts = 3;
+    int each = 3_000;
+
+    for (int part = 0; part < parts; part++) {
+      PeerLink.Connection connection =
+          got.awaitAssert(
+              PATIENCE, () -> connectionOf(1).filter(open -> !closed.contains(open)).orElseThrow());
+      closed.add(connection);
+      IntStream.range(part * each, (part + 1) * each).forEach(entity::tell);
+      got.expectMessage(PATIENCE, part * each);
+      connection.close();
+      assertThat(got.receiveSeveralMessages(each - 1, PATIENCE))
+          .isEqualTo(IntStream.range(part * each + 1, (part + 1) * each).boxed().toList());
+    }
+  }
+
+  @Test
+  void without_direct_connections_messages_keep_their_order_and_asks_are_answered() {
+    EntityRef<Object> entity = entity(2, "indirect");
+    List<Integer> sent = IntStream.range(0, 5_000).boxed().toList();
+
+    sent.forEach(entity::tell);
+    CompletionStage<Object> answer = entity.ask(Question::new, PATIENCE);
+
+    assertThat(got.receiveSeveralMessages(sent.size(), PATIENCE)).isEqualTo(sent);
+    got.expectMessageClass(Question.class, PATIENCE).replyTo().tell("answer");
+    assertThat(Nodes.get(answer)).isEqualTo("answer");
+    assertThat(connectionOf(2)).isEmpty();
+  }
+
+  @Test
+  void a_message_that_is_too_large_or_cannot_be_serialized_fails_alone() {
+    EntityRef<Object> entity = entity(1, "bad");
+
+    List.of("first", new Object(), "second", new byte[300 << 10], "third").forEach(entity::tell);
+    entity.tell(new byte[250 << 10]);
+
+    assertThat(got.receiveSeveralMessages(3, PATIENCE)).containsExactly("first", "second", "third");
+    assertThat(got.expectMessageClass(byte[].class, PATIENCE)).hasSize(250 << 10);
+  }
+
+  @Test
+  void the_reference_for_a_reply_is_the_callers_and_can_be_watched_and_sent_on() {
+    // Only members are watched.
+    got.awaitAssert(
+        PATIENCE, () -> assertThat(Cluster.get(nodes.system(0)).state().getMembers()).hasSize(3));
+    CompletionStage<Object> answer = entity(1, "asked").ask(Question::new, PATIENCE);
+    ActorRef<Object> replyTo = got.expectMessageClass(Question.class, PATIENCE).replyTo();
+    String path = ActorRefResolver.get(nodes.system(0)).toSerializationFormat(replyTo);
+
+    assertThat(Adapter.toClassic(replyTo).getClass().getName()).startsWith("io.troupe.");
+    assertThat(path).startsWith(nodes.system(1).address() + "/temp/asked-a$");
+    assertThat(replyTo).isEqualTo(ActorRefResolver.get(nodes.system(0)).resolveActorRef(path));
+
+    ActorRefResolver.get(nodes.system(2)).resolveActorRef(path).tell("from a third node");
+    assertThat(Nodes.get(answer)).isEqualTo("from a third node");
+    got.expectTerminated(replyTo, PATIENCE);
+  }
+
+  @Test
+  void a_reply_arrives_whether_it_fits_into_a_batch_or_not() {
+    EntityRef<Object> entity = entity(1, "replying");
+
+    for (int bytes : List.of(1, 200 << 10)) {
+      CompletionStage<Object> answer = entity.ask(Question::new, PATIENCE);
+      got.expectMessageClass(Question.class, PATIENCE).replyTo().tell(new byte[bytes]);
+
+      assertThat(Nodes.get(answer)).isEqualTo(new byte[bytes]);
+    }
+  }
+}

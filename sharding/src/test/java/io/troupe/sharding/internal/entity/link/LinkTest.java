@@ -1,0 +1,220 @@
+package io.troupe.sharding.internal.entity.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.PeerLink;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.entity.RegionBatch;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+
+/** Two links on one thread. The test decides when each path delivers, and when time passes. */
+class LinkTest {
+  private static final int MIN_MESSAGES = 100;
+
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final Queue<Runnable> ticks = new ArrayDeque<>();
+  private final Queue<Runnable> artery = new ArrayDeque<>();
+  private final List<Queue<Runnable>> paths = new ArrayList<>(List.of(artery));
+  private final List<Integer> got = new ArrayList<>();
+  private final List<Link> ends = List.of(link(0), link(1));
+  private @Nullable Wire wire;
+  private int sent;
+  private int batchesOnArtery;
+
+  /** A connection from end 0 to end 1. What is on it may still arrive after it has ended. */
+  private final class Wire implements PeerLink.Connection {
+    private final Queue<Runnable> frames = new ArrayDeque<>();
+    private boolean losesAll;
+
+    @Override
+    public boolean send(byte[] frame) {
+      if (!losesAll) {
+        frames.add(() -> ends.get(1).receive(parse(frame)));
+      }
+      return equals(wire);
+    }
+
+    @Override
+    public void close() {
+      wire = null;
+    }
+  }
+
+  private final class Peer implements PeerLink {
+    private final int self;
+
+    private Peer(int self) {
+      this.self = self;
+    }
+
+    @Override
+    public String address() {
+      return "pekko://test";
+    }
+
+    @Override
+    public long incarnation() {
+      return 11 - self;
+    }
+
+    @Override
+    public long ownIncarnation() {
+      return 10 + self;
+    }
+
+    @Override
+    public Optional<Connection> connection() {
+      return Optional.ofNullable(self == 0 ? wire : null);
+    }
+  }
+
+  private Link link(int self) {
+    Link.Setup setup =
+        new Link.Setup(
+            new NodeId("n" + self),
+            new AtomicLong()::incrementAndGet,
+            tasks::add,
+            tasks::add,
+            ticks::add,
+            64,
+            MIN_MESSAGES,
+            batch ->
+                batch
+                    .getEnvelopesList()
+                    .forEach(it -> got.add(Integer.valueOf(it.toStringUtf8()))));
+    return new Link(
+        setup,
+        new Peer(self),
+        batch -> {
+          batchesOnArtery += 1 - self;
+          artery.add(() -> ends.get(1 - self).receive(((Batch) batch).content()));
+        });
+  }
+
+  private static RegionBatch parse(byte[] frame) {
+    try {
+      return RegionBatch.parseFrom(frame);
+    } catch (InvalidProtocolBufferException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Wire connect() {
+    Wire made = new Wire();
+    paths.add(made.frames);
+    wire = made;
+    return made;
+  }
+
+  private void send() {
+    assertThat(ends.get(0).send(ByteString.copyFromUtf8(String.valueOf(sent++)))).isTrue();
+  }
+
+  private static void run(Queue<Runnable> queue, int most) {
+    for (int i = Math.min(most, queue.size()); i > 0; i--) {
+      queue.remove().run();
+    }
+  }
+
+  private void settle() {
+    while (!tasks.isEmpty()
+        || !ticks.isEmpty()
+        || paths.stream().anyMatch(path -> !path.isEmpty())) {
+      run(tasks, Integer.MAX_VALUE);
+      paths.forEach(path -> run(path, Integer.MAX_VALUE));
+      run(ticks, Integer.MAX_VALUE);
+    }
+  }
+
+  private void assertAllArrivedInOrder(String description) {
+    settle();
+    assertThat(got).as(description).isEqualTo(IntStream.range(0, sent).boxed().toList());
+  }
+
+  @Test
+  void connections_that_break_stall_and_come_back_lose_repeat_and_reorder_nothing() {
+    long seed = new Random().nextLong();
+    Random random = new Random(seed);
+    for (int step = 0; step < 200_000; step++) {
+      int draw = random.nextInt(1_000);
+      boolean isArteryHeld = step / 2_000 % 5 == 0;
+      if (draw < 300) {
+        send();
+      } else if (draw < 600) {
+        run(tasks, 2);
+      } else if (draw < 700) {
+        run(artery, isArteryHeld ? 0 : random.nextInt(9));
+      } else if (draw < 900) {
+        run(paths.get(Math.max(0, paths.size() - 1 - random.nextInt(3))), random.nextInt(9));
+      } else if (draw < 990) {
+        run(ticks, 1);
+      } else if (wire == null) {
+        connect();
+      } else if (draw < 992) {
+        wire.losesAll = true;
+        wire.frames.clear();
+      } else if (draw < 994) {
+        wire = null;
+      }
+    }
+    assertAllArrivedInOrder("seed " + seed);
+  }
+
+  @Test
+  void after_the_first_acknowledgement_batches_take_the_direct_connection() {
+    connect();
+    send();
+    settle();
+    assertThat(batchesOnArtery).isOne();
+
+    IntStream.range(0, 100).forEach(any -> send());
+
+    assertAllArrivedInOrder("over the connection");
+    assertThat(batchesOnArtery).isOne();
+  }
+
+  @Test
+  void a_connection_that_delivers_nothing_is_closed_and_its_batches_take_artery() {
+    send();
+    settle();
+    connect().losesAll = true;
+
+    send();
+
+    assertAllArrivedInOrder("through Artery");
+    assertThat(wire).isNull();
+  }
+
+  @Test
+  void a_batch_for_or_from_another_incarnation_is_ignored() {
+    RegionBatch.Builder batch =
+        RegionBatch.newBuilder().setNumber(1).addEnvelopes(ByteString.copyFromUtf8("7"));
+
+    ends.get(1).receive(batch.setIncarnation(9).setToIncarnation(11).build());
+    ends.get(1).receive(batch.setIncarnation(10).setToIncarnation(9).build());
+
+    send();
+    assertAllArrivedInOrder("only the present one");
+  }
+
+  @Test
+  void a_node_that_acknowledges_nothing_gets_a_bounded_number_of_messages() {
+    ByteString large = ByteString.copyFrom(new byte[1 << 20]);
+
+    long taken = IntStream.range(0, 1_000).filter(any -> ends.get(0).send(large)).count();
+
+    assertThat(taken).isBetween((long) MIN_MESSAGES, MIN_MESSAGES + 1L);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.troupe.sharding.internal.entity.link;
+
+import org.jspecify.annotations.NullMarked;
