@@ -26,8 +26,8 @@ final class ContestantMain {
 
   private static final Duration LOOK = Duration.ofMillis(200);
 
-  /** The share of one core below which a contestant counts as idle. */
-  private static final double IDLE_SHARE = 0.25;
+  /** Idle is below this share of one core: more than heartbeats take, less than a compiler. */
+  private static final double IDLE_SHARE = 0.5;
 
   private final Workload workload;
 

@@ -35,6 +35,7 @@ public final class EntityWorkload implements Workload {
   /** The second cluster, during a turn of {@link Load#FEW_EVENTS}. */
   private @Nullable EntityWorkload small;
 
+  private int smallCount;
   private long readFromSmall;
 
   /** Starts the nodes in a new directory, and returns when one entity has answered. */
@@ -62,7 +63,8 @@ public final class EntityWorkload implements Workload {
       case MANY_ENTITIES -> usual.start(TEN_TIMES * entities);
       case MANY_EVENTS -> fill((long) MANY_EVENTS_PER_ENTITY * entities);
       case FEW_EVENTS -> {
-        small = new EntityWorkload(deployment, entities, directory.resolve("small-" + events()));
+        smallCount++;
+        small = new EntityWorkload(deployment, entities, directory.resolve("small-" + smallCount));
         // In the middle of the turn it has a tenth of this cluster's events.
         small.fill(events() / TEN_TIMES - eventsOfTurn / 2);
       }
