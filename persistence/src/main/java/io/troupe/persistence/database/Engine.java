@@ -26,12 +26,17 @@ enum Engine {
   JAVA {
     @Override
     Leveldb open(Path directory, DatabaseOptions options) throws IOException {
-      return JavaLeveldb.open(directory, options.writeBufferBytes(), options.verifyChecksums());
+      long share = Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
+      int bufferBytes = (int) Math.min(options.writeBufferBytes(), share);
+      return JavaLeveldb.open(directory, bufferBytes, options.verifyChecksums());
     }
   };
 
   /** The environment variable that puts a process and its children on the Java engine. */
   private static final String VARIABLE = "TROUPE_LEVELDB";
+
+  /** A write buffer of the Java engine takes at most the heap divided by this. */
+  private static final int SHARE_OF_HEAP = 16;
 
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 

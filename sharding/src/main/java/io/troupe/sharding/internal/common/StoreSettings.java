@@ -37,7 +37,7 @@ public record StoreSettings(
   private static final int SHARE_OF_UNWRITTEN = 8;
 
   /** More at once would not make a write cheaper. */
-  private static final int MAX_UNWRITTEN_BYTES = 64 << 10;
+  private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
 
   /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
   private static final int MAX_COMMAND_BYTES = 128 << 10;
