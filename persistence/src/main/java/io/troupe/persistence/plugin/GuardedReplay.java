@@ -3,6 +3,7 @@ package io.troupe.persistence.plugin;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -45,9 +46,9 @@ public final class GuardedReplay {
     }
   }
 
-  /** Returns the claim that was made for the actor's snapshot; 0 if there was none. */
-  public long snapshotClaim() {
-    return begun.snapshotClaim();
+  /** Returns the takeover that was made for the actor's snapshot, if any. */
+  public Optional<Recovery.Takeover> takeover() {
+    return Optional.ofNullable(begun.takeover());
   }
 
   /** Returns whether the replay has ended or nobody waits for it, so that nothing more is sent. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The recoveries that are under way in one journal and its snapshot store, at most one for each
@@ -22,10 +23,10 @@ public final class Recoveries {
   /**
    * A replay of events.
    *
-   * @param snapshotClaim the claim that was made for the actor's snapshot; 0 if there was none
+   * @param takeover that was made for the actor's snapshot, if any
    * @param isMisled whether the actor may have taken what was meant for an earlier incarnation
    */
-  record Replay(Recovery recovery, long snapshotClaim, boolean isMisled) {}
+  record Replay(Recovery recovery, Recovery.@Nullable Takeover takeover, boolean isMisled) {}
 
   private final Map<Key, Recovery> current = new LinkedHashMap<>();
 
@@ -45,7 +46,7 @@ public final class Recoveries {
     Optional<Recovery> before = abandon(key);
     return new Replay(
         put(key, new Recovery(actor, false, OptionalLong.empty())),
-        before.flatMap(Recovery::loaded).map(Recovery.LoadedSnapshot::claim).orElse(0L),
+        before.flatMap(Recovery::loaded).map(Recovery.LoadedSnapshot::takeover).orElse(null),
         before.filter(last -> last.mayMislead(fromSequenceNr)).isPresent());
   }
 

@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public final class Recovery {
+  /** The way in which an actor has taken over its persistence id. Only its plugin reads it. */
+  public interface Takeover {}
+
   /**
    * A snapshot that was sent to the actor.
    *
-   * @param claim by which the actor took over its persistence id before the snapshot was read
+   * @param takeover before the snapshot was read
    * @param sequenceNr 0 if there was no snapshot
    */
-  public record LoadedSnapshot(long claim, long sequenceNr) {}
+  public record LoadedSnapshot(Takeover takeover, long sequenceNr) {}
 
   private final ActorRef actor;
   private final boolean isOfSnapshot;

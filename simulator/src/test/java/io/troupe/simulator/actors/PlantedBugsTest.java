@@ -56,7 +56,6 @@ class PlantedBugsTest {
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
         arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 1),
         arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 34),
-        arguments(new OmittedCall("Events", "claim", "setClaimedBy"), 1),
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 23),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 23),
         arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 6),
@@ -79,6 +78,17 @@ class PlantedBugsTest {
   void a_bug_in_the_sharded_store_is_found(OmittedCall bug, int firstSeed)
       throws ReflectiveOperationException {
     requireFound(bug, "violationOfEntities", firstSeed, 60);
+  }
+
+  @Test
+  void a_late_event_of_an_earlier_leader_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Events", "refusal", "isTakenWithType");
+    requireFound(bug, "violationOfEntities", 1, 60, "L1");
+  }
+
+  @Test
+  void a_claim_that_names_nobody_is_found() throws ReflectiveOperationException {
+    requireFound(new OmittedCall("Events", "claim", "setClaimedBy"), "violationOfPlugins", 1, 30);
   }
 
   @Test

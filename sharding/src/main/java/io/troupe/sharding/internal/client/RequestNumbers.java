@@ -24,6 +24,7 @@ public final class RequestNumbers {
   private long oldest = 1;
 
   private long last;
+  private long givenUpCount;
 
   public RequestNumbers(long host) {
     this.host = host;
@@ -53,7 +54,12 @@ public final class RequestNumbers {
    * shard is told that it has expired, and with it all older ones, which have waited even longer.
    */
   public synchronized void givenUp(long number) {
+    givenUpCount++;
     waitFrom(Math.max(oldest, number + 1));
+  }
+
+  synchronized long givenUpCount() {
+    return givenUpCount;
   }
 
   private void waitFrom(long number) {

@@ -147,6 +147,14 @@ public final class Shard {
     return writes.sum();
   }
 
+  /**
+   * Returns how many commands have failed without an answer. Such a one may still take effect,
+   * until the shard has got a later one.
+   */
+  public long givenUpCount() {
+    return commands.givenUpCount();
+  }
+
   /** Runs a task after a delay, where the application cannot block it. */
   public void schedule(Duration delay, Runnable task) {
     shared.schedule(delay, task);
@@ -253,9 +261,13 @@ public final class Shard {
    *     refusal if another one has since then; 0 for others
    */
   public CompletionStage<Reply> newest(String persistenceId, long claim) {
-    ReadNewest which =
-        ReadNewest.newBuilder().setPersistenceId(persistenceId).setClaim(claim).build();
-    return retries.untilAnswered(() -> group.read(Query.newBuilder().setNewest(which).build()));
+    return newest(ReadNewest.newBuilder().setPersistenceId(persistenceId).setClaim(claim));
+  }
+
+  /** Does the same for any such query. */
+  public CompletionStage<Reply> newest(ReadNewest.Builder which) {
+    Query query = Query.newBuilder().setNewest(which).build();
+    return retries.untilAnswered(() -> group.read(query));
   }
 
   /**

@@ -75,6 +75,10 @@ final class ShardWrites {
     }
   }
 
+  long givenUpCount() {
+    return requests.givenUpCount();
+  }
+
   private void send(Command command, long number, WriteCallback callback) {
     if (command.getSerializedSize() <= LargeWrites.PIECE_BYTES) {
       new Write(command, number, callback).start();

@@ -6,6 +6,7 @@ import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Pending;
+import io.troupe.persistence.plugin.Recovery;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
@@ -43,7 +44,7 @@ public final class EventStorage {
     this.codec = new EventCodec(system);
     this.appends = new Appends(plugins.store(), codec);
     this.pending = new Pending(plugins.executor());
-    this.writing = new EventWrite.Setup(plugins.store(), appends, pending);
+    this.writing = new EventWrite.Setup(plugins.store(), appends, pending, plugins.claims());
   }
 
   /** Returns the storage of the journal with this section and id. */
@@ -148,27 +149,32 @@ public final class EventStorage {
    * Takes a persistence id over, as every recovery does, and returns its highest sequence number.
    */
   public CompletionStage<Long> claim(String id) {
-    return highest(id, 0, Optional.empty(), () -> false);
+    return highest(id, Optional.empty(), 0, Optional.empty(), () -> false);
   }
 
   /**
    * Returns the highest sequence number, after the writes of an earlier incarnation have ended.
    *
-   * @param snapshotClaim the claim that was made for the actor's snapshot; 0 to make one now
+   * @param takeover that was made for the actor's snapshot; without one, it is made now
+   * @param snapshotNr the sequence number of that snapshot; 0 if there is none
    */
   private CompletionStage<Long> highest(
-      String id, long snapshotClaim, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+      String id,
+      Optional<Recovery.Takeover> takeover,
+      long snapshotNr,
+      Optional<HostTerm> entity,
+      BooleanSupplier isAbandoned) {
     Claims claims = plugins.claims();
-    CompletionStage<Done> deleted = claims.afterDeletions(id);
+    CompletionStage<Done> deleted = takeover.isPresent() ? DONE : claims.afterDeletions(id);
     return pending.nowOrAfter(
         id,
         () -> {
           appends.forgetRejected(id);
-          return snapshotClaim != 0
-              ? claims.confirm(id, snapshotClaim)
-              : deleted
-                  .thenCompose(done -> claims.take(id, entity, isAbandoned))
-                  .thenApply(Claims.Taken::newest);
+          CompletionStage<Claims.Taken> taken =
+              takeover.isPresent()
+                  ? claims.confirm(id, (Claims.Taken) takeover.get(), snapshotNr)
+                  : deleted.thenCompose(done -> claims.take(id, entity, isAbandoned));
+          return taken.thenCompose(it -> claims.newest(id, it, snapshotNr, isAbandoned));
         });
   }
 
@@ -189,9 +195,10 @@ public final class EventStorage {
         event ->
             adapters.fromJournal(event).forEach(it -> replay.send(RecoveryMessages.replayed(it)));
     ActorPath actor = request.actor().path();
+    Optional<Recovery.Takeover> takeover = replay.takeover();
+    Optional<HostTerm> entity = takeover.isPresent() ? Optional.empty() : HostTerm.of(actor);
     DONE.thenRun(() -> plugins.idsFromPaths().check(id, actor))
-        .thenCompose(
-            done -> highest(id, replay.snapshotClaim(), HostTerm.of(actor), replay::isAbandoned))
+        .thenCompose(done -> highest(id, takeover, request.from() - 1, entity, replay::isAbandoned))
         .thenCompose(
             highest -> {
               long to = Math.min(request.to(), highest);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class EventWrite extends Pending.Request implements WriteCallback {
   /** The parts that all writes of one journal share. */
-  record Setup(StoreNode store, Appends appends, Pending pending) {}
+  record Setup(StoreNode store, Appends appends, Pending pending, Claims claims) {}
 
   private final Setup setup;
   private final List<AtomicWrite> writes;
@@ -104,6 +104,7 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
 
   /** The answer comes before the next write begins, so that answers keep their order. */
   private void end(@Nullable Throwable failure) {
+    setup.claims().noteEndedWrite(persistenceId());
     try {
       if (isMeasured) {
         measure(failure == null);

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
@@ -55,21 +56,26 @@ public final class SnapshotStorage {
     claims
         .afterDeletions(id)
         .thenCompose(done -> claims.take(id, HostTerm.of(actor.path()), recovery::isAbandoned))
-        .thenCompose(
-            taken ->
-                load(id, load.limited(), recovery::isAbandoned)
-                    .thenAccept(
-                        found ->
-                            recovery.tell(
-                                RecoveryMessages.loaded(load, found),
-                                new Recovery.LoadedSnapshot(
-                                    taken.claim(),
-                                    found.map(it -> it.metadata().sequenceNr()).orElse(0L)))))
+        .thenCompose(taken -> send(load, taken, recovery))
         .exceptionally(
             failure -> {
               recovery.tell(RecoveryMessages.loadFailed(Results.causeOf(failure)));
               return null;
             });
+  }
+
+  private CompletionStage<?> send(
+      RecoveryMessages.Load load, Claims.Taken taken, Recovery recovery) {
+    CompletionStage<Optional<SelectedSnapshot>> snapshot =
+        taken.hasNoSnapshot()
+            ? CompletableFuture.completedStage(Optional.empty())
+            : load(load.persistenceId(), load.limited(), recovery::isAbandoned);
+    return snapshot.thenAccept(
+        found ->
+            recovery.tell(
+                RecoveryMessages.loaded(load, found),
+                new Recovery.LoadedSnapshot(
+                    taken, found.map(it -> it.metadata().sequenceNr()).orElse(0L))));
   }
 
   /** Returns the newest snapshot that fulfils the criteria. */

@@ -32,8 +32,7 @@ record Eraser(
       overlay.delete(keys.name(stream.getNumber()));
       erasedEvents.add(stream.getNumber(), EntityTypes.of(id));
     }
-    overlay.putLongs(
-        keys.erasedId(id), Math.max(stream.getNumber(), events.erasedNumber(id).orElse(0L)));
+    events.noteErased(id, stream.getNumber());
     uploads.dropAll();
     return Replies.done(1);
   }

@@ -6,6 +6,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.machine.OffsetIndex.Position;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.ClaimType;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -17,9 +18,9 @@ import java.util.Optional;
 
 /**
  * The events of a shard's persistence ids. An event is stored only if it is the next one of its id
- * and comes from where its actor runs now. A claim, with which every persistent actor begins its
+ * and comes from where its actor runs now. A claim, with which a persistent actor begins its
  * recovery, names that ActorSystem: whatever comes from another one later is refused, also if its
- * number would fit.
+ * number would fit. An id that was never claimed belongs to its type's owner: {@link TypeOwners}.
  */
 final class Events {
   private static final String TAKEN_OVER =
@@ -33,6 +34,10 @@ final class Events {
   private final Digest digest;
   private final RecentChanges recent;
   private final ChangeIndex changes;
+  private final TypeOwners owners;
+
+  /** Saves each new entity a read of the database. */
+  private boolean hasErasedIds;
 
   Events(
       ShardKeys keys,
@@ -51,6 +56,13 @@ final class Events {
     this.streams = streams;
     this.counters = counters;
     this.offsetIndex = offsetIndex;
+    this.owners = new TypeOwners(keys, overlay, digest);
+  }
+
+  /** Takes from the database what is kept in memory, too. */
+  void read() {
+    owners.read();
+    hasErasedIds = overlay.firstKey(keys.erasedIds(), keys.erasedIds()).isPresent();
   }
 
   /** Returns what is known of a persistence id; number 0 if it never had an event. */
@@ -58,9 +70,21 @@ final class Events {
     return streams.get(persistenceId);
   }
 
+  Reply claim(ClaimType claim) {
+    return owners.claim(claim);
+  }
+
+  /**
+   * Returns whether an entity of this term has its id by the claim of its type. An erased id needs
+   * a claim of its own, which lets it have snapshots again.
+   */
+  boolean isOwnedByType(String id, long term) {
+    return stream(id).getClaimedBy() == 0 && owners.of(id).term() == term && !isErased(id);
+  }
+
   Reply claim(Claim claim) {
     StreamRecord stream = stream(claim.getPersistenceId());
-    if (isOutdated(claim.getTerm(), claim.getTermShard(), stream)) {
+    if (isOutdated(claim.getPersistenceId(), claim.getTerm(), claim.getTermShard())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, outdated(claim.getPersistenceId()));
     }
     if (stream.getClaim() != claim.getClaim()) { // else it is repeated
@@ -80,7 +104,7 @@ final class Events {
   /** Answers a claim that was carried out before. */
   Reply repeatedClaim(Claim claim) {
     StreamRecord stream = stream(claim.getPersistenceId());
-    return isTakenOver(claim.getHost(), stream)
+    return isTakenOver(claim.getPersistenceId(), claim.getHost())
         ? Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()))
         : Replies.done(stream.getNewest());
   }
@@ -90,8 +114,11 @@ final class Events {
    * and since then one has begun to run in a later term. 0 for an actor that is no entity here. The
    * terms of different shards cannot be compared.
    */
-  static boolean isOutdated(long term, int termShard, StreamRecord stream) {
-    return term > 0 && term < stream.getTerm() && termShard == stream.getTermShard();
+  boolean isOutdated(String id, long term, int termShard) {
+    StreamRecord stream = stream(id);
+    boolean isBeforeClaim = term < stream.getTerm() && termShard == stream.getTermShard();
+    boolean isBeforeClaimOfType = termShard == 0 && term < owners.of(id).term();
+    return term > 0 && (isBeforeClaim || isBeforeClaimOfType);
   }
 
   static String outdated(String persistenceId) {
@@ -107,8 +134,17 @@ final class Events {
    *
    * @param host 0 for whoever is no persistent actor
    */
-  static boolean isTakenOver(long host, StreamRecord stream) {
-    return host != 0 && stream.getClaimedBy() != 0 && stream.getClaimedBy() != host;
+  boolean isTakenOver(String id, long host) {
+    StreamRecord stream = stream(id);
+    return isOther(host, stream.getClaimedBy()) || isTakenWithType(id, host, stream);
+  }
+
+  private boolean isTakenWithType(String id, long host, StreamRecord stream) {
+    return stream.getClaimedBy() == 0 && isOther(host, owners.of(id).host());
+  }
+
+  private static boolean isOther(long host, long owner) {
+    return host != 0 && owner != 0 && owner != host;
   }
 
   static String takenOver(String persistenceId) {
@@ -156,7 +192,7 @@ final class Events {
     overlay.put(key, value);
   }
 
-  private static Optional<String> refusal(Append append, StreamRecord stream) {
+  private Optional<String> refusal(Append append, StreamRecord stream) {
     long first = append.getEvents(0).getSequenceNr();
     boolean isSameWriter = append.getWriter().equals(stream.getWriter());
     String why;
@@ -168,6 +204,8 @@ final class Events {
               + stream.getWriter()
               + ": another actor with this persistence id was faster";
     } else if (stream.getIsClaimed() && stream.getClaimedBy() != append.getHost()) {
+      why = TAKEN_OVER;
+    } else if (isTakenWithType(append.getPersistenceId(), append.getHost(), stream)) {
       why = TAKEN_OVER;
     } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
       why = "the events from " + (stream.getNewest() + 1) + " on were not written";
@@ -212,7 +250,9 @@ final class Events {
   /** Deletes at once for every reader; {@link Purge} frees the space. */
   Reply delete(DeleteEvents delete) {
     StreamRecord stream = stream(delete.getPersistenceId());
-    if (isTakenOver(delete.getHost(), stream)) {
+    if (delete.getIsStart() // an import, which the claim of a type does not keep out
+        ? isOther(delete.getHost(), stream.getClaimedBy())
+        : isTakenOver(delete.getPersistenceId(), delete.getHost())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(delete.getPersistenceId()));
     }
     if (delete.getIsStart()) {
@@ -276,7 +316,21 @@ final class Events {
 
   /** Returns the number that a persistence id had when it was erased; empty if it never was. */
   Optional<Long> erasedNumber(String persistenceId) {
-    return overlay.get(keys.erasedId(persistenceId)).map(ByteBuffer::getLong);
+    return hasErasedIds
+        ? overlay.get(keys.erasedId(persistenceId)).map(ByteBuffer::getLong)
+        : Optional.empty();
+  }
+
+  /** Notes that a persistence id is erased, and the number that it had. */
+  void noteErased(String persistenceId, long number) {
+    overlay.putLongs(
+        keys.erasedId(persistenceId), Math.max(number, erasedNumber(persistenceId).orElse(0L)));
+    hasErasedIds = true;
+  }
+
+  /** Returns whether the id was erased, and no actor has begun to recover since. */
+  boolean isErased(String id) {
+    return stream(id).equals(StreamRecord.getDefaultInstance()) && erasedNumber(id).isPresent();
   }
 
   /**

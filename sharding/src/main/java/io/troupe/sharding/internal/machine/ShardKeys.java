@@ -36,10 +36,10 @@ public record ShardKeys(int shard) {
 
   /**
    * Returns the prefixes of which a shard that was never used has no key: of streams, states,
-   * snapshots, remembered entities, cuts and erased ids.
+   * snapshots, remembered entities, cuts, erased ids and owners of types.
    */
   Stream<byte[]> kindsOfData() {
-    return Stream.of('s', 'd', 'p', 'r', 'b', 'z').map(kind -> of(kind, 0).array());
+    return Stream.of('s', 'd', 'p', 'r', 'b', 'z', 'T').map(kind -> of(kind, 0).array());
   }
 
   /** The number of {@link Counters#shift}. */
@@ -65,6 +65,11 @@ public record ShardKeys(int shard) {
   /** A SessionRecord. */
   byte[] session(long host) {
     return numbered(sessions(), host);
+  }
+
+  /** The latest ClaimType for an entity type. */
+  byte[] typeOwner(String type) {
+    return ofText('T', type);
   }
 
   /** A StreamRecord. */
@@ -260,6 +265,11 @@ public record ShardKeys(int shard) {
   /** The entity type of an erased stream, until its events are gone from this replica. */
   byte[] erasedStream(long stream) {
     return numbered(erasedStreams(), stream);
+  }
+
+  /** Returns the prefix of the keys of {@link #erasedId}. */
+  byte[] erasedIds() {
+    return of('z', 0).array();
   }
 
   /** The number that the stream of an erased persistence id had, under the id's hash. */

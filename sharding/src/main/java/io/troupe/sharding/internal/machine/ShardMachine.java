@@ -131,6 +131,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     announcedOffset = 0;
     loading.read();
     sessions.read();
+    events.read();
     digest.read();
     space.read();
     erasedEvents.read();
@@ -177,6 +178,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return switch (command.getBodyCase()) {
       case LOAD -> loading.apply(command.getLoad());
       case CLAIM -> events.claim(command.getClaim());
+      case CLAIM_TYPE -> events.claim(command.getClaimType());
       case APPEND -> events.append(command.getAppend());
       case DELETE_EVENTS -> {
         purge.wake();

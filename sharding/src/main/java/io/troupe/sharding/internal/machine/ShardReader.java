@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.machine;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.machine.OffsetIndex.Position;
+import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -73,7 +74,7 @@ final class ShardReader {
     return switch (query.getBodyCase()) {
       case EVENTS -> {
         String id = query.getEvents().getPersistenceId();
-        yield Events.isTakenOver(query.getEvents().getHost(), events.stream(id))
+        yield events.isTakenOver(id, query.getEvents().getHost())
             ? Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id))
             : reply(events(query.getEvents(), page));
       }
@@ -91,10 +92,18 @@ final class ShardReader {
   }
 
   private Reply newest(ReadNewest query) {
-    StreamRecord stream = events.stream(query.getPersistenceId());
-    return query.getClaim() != 0 && query.getClaim() != stream.getClaim()
-        ? Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(query.getPersistenceId()))
-        : Replies.done(stream.getNewest());
+    String id = query.getPersistenceId();
+    StreamRecord stream = events.stream(id);
+    boolean isByType = query.getTerm() != 0;
+    if ((query.getClaim() != 0 && query.getClaim() != stream.getClaim())
+        || (isByType && !events.isOwnedByType(id, query.getTerm()))) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
+    }
+    Done.Builder done =
+        Done.newBuilder()
+            .setNewest(stream.getNewest())
+            .setHasNoSnapshot(isByType && !streams.mayHaveSnapshotFrom(id, 0));
+    return Reply.newBuilder().setDone(done).build();
   }
 
   private void writeChanges(byte[] prefix) {

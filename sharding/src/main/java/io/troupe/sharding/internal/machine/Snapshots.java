@@ -6,7 +6,6 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import io.troupe.sharding.internal.proto.store.StreamRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,10 +41,9 @@ final class Snapshots {
    */
   Reply save(SaveSnapshot save) {
     String id = save.getPersistenceId();
-    StreamRecord stream = events.stream(id);
-    if (Events.isTakenOver(save.getHost(), stream)) {
+    if (events.isTakenOver(id, save.getHost())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
-    } else if (isErased(id, stream)) {
+    } else if (events.isErased(id)) {
       return Replies.refused(Refused.Reason.NOT_NEXT, "this persistence id was erased");
     }
     Snapshot snapshot = save.getSnapshot();
@@ -67,11 +65,6 @@ final class Snapshots {
     return Replies.DONE;
   }
 
-  /** Returns whether the id was erased, and no actor has begun to recover since. */
-  private boolean isErased(String id, StreamRecord stream) {
-    return stream.equals(StreamRecord.getDefaultInstance()) && events.erasedNumber(id).isPresent();
-  }
-
   /** Deletes all snapshots of an id, and returns whether there were any. */
   boolean erase(String id) {
     return delete(
@@ -80,7 +73,7 @@ final class Snapshots {
 
   Reply delete(DeleteSnapshots delete) {
     String id = delete.getPersistenceId();
-    if (Events.isTakenOver(delete.getHost(), events.stream(id))) {
+    if (events.isTakenOver(id, delete.getHost())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     }
     if (delete(id, delete.getCriteria().toBuilder())) {

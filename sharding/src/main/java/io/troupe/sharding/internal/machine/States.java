@@ -53,7 +53,7 @@ final class States {
       return Replies.DONE;
     }
     String id = change.getPersistenceId();
-    if (Events.isOutdated(change.getTerm(), change.getTermShard(), events.stream(id))) {
+    if (events.isOutdated(id, change.getTerm(), change.getTermShard())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.outdated(id));
     }
     if (change.getIsStart()) {

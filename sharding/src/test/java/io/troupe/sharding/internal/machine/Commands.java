@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.ClaimType;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.CutStep;
@@ -92,6 +93,12 @@ final class Commands {
   static Command report(String node, long index, long digest) {
     return Command.newBuilder()
         .setDigestReport(DigestReport.newBuilder().setNode(node).setIndex(index).setDigest(digest))
+        .build();
+  }
+
+  static Command claimType(String type, long host, long term) {
+    return Command.newBuilder()
+        .setClaimType(ClaimType.newBuilder().setType(type).setHost(host).setTerm(term))
         .build();
   }
 

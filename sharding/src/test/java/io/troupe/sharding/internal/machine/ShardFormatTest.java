@@ -177,6 +177,17 @@ class ShardFormatTest {
   }
 
   @Test
+  void so_does_it_with_the_claims_of_entity_types() throws IOException {
+    requireGolden(
+        "shard-level-2-types.txt",
+        List.of(
+            request(2, 1, 1, Commands.claimType("a", 2, 3)),
+            request(1, 1, 1, Commands.claimType("a", 1, 2)),
+            request(1, 2, 2, FIRST.append("a|1", 1, 1)),
+            request(2, 2, 2, SECOND.append("a|1", 1, 1))));
+  }
+
+  @Test
   void so_does_it_with_an_erasure() throws IOException {
     requireGolden(
         "shard-level-2-erased.txt",
