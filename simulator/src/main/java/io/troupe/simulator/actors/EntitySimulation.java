@@ -6,6 +6,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.InvariantViolation;
@@ -70,6 +71,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   private final Map<String, Long> lastRequests = new HashMap<>();
 
   private final ShardChecks checks = new ShardChecks(this::fail);
+  private final LateRequests lateRequests = new LateRequests(this::fail);
   private long lastHost;
 
   private EntitySimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
@@ -154,13 +156,19 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
             Entity.of(
                 RegisterEntity.KEY,
                 context ->
-                    RegisterEntity.create(
-                        context, new Place(context.getEntityId(), node, life, system, answers))));
+                    Behaviors.setup(
+                        actor -> {
+                          HostTerm term = HostTerm.of(actor.getSelf().path()).orElseThrow();
+                          return RegisterEntity.create(
+                              context,
+                              new Place(context.getEntityId(), term, node, life, system, answers));
+                        })));
   }
 
   /** One life of an entity on a node. */
   private final class Place implements RegisterEntity.Place {
     private final String entity;
+    private final HostTerm term;
     private final NodeId node;
     private final int life;
     private final ActorSystem<?> system;
@@ -168,8 +176,14 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     private @Nullable Host host;
 
     private Place(
-        String entity, NodeId node, int life, ActorSystem<?> system, ActorRef<String> clientsHere) {
+        String entity,
+        HostTerm term,
+        NodeId node,
+        int life,
+        ActorSystem<?> system,
+        ActorRef<String> clientsHere) {
       this.entity = entity;
+      this.term = term;
       this.node = node;
       this.life = life;
       this.system = system;
@@ -186,6 +200,8 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
       if (host == null) {
         host = new Host(++lastHost, node);
         newest.put(entity, host);
+        lateRequests.recovered(
+            RegisterEntity.KEY.name() + "|" + entity, StoreNode.get(system), term);
       }
       Host now = newest.get(entity);
       if (runsOnce && now != null && !now.equals(host)) {

@@ -81,9 +81,9 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_late_event_of_an_earlier_leader_is_found() throws ReflectiveOperationException {
-    OmittedCall bug = new OmittedCall("Events", "refusal", "isTakenWithType");
-    requireFound(bug, "violationOfEntities", 1, 60, "L1");
+  void a_late_request_of_an_earlier_leader_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Events", "isTakenWithType", "isOther");
+    requireFound(bug, "violationOfEntities", 1, 60, "I30");
   }
 
   @Test
