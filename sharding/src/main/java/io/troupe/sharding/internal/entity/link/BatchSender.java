@@ -19,6 +19,7 @@ final class BatchSender {
 
   private final Supplier<Optional<Connection>> connections;
   private final Consumer<RegionBatch> artery;
+  private final int batchBytes;
   private final BatchQueue unacknowledged;
 
   /** Null for Artery. */
@@ -36,7 +37,11 @@ final class BatchSender {
   private long directAfter = 1;
 
   BatchSender(
-      Supplier<Optional<Connection>> connections, Consumer<RegionBatch> artery, int minMessages) {
+      Supplier<Optional<Connection>> connections,
+      Consumer<RegionBatch> artery,
+      int batchBytes,
+      int minMessages) {
+    this.batchBytes = batchBytes;
     this.connections = connections;
     this.artery = artery;
     this.unacknowledged = new BatchQueue(minMessages);
@@ -107,6 +112,28 @@ final class BatchSender {
     path = null;
     directAfter = sent;
     silentTicks = 0;
-    unacknowledged.all().forEach(artery);
+    repeatThroughArtery();
+  }
+
+  /** Small batches go together, as many of them at once would overflow Artery's queue. */
+  private void repeatThroughArtery() {
+    RegionBatch.Builder first = null;
+    int bytes = 0;
+    for (RegionBatch batch : unacknowledged.all()) {
+      int size = batch.getSerializedSize() + Link.FIELD_BYTES;
+      if (first != null && bytes + size <= batchBytes) {
+        first.addFollowing(batch);
+        bytes += size;
+      } else {
+        if (first != null) {
+          artery.accept(first.build());
+        }
+        first = batch.toBuilder();
+        bytes = size;
+      }
+    }
+    if (first != null) {
+      artery.accept(first.build());
+    }
   }
 }

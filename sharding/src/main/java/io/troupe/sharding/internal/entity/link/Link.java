@@ -27,7 +27,7 @@ public final class Link {
   public static final Duration TICK = Duration.ofMillis(50);
 
   /** The bytes that a message adds to a batch, beside its own. */
-  private static final int FIELD_BYTES = 4;
+  static final int FIELD_BYTES = 4;
 
   /**
    * The parts that the links of a node share.
@@ -74,6 +74,7 @@ public final class Link {
         new BatchSender(
             () -> peer().connection(),
             batch -> artery.accept(new Batch(batch)),
+            setup.batchBytes(),
             setup.minMessages());
     this.inbox = new Inbox(setup.minMessages(), setup.executor(), setup.open());
   }
@@ -131,6 +132,13 @@ public final class Link {
 
   /** Takes a batch from either path. Does not block. */
   public synchronized void receive(RegionBatch batch) {
+    take(batch);
+    for (RegionBatch following : batch.getFollowingList()) {
+      take(following);
+    }
+  }
+
+  private void take(RegionBatch batch) {
     if (batch.getIncarnation() != peer.incarnation()
         || batch.getToIncarnation() != peer.ownIncarnation()) {
       return;

@@ -88,7 +88,7 @@ class LinkTest {
             tasks::add,
             tasks::add,
             ticks::add,
-            64,
+            256,
             MIN_MESSAGES,
             batch ->
                 batch
@@ -195,6 +195,20 @@ class LinkTest {
 
     assertAllArrivedInOrder("through Artery");
     assertThat(wire).isNull();
+  }
+
+  @Test
+  void small_batches_are_repeated_together_as_arterys_queue_is_short() {
+    send();
+    settle();
+    connect().losesAll = true;
+    for (int i = 0; i < 1_000; i++) {
+      send();
+      run(tasks, Integer.MAX_VALUE);
+    }
+
+    assertAllArrivedInOrder("through Artery");
+    assertThat(batchesOnArtery).isLessThan(200);
   }
 
   @Test
