@@ -65,7 +65,7 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       if (!commands.isEmpty()) {
         Names.require("persistence id", persistenceId());
       }
-    } catch (RuntimeException | Error thrown) {
+    } catch (Throwable thrown) { // whatever a serializer throws, the next write must get its turn
       onFailure(thrown);
       return;
     }
