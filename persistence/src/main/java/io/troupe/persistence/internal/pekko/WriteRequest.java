@@ -64,16 +64,26 @@ public final class WriteRequest {
    * @param rejections for each of {@link #writes}, why it was left out
    */
   public void succeed(List<Optional<Exception>> rejections) {
-    request.persistentActor().tell(JournalProtocol.WriteMessagesSuccessful$.MODULE$, journal);
-    answerEach(rejections, null);
+    answer(JournalProtocol.WriteMessagesSuccessful$.MODULE$, rejections, null);
   }
 
   /** Tells the actor that the events may not be stored. */
   public void fail(Throwable cause) {
-    request
-        .persistentActor()
-        .tell(new JournalProtocol.WriteMessagesFailed(cause, writes.size()), journal);
-    answerEach(List.of(), cause);
+    answer(new JournalProtocol.WriteMessagesFailed(cause, writes.size()), List.of(), cause);
+  }
+
+  /**
+   * A classic actor sends its next request as soon as it has the first message, and another thread
+   * may answer that one at once. The lock keeps it behind the rest of this answer: the actor gives
+   * each message to its oldest handler.
+   */
+  private void answer(
+      Object first, List<Optional<Exception>> rejections, @Nullable Throwable failure) {
+    ActorRef actor = request.persistentActor();
+    synchronized (actor) {
+      actor.tell(first, journal);
+      answerEach(rejections, failure);
+    }
   }
 
   /** Envelopes that are no writes stand for the actor's deferred handlers. */
