@@ -24,7 +24,8 @@ record Eraser(
     boolean hadSnapshots = snapshots.erase(id);
     boolean hadState = states.erase(id);
     changes.erased(id); // it lists an id also after its last snapshot is deleted
-    if (!hadSnapshots && !hadState && stream.equals(StreamRecord.getDefaultInstance())) {
+    boolean hadRecord = !stream.equals(StreamRecord.getDefaultInstance());
+    if (!hadSnapshots && !hadState && !hadRecord && !isOfRememberedEntity(id)) {
       return wasErased(id);
     }
     events.erase(id);
@@ -35,6 +36,13 @@ record Eraser(
     events.noteErased(id, stream.getNumber());
     uploads.dropAll();
     return Replies.done(1);
+  }
+
+  /** An entity that has started by the claim of its type may have left nothing else. */
+  private boolean isOfRememberedEntity(String id) {
+    String type = EntityTypes.of(id);
+    return !type.isEmpty()
+        && overlay.get(keys.remembered(type, id.substring(type.length() + 1))).isPresent();
   }
 
   /** Answers with 1 if anything of an id was ever erased, and else with 0. */

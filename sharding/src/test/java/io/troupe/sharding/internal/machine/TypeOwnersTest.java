@@ -6,6 +6,7 @@ import static io.troupe.sharding.internal.machine.Commands.deleteEvents;
 import static io.troupe.sharding.internal.machine.Commands.deleteSnapshots;
 import static io.troupe.sharding.internal.machine.Commands.erase;
 import static io.troupe.sharding.internal.machine.Commands.putState;
+import static io.troupe.sharding.internal.machine.Commands.remember;
 import static io.troupe.sharding.internal.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
@@ -144,6 +145,15 @@ class TypeOwnersTest {
 
     assertThat(start(ID, 1).hasRefused()).isTrue();
     assertThat(start("account|2", 1).hasDone()).isTrue();
+  }
+
+  @Test
+  void a_remembered_entity_that_has_written_nothing_can_be_erased() {
+    shard.apply(remember("account", false, "2"));
+
+    assertThat(shard.apply(erase("account|2")).getDone().getNewest()).isOne();
+    assertThat(shard.apply(saveSnapshot("account|2", 0, 1, "late")).hasRefused()).isTrue();
+    assertThat(shard.apply(erase("account|3")).getDone().getNewest()).isZero();
   }
 
   @Test
