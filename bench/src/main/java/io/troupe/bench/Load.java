@@ -16,6 +16,11 @@ public enum Load {
   /** Each entity answers one question after the other, and stores nothing. */
   ANSWERS(""),
   ANSWERS_UNDER_LEASE("under the lease"),
+  /** The same, with each question asked at the node that runs the entity. */
+  LOCAL_ANSWERS(""),
+
+  LOCAL_ANSWERS_UNDER_LEASE("under the lease"),
+
   /** The callers of {@link #EVENTS} go round ten entities each. */
   MANY_ENTITIES("with ten times the entities"),
   /** {@link #EVENTS} on a store with at least a thousand events for each entity. */
@@ -53,6 +58,8 @@ public enum Load {
     return switch (this) {
       case FIRST_EVENTS, SLEEPERS, MORE_SLEEPERS -> Optional.empty();
       case MANY_ENTITIES, MANY_EVENTS, FEW_EVENTS -> Optional.of(EVENTS);
+      case LOCAL_ANSWERS -> Optional.of(ANSWERS);
+      case LOCAL_ANSWERS_UNDER_LEASE -> Optional.of(ANSWERS_UNDER_LEASE);
       default -> Optional.of(this);
     };
   }

@@ -15,6 +15,7 @@ enum Phase {
   EVENTS("events/s", Figure.RATE, Load.EVENTS),
   PERSIST("one persist at the entity's node, p50 ms", Figure.P50_MILLIS, Load.PERSIST),
   ANSWERS("answers/s from memory", Figure.RATE, Load.ANSWERS),
+  LOCAL("answers/s from memory, at the entity's node", Figure.RATE, Load.LOCAL_ANSWERS),
   CREATE("entities created/s", Figure.RATE, Load.CREATE),
   ENTITIES("µs of CPU for an event", Figure.CPU_MICROS, Load.EVENTS),
   SLEEPING("MiB of heap", Figure.USED_MEBIBYTES, Load.SLEEPERS),
@@ -82,6 +83,7 @@ enum Phase {
         switch (this) {
           case PERSIST -> List.of(load, Load.PERSIST_UNDER_LEASE);
           case ANSWERS -> List.of(load, Load.ANSWERS_UNDER_LEASE);
+          case LOCAL -> List.of(load, Load.LOCAL_ANSWERS_UNDER_LEASE);
           case ENTITIES -> List.of(Load.MANY_ENTITIES);
           case SLEEPING -> List.of(Load.MORE_SLEEPERS);
           case STORED -> List.of(Load.MANY_EVENTS);

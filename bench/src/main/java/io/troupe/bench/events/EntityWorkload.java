@@ -59,7 +59,8 @@ public final class EntityWorkload implements Workload {
   public void prepare(Load load) throws IOException {
     switch (load) {
       case FIRST_EVENTS, CREATE, SLEEPERS, MORE_SLEEPERS -> {}
-      case PERSIST_UNDER_LEASE, ANSWERS_UNDER_LEASE -> leased.start(entities);
+      case PERSIST_UNDER_LEASE, ANSWERS_UNDER_LEASE, LOCAL_ANSWERS_UNDER_LEASE ->
+          leased.start(entities);
       case MANY_ENTITIES -> usual.start(TEN_TIMES * entities);
       case MANY_EVENTS -> fill((long) MANY_EVENTS_PER_ENTITY * entities);
       case FEW_EVENTS -> {
@@ -74,7 +75,8 @@ public final class EntityWorkload implements Workload {
 
   private void fill(long events) {
     usual.start(entities);
-    Callers.run(entities, () -> events() < events, (caller, number) -> post(caller, caller));
+    Callers.run(
+        entities, () -> events() < events, (caller, number) -> post(caller, caller + number));
   }
 
   @Override
@@ -86,11 +88,13 @@ public final class EntityWorkload implements Workload {
       case CREATE -> Callers.run(entities, seconds, this::create);
       case ANSWERS -> answer(usual, seconds);
       case ANSWERS_UNDER_LEASE -> answer(leased, seconds);
+      case LOCAL_ANSWERS -> answerAtHome(usual, seconds);
+      case LOCAL_ANSWERS_UNDER_LEASE -> answerAtHome(leased, seconds);
       case MANY_ENTITIES ->
           Callers.run(
               entities,
               seconds,
-              (caller, number) -> post(caller + number % TEN_TIMES * entities, caller));
+              (caller, number) -> post(caller + number % TEN_TIMES * entities, caller + number));
       case MANY_EVENTS -> {
         Done done = store(seconds);
         eventsOfTurn = done.operations();
@@ -104,11 +108,11 @@ public final class EntityWorkload implements Workload {
   }
 
   private Done store(double seconds) {
-    return Callers.run(entities, seconds, (caller, number) -> post(caller, caller));
+    return Callers.run(entities, seconds, (caller, number) -> post(caller, caller + number));
   }
 
-  private CompletionStage<?> post(int entity, int caller) {
-    return usual.post(entity, nodeOf(caller));
+  private CompletionStage<?> post(int entity, int turn) {
+    return usual.post(entity, nodeOf(turn));
   }
 
   private Done persistAtHome(Accounts accounts, double seconds) {
@@ -119,11 +123,17 @@ public final class EntityWorkload implements Workload {
   }
 
   private Done answer(Accounts accounts, double seconds) {
-    return Callers.run(entities, seconds, (caller, number) -> accounts.get(caller, nodeOf(caller)));
+    return Callers.run(
+        entities, seconds, (caller, number) -> accounts.get(caller, nodeOf(caller + number)));
   }
 
-  private CompletionStage<?> create(int caller, int unusedNumber) {
-    return created.post(createdCount.getAndIncrement(), nodeOf(caller));
+  private Done answerAtHome(Accounts accounts, double seconds) {
+    return Callers.run(
+        entities, seconds, (caller, number) -> accounts.get(caller, accounts.home(caller)));
+  }
+
+  private CompletionStage<?> create(int caller, int number) {
+    return created.post(createdCount.getAndIncrement(), nodeOf(caller + number));
   }
 
   private Done createSleepers(int count) {
@@ -131,8 +141,12 @@ public final class EntityWorkload implements Workload {
     return Callers.run(entities, () -> createdCount.get() < target, this::create);
   }
 
-  private int nodeOf(int caller) {
-    return caller % nodes.size();
+  /**
+   * Each caller goes round the nodes. If it stayed at one, those at their entity's node would make
+   * most of the requests.
+   */
+  private int nodeOf(int turn) {
+    return turn % nodes.size();
   }
 
   @Override

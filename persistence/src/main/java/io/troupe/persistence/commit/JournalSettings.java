@@ -38,6 +38,7 @@ public record JournalSettings(
   private static final int DATABASE_BUFFER_PART = 2;
 
   private static final int DATABASE_BUFFER_LEAST = 64 << 10;
+  private static final int DATABASE_BUFFER_MOST = 64 << 20;
 
   private static final String SECTION = "troupe.persistence.leveldb.journal";
 
@@ -86,7 +87,10 @@ public record JournalSettings(
   }
 
   DatabaseOptions databaseOptions() {
-    int databaseBuffer = Math.max(DATABASE_BUFFER_LEAST, writeBufferBytes / DATABASE_BUFFER_PART);
+    int databaseBuffer =
+        Math.max(
+            DATABASE_BUFFER_LEAST,
+            Math.min(DATABASE_BUFFER_MOST, writeBufferBytes / DATABASE_BUFFER_PART));
     return new DatabaseOptions(useNative, databaseBuffer, verifyChecksums, false);
   }
 }

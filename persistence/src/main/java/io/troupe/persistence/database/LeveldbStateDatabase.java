@@ -257,8 +257,10 @@ final class LeveldbStateDatabase implements StateDatabase {
     }
   }
 
+  /** Each shard asks every second, and the directory has a file for every 2 MB of state. */
   private boolean isInLog(long mark) throws IOException {
-    return Manifest.logsIn(database.path()).firstKey() <= mark;
+    return Files.exists(Manifest.logFile(database.path(), mark))
+        || Manifest.logsIn(database.path()).firstKey() <= mark;
   }
 
   private synchronized boolean hasWaitedLong(long mark) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -162,6 +163,11 @@ public final class Manifest {
   /** Returns all logs of a database by their numbers, live or not, oldest first. */
   public static SortedMap<Long, Path> logsIn(Path database) throws IOException {
     return numbered(database, "[0-9]*.log");
+  }
+
+  /** Returns the name that LevelDB gives to a log. */
+  static Path logFile(Path database, long number) {
+    return database.resolve(String.format(Locale.ROOT, "%06d.log", number));
   }
 
   /** Returns all tables of a database by their numbers, live or not. */
