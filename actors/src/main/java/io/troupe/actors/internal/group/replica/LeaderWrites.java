@@ -25,15 +25,20 @@ import org.jspecify.annotations.Nullable;
  * fast as its quorum, also if the leader's own disk is slow, which gets no more bytes in advance
  * than a follower.
  *
- * <p>A frame costs three nodes as much for one command as for a hundred. So while one is under way,
- * the next waits until it has as many commands, or until it has waited here as long as frames wait
- * on their way. Then whatever comes next lets it go: a request, an answer, or a tick.
+ * <p>A frame costs three nodes as much for one command as for many. So while one is under way, the
+ * next waits until it has many commands and no fewer than that one. It waits for a few times as
+ * long as frames queue on their way, which is hardly at all on nodes with time to spare. Then
+ * whatever comes next lets it go: a request, an answer, or a tick.
  */
 final class LeaderWrites {
   /** Commands in one frame: a machine that takes a millisecond for each is done in time. */
   private static final int MAX_FRAME_COMMANDS = 1_000;
 
-  private static final long MAX_GATHER_NANOS = 30_000_000;
+  private static final int GATHER_FACTOR = 4;
+  private static final long MAX_GATHER_NANOS = 100_000_000;
+
+  /** So many commands cost as much as the frame that carries them. */
+  private static final int MANY_COMMANDS = 32;
 
   private final GroupContext context;
   private final RaftReplica raft;
@@ -118,8 +123,9 @@ final class LeaderWrites {
   private boolean isWorthAFrame(CommandBatch batch) {
     return !hasUncommitted()
         || batches.size() > 1
-        || batch.count() >= lastCommands
-        || context.now() - lastNanos >= Math.min(uncommitted.queueingNanos(), MAX_GATHER_NANOS);
+        || batch.count() >= Math.max(lastCommands, MANY_COMMANDS)
+        || context.now() - lastNanos
+            >= Math.min(GATHER_FACTOR * uncommitted.queueingNanos(), MAX_GATHER_NANOS);
   }
 
   void onAppended(Output.ProposalAppended output) {
