@@ -33,7 +33,7 @@ class JournalSettingsTest {
     assertThat(defaults.verifyChecksums()).isTrue();
     assertThat(defaults.useNative()).isTrue();
     assertThat(defaults.directory()).isEqualTo(Path.of("troupe-data/journal"));
-    assertThat(defaults.writeBufferBytes()).isEqualTo(128 << 20);
+    assertThat(defaults.writeBufferBytes()).isEqualTo(256 << 20);
   }
 
   @Test
