@@ -1,6 +1,5 @@
 /**
- * Whole Raft groups in the simulated world, and the invariants I1-I21 as far as Raft without
- * membership change, sessions and leases has their subject.
+ * Whole Raft groups in the simulated world, and the checks of their invariants.
  *
  * <p>Start at {@link io.troupe.simulator.raft.RaftSimulation}. A {@link
  * io.troupe.simulator.raft.RaftNode} is the shell of one replica, built from simulated parts.

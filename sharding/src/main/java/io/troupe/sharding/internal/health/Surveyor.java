@@ -28,8 +28,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Asks the nodes of the store for their reports, and answers their questions. The messages take the
- * way of those to entities, through Artery, so an answer shows that this way is open. Thread-safe.
+ * Asks the nodes of the store for their reports, and answers their questions. The messages take
+ * Artery, as the first ones to entities do, so an answer shows that this way is open. Thread-safe.
  */
 final class Surveyor {
   private static final String NAME = "troupe-health";

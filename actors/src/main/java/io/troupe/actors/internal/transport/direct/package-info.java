@@ -1,6 +1,6 @@
 /**
- * Direct connections between nodes (internal): what gateways send each other passes fewer threads
- * than through Artery, which stays for the first meeting and for when there is no such connection.
+ * Direct connections between nodes (internal). Envelopes of gateways and messages to entities pass
+ * fewer threads on them than through Artery, which carries the handshake and is the fallback.
  */
 @NullMarked
 package io.troupe.actors.internal.transport.direct;
