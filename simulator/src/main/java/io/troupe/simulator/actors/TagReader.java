@@ -71,13 +71,15 @@ final class TagReader implements StoreClient {
             ? queries.eventsByTag(TypedWriter.TAG, offset).takeWithin(LIVE_TIME)
             : queries.currentEventsByTag(TypedWriter.TAG, offset))
         .runForeach(event -> onEvent(process, event), process.system())
-        .whenComplete(
+        // Without an executor, a stage that comes from Scala would take a thread of its own.
+        .whenCompleteAsync(
             (done, failure) -> {
               if (!process.isOver()) {
                 busyAt = null;
                 successes += failure == null && !isLive ? 1 : 0;
               }
-            });
+            },
+            Runnable::run);
   }
 
   private void onEvent(NodeProcess process, EventEnvelope event) {
