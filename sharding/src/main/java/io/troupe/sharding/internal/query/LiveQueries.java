@@ -53,10 +53,13 @@ final class LiveQueries implements Extension {
             (materializer, attributes) -> {
               Subscription query = new Subscription(shards, this::feedOf, after, refreshInterval);
               open(query, topics);
+              // Without an executor, a stage that comes from Scala would use the common pool.
               return source
                   .apply(query)
                   .watchTermination(
-                      (none, end) -> end.whenComplete((done, failure) -> close(query, topics)));
+                      (none, end) ->
+                          end.whenCompleteAsync(
+                              (done, failure) -> close(query, topics), Runnable::run));
             })
         .mapMaterializedValue(end -> NotUsed.getInstance());
   }
