@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "Say whether all shards go on if a node is stopped now.",
       "",
       "Exits with 0 if so, and with 1 and the reasons if not. A yes reserves the stop: for some"
-          + " 15 seconds, every other node gets a no."
+          + " 15 seconds, the node counts as stopped."
     })
 public final class CanStopCommand implements Callable<Integer> {
   private static final Duration INTERVAL = Duration.ofMillis(500);

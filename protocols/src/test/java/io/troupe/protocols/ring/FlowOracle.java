@@ -8,8 +8,7 @@ import java.util.List;
 /**
  * The least cost of a {@link FlowNetwork} by the book, to judge {@link LeastChange} by: one
  * explicit edge for each pair, one unit at a time along a path of least cost, a large reward for
- * each unit below a lower bound. ReplicaShares no code with it, and is far too slow for real
- * tables.
+ * each unit below a lower bound. It is far too slow for real tables.
  */
 final class FlowOracle {
   private static final long REWARD = 1_000_000;

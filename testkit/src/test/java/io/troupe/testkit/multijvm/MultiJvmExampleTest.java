@@ -31,7 +31,7 @@ class MultiJvmExampleTest {
       jvms.startAll();
       awaitMoreBytes(there);
 
-      there.cut(); // what a sends to b vanishes; what b sends to a does not
+      there.cut(); // what a sends to b is held back; what b sends to a is not
       long heardBytes = there.carriedBytes();
       awaitMoreBytes(network.link("b", "a"));
       assertThat(there.carriedBytes()).isEqualTo(heardBytes);

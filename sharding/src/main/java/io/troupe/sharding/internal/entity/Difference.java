@@ -22,8 +22,8 @@ public enum Difference {
   PATH(
       "does not name Troupe's regions: they are below /system, with names that begin with troupe-"),
   HAND_OFF(
-      "is not waited for when a node shuts down or is drained: its entities then have 4 seconds to"
-          + " stop"),
+      "is not waited for when a node shuts down or gives up a replica: its entities then have 4"
+          + " seconds to stop"),
   LIMIT_WITHOUT_POLICY(
       "has an active-entity-limit and no replacement policy: Cluster Sharding would ignore the"
           + " limit, and Troupe passivates the least recently used entities"),
