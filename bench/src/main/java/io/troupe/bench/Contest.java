@@ -12,12 +12,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /** Starts and warms up contestants, and has them take turns in one phase after the other. */
 final class Contest {
   private static final double BURST_SECONDS = 1.5;
   private static final double MAX_WARM_UP_REST_SECONDS = 8;
   private static final double MAX_REST_SECONDS = 3;
+  private static final Duration LOOK = Duration.ofMillis(400);
+  private static final int MAX_LOOKS = 50;
+
+  /** The machine is idle below this share of its cores: waiting contestants send heartbeats. */
+  private static final double IDLE_SHARE = 0.25;
 
   /** The code is warm when a burst of each load causes less compiling than this, in the mean. */
   private static final double WARM_PERCENT = 10;
@@ -118,6 +124,7 @@ final class Contest {
 
   private void turn(Phase phase, Entry entry) throws RunFailed, IOException, InterruptedException {
     boolean isCold = phase.stage() == Stage.COLD;
+    awaitIdleMachine();
     if (isCold) {
       start(entry.contestant(), Stage.COLD);
     }
@@ -131,6 +138,17 @@ final class Contest {
     turnsDone++;
     if (isCold) {
       readBackAndStop();
+    }
+  }
+
+  /** The compilers and compactions of one contestant must not take the next one's cores. */
+  private static void awaitIdleMachine() throws InterruptedException {
+    for (int looks = 0; looks < MAX_LOOKS; looks++) {
+      ResourceUse before = ResourceUse.now();
+      TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
+      if (ResourceUse.now().minus(before).shareOfOthers() < IDLE_SHARE) {
+        return;
+      }
     }
   }
 
