@@ -63,8 +63,8 @@ class ErasureTest {
 
   /** Has a snapshot at every third event, and deletes older events. */
   private static final class Diary extends EventSourcedBehavior<Write, String, String> {
-    private Diary(String id) {
-      super(PersistenceId.of(TYPE.name(), id));
+    private Diary(PersistenceId id) {
+      super(id);
     }
 
     @Override
@@ -100,13 +100,18 @@ class ErasureTest {
 
   private static void init(ActorSystem<?> system) {
     ReplicatedSharding.get(system)
-        .init(Entity.of(TYPE, context -> new Diary(context.getEntityId())));
+        .init(Entity.of(TYPE, it -> new Diary(PersistenceId.of(TYPE.name(), it.getEntityId()))));
   }
 
   private static String write(ActorSystem<?> system, String id, String text) {
+    return write(system, TYPE, id, text);
+  }
+
+  private static String write(
+      ActorSystem<?> system, EntityTypeKey<Write> type, String id, String text) {
     return get(
         ReplicatedSharding.get(system)
-            .entityRefFor(TYPE, id)
+            .entityRefFor(type, id)
             .<String>ask(replyTo -> new Write(text, replyTo), PATIENCE));
   }
 
@@ -203,6 +208,16 @@ class ErasureTest {
           .isInstanceOf(AdminResult.Refused.class);
       assertThat(get(admin.erase("Diary", "\ud800", progress -> {})))
           .isInstanceOf(AdminResult.Refused.class);
+      EntityTypeKey<Write> letter = EntityTypeKey.create(Write.class, "Letter");
+      ReplicatedSharding.get(nodes.system(0))
+          .init(
+              Entity.of(
+                  letter, it -> new Diary(PersistenceId.of("Letter", it.getEntityId(), "-"))));
+      write(nodes.system(0), letter, "a", "a");
+      assertThat(get(admin.erase("Letter", "a", progress -> {})))
+          .as("it is remembered, but its events are under another persistence id")
+          .isInstanceOf(AdminResult.Refused.class);
+
       write(nodes.system(0), "child", "child");
       get(states(nodes.system(0)).upsertObject("Diary|b", 1, "b", ""));
       for (String parent : List.of("a", "b")) {

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.machine;
 
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.cut.ChangeRecord;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import troupe.shaded.protobuf.ByteString;
 
@@ -71,6 +72,24 @@ final class ChangeIndex {
           RememberedEntity.newBuilder().setType(type).setEntityId(entityId);
       change(IdHashes.of(type, entityId), entry -> entry.setEntity(entity));
     }
+  }
+
+  /** Returns whether an entry has the text of a persistence id. */
+  boolean lists(String persistenceId) {
+    return entry(IdHashes.of(persistenceId)).filter(ChangeRecord::hasPersistenceId).isPresent();
+  }
+
+  /** As {@link #lists}, for an entity that is remembered, or was. */
+  boolean listsRemembered(String type, String entityId) {
+    return entry(IdHashes.of(type, entityId)).filter(ChangeRecord::hasEntity).isPresent();
+  }
+
+  private Optional<ChangeRecord> entry(ByteString idHash) {
+    byte[] hash = idHash.toByteArray();
+    return overlay
+        .get(keys.lastChange(hash), ChangeRecord.parser())
+        .flatMap(
+            last -> overlay.get(keys.change(last.getGeneration(), hash), ChangeRecord.parser()));
   }
 
   /** All of a persistence id is erased. */

@@ -23,9 +23,10 @@ record Eraser(
     StreamRecord stream = events.stream(id);
     boolean hadSnapshots = snapshots.erase(id);
     boolean hadState = states.erase(id);
-    changes.erased(id); // it lists an id also after its last snapshot is deleted
+    boolean wasListed = changes.lists(id); // also after its last snapshot is deleted
+    changes.erased(id);
     boolean hadRecord = !stream.equals(StreamRecord.getDefaultInstance());
-    if (!hadSnapshots && !hadState && !hadRecord && !isOfRememberedEntity(id)) {
+    if (!hadSnapshots && !hadState && !hadRecord && !wasListed && !isOfRememberedEntity(id)) {
       return wasErased(id);
     }
     events.erase(id);
@@ -38,11 +39,18 @@ record Eraser(
     return Replies.done(1);
   }
 
-  /** An entity that has started by the claim of its type may have left nothing else. */
+  /**
+   * An entity that has started by the claim of its type may have left nothing else. Without that
+   * claim, its data may be under another persistence id, and must not be reported as erased.
+   */
   private boolean isOfRememberedEntity(String id) {
     String type = EntityTypes.of(id);
-    return !type.isEmpty()
-        && overlay.get(keys.remembered(type, id.substring(type.length() + 1))).isPresent();
+    if (type.isEmpty() || !events.isTypeClaimed(id)) {
+      return false;
+    }
+    String entityId = id.substring(type.length() + 1);
+    return overlay.get(keys.remembered(type, entityId)).isPresent()
+        || changes.listsRemembered(type, entityId);
   }
 
   /** Answers with 1 if anything of an id was ever erased, and else with 0. */

@@ -74,6 +74,11 @@ final class Events {
     return owners.claim(claim);
   }
 
+  /** Returns whether any leader has claimed the type of an id. */
+  boolean isTypeClaimed(String id) {
+    return owners.of(id).term() > 0;
+  }
+
   /**
    * Returns whether an entity of this term has its id by the claim of its type. An erased id needs
    * a claim of its own, which lets it have snapshots again.

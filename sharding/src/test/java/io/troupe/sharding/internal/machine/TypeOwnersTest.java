@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.machine;
 
 import static io.troupe.sharding.internal.machine.Commands.claim;
 import static io.troupe.sharding.internal.machine.Commands.claimType;
+import static io.troupe.sharding.internal.machine.Commands.cutStep;
 import static io.troupe.sharding.internal.machine.Commands.deleteEvents;
 import static io.troupe.sharding.internal.machine.Commands.deleteSnapshots;
 import static io.troupe.sharding.internal.machine.Commands.erase;
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import io.troupe.sharding.internal.machine.Commands.Writer;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
@@ -154,6 +156,24 @@ class TypeOwnersTest {
     assertThat(shard.apply(erase("account|2")).getDone().getNewest()).isOne();
     assertThat(shard.apply(saveSnapshot("account|2", 0, 1, "late")).hasRefused()).isTrue();
     assertThat(shard.apply(erase("account|3")).getDone().getNewest()).isZero();
+  }
+
+  @Test
+  void so_can_one_whose_id_is_left_only_among_the_changes_for_the_next_backup() {
+    shard.applyAll(
+        List.of(
+            cutStep(CutStep.Kind.HOLD, 1),
+            cutStep(CutStep.Kind.END, 1),
+            remember("account", false, "2"),
+            remember("account", true, "2"),
+            saveSnapshot("account|3", 0, 1, "state"),
+            deleteSnapshots("account|3", 0)));
+
+    List<Command> erasures =
+        List.of(erase("account|2"), erase("account|3"), erase("account|4"), erase("account|4"));
+    assertThat(shard.applyAll(erasures))
+        .map(reply -> reply.getDone().getNewest())
+        .containsExactly(1L, 1L, 0L, 0L);
   }
 
   @Test
