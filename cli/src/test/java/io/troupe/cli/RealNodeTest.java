@@ -114,8 +114,10 @@ class RealNodeTest {
                     .filter(ran -> ran.exitCode() != 1))
         .done();
 
-    assertThat(jar.run("backup", "list", target).done()).contains("full");
-    assertThat(jar.run("backup", "verify", target).done()).contains("intact");
+    Path interrupted = Files.createDirectory(Path.of(target, "1-1"));
+    Files.createFile(interrupted.resolve("000000000-0123456789abcdef-0.piece"));
+    assertThat(jar.run("backup", "list", target).done()).contains("full", "1-1.0 has pieces");
+    assertThat(jar.run("backup", "verify", target).done()).contains("intact", "1-1.0 has pieces");
     try (NotesNode next =
         new NotesNode(directory.resolve("next"), files, "troupe.sharding.await-restore = on")) {
       next.run("restore", target, "--before", "2001-01-01 10:00+01:00").failed(1);

@@ -30,6 +30,18 @@ public final class Backups {
   }
 
   /**
+   * Returns the ids of the backups that have pieces but no manifest, in the order of {@link #list}.
+   * Such a backup is being taken, was interrupted, or has lost its manifest: the target does not
+   * tell which. It cannot be restored, and is no problem for {@code verify} unless a later
+   * increment needs it.
+   */
+  public static List<String> incomplete(URI target) throws IOException {
+    try (BackupTarget opened = Targets.open(target)) {
+      return new Catalog(opened).incomplete();
+    }
+  }
+
+  /**
    * Reads all backups whole, and checks them.
    *
    * @return the first 100 problems; empty if there are backups, and all can be restored

@@ -49,6 +49,7 @@ public final class BackupCommand {
       out.progress("reading " + target);
       List<Backup> backups = Backups.list(Arguments.here(target), unreadable::add);
       out.endProgress();
+      warnOfIncomplete(Arguments.here(target), out);
       if (backups.isEmpty() && unreadable.isEmpty()) {
         throw new CommandFailure(ExitCode.NO, target + " has no complete backup");
       }
@@ -62,6 +63,18 @@ public final class BackupCommand {
       throw new CommandFailure(ExitCode.NO, String.valueOf(e.getMessage()));
     }
     return unreadable.isEmpty() ? ExitCode.OK : ExitCode.NO;
+  }
+
+  private static void warnOfIncomplete(URI target, Printer out) throws IOException {
+    List<String> ids = Backups.incomplete(target);
+    if (!ids.isEmpty()) {
+      out.warning(
+          "backup "
+              + ids.get(ids.size() - 1)
+              + (ids.size() > 1 ? ", like " + (ids.size() - 1) + " before it," : "")
+              + " has pieces but no manifest, and cannot be restored: it is being taken, was"
+              + " interrupted, or has lost its manifest");
+    }
   }
 
   private static List<Cell> row(Backup backup) {
@@ -98,11 +111,14 @@ public final class BackupCommand {
       List<String> problems =
           id == null ? Backups.verify(uri, progress) : Backups.verify(uri, id, progress);
       out.endProgress();
+      if (id == null) {
+        warnOfIncomplete(uri, out);
+      }
       problems.forEach(out::warning);
       if (!problems.isEmpty()) {
         throw new CommandFailure(ExitCode.NO, "problems in " + target + ": " + problems.size());
       }
-      out.done((id == null ? "every backup" : id) + " in " + target + " is intact");
+      out.done((id == null ? "every complete backup" : id) + " in " + target + " is intact");
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.NO, String.valueOf(e.getMessage()));
     }

@@ -116,6 +116,15 @@ public final class Catalog {
     return found;
   }
 
+  /** Returns the ids of the backups that have pieces but no manifest, in their order. */
+  public List<String> incomplete() throws IOException {
+    List<BackupTarget.Entry> entries = target.list("");
+    NavigableSet<BackupId> ids = new TreeSet<>();
+    entries.forEach(entry -> BackupId.ofPiece(entry.name()).ifPresent(it -> ids.add(it.backup())));
+    idsIn(entries).forEach(ids::remove);
+    return ids.stream().map(BackupId::toString).toList();
+  }
+
   /** Returns the backup with an id. */
   public Manifest find(String id) throws IOException {
     return manifest(existing(id));

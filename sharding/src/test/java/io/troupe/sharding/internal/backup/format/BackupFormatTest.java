@@ -264,6 +264,22 @@ class BackupFormatTest {
   }
 
   @Test
+  void a_lost_last_manifest_looks_like_an_interrupted_backup_and_both_are_named()
+      throws IOException {
+    Manifest full = backups.full(1);
+    Manifest lost = backups.increment(full, 2);
+    assertThat(catalog.incomplete()).isEmpty();
+
+    Files.delete(backups.manifest(lost));
+    WrittenBackups.withPiece(BackupWriter.full(backups.target, STORE, backups.random));
+    assertThat(catalog.incomplete()).containsExactly(id(lost), STORE + "-2.0");
+    assertThat(backups.problems()).isEmpty();
+
+    backups.increment(full, 3);
+    assertThat(catalog.incomplete()).containsExactly(STORE + "-2.0");
+  }
+
+  @Test
   void a_later_format_is_named_and_neither_passed_over_nor_continued() throws IOException {
     Manifest full = backups.full(1);
     Path file = backups.manifest(backups.increment(full, 2));
