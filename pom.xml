@@ -429,8 +429,8 @@
             <forkCount>${surefire.forks}</forkCount>
             <groups>${tests.tags}</groups>
             <excludedGroups>${tests.excludedTags}</excludedGroups>
-            <!-- Test probes wait for five times as long as they usually do: machines may be busy. -->
-            <argLine>-Xmx2g -XX:+UseSerialGC ${tests.compiler} --add-opens=java.base/java.nio=ALL-UNNAMED -Dpekko.actor.testkit.typed.timefactor=5 -Dpekko.test.timefactor=5</argLine>
+            <!-- Test probes, and ActorSystems that start, wait longer than usual: machines may be busy. -->
+            <argLine>-Xmx2g -XX:+UseSerialGC ${tests.compiler} --add-opens=java.base/java.nio=ALL-UNNAMED -Dpekko.actor.testkit.typed.timefactor=5 -Dpekko.test.timefactor=5 -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s</argLine>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${tests.concurrent}
