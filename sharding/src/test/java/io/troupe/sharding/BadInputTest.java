@@ -17,12 +17,14 @@ import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.Passivate;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -54,7 +56,7 @@ class BadInputTest {
       nodes.stop(2);
       nodes.restart(2, "troupe.sharding { shards = 11, replicas = 2 }");
       LoggingTestKit.error("differs from what the cluster was founded with")
-          .withMessageContains("troupe.sharding.shards = 7, not 11")
+          .withMessageRegex("troupe.sharding.shards = 7, not 11")
           .withCheckExcess(false)
           .expect(
               nodes.system(2),
@@ -74,39 +76,40 @@ class BadInputTest {
       for (int node = 0; node < 3; node++) {
         ReplicatedSharding.get(nodes.system(node));
       }
-      String entityId = entityLedElsewhere(StoreNode.get(nodes.system(0)));
 
       LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
-          .withMessageContains("type Account")
+          .withMessageRegex("type Account")
           .withCheckExcess(false)
           .expect(
               nodes.system(0),
-              () -> {
-                ReplicatedSharding.get(nodes.system(0))
-                    .entityRefFor(Account.TYPE, entityId)
-                    .tell(new GetBalance(nodes.system(0).ignoreRef()));
-                return true;
-              });
+              () ->
+                  keepSendingAway(
+                      nodes, Account.TYPE, new GetBalance(nodes.system(0).ignoreRef())));
     }
   }
 
-  /** Returns the id of an account whose shard another node leads. */
-  private static String entityLedElsewhere(StoreNode store) {
+  /**
+   * Has the first node send a message again and again, to an entity whose shard another node shall
+   * lead. The first node may lead it for a while.
+   */
+  private static <M> Cancellable keepSendingAway(Nodes nodes, EntityTypeKey<M> type, M message) {
+    ActorSystem<?> system = nodes.system(0);
+    StoreNode store = StoreNode.get(system);
     Shards shards = get(store.shards());
-    CompletableFuture<String> found = new CompletableFuture<>();
-    for (int i = 0; i < 100; i++) {
-      String entityId = "account-" + i;
-      shards
-          .of("Account|" + entityId)
-          .group()
-          .watchLeader(
-              leadership -> {
-                if (leadership.leader().isPresent() && !leadership.isOf(store.self())) {
-                  found.complete(entityId);
-                }
-              });
-    }
-    return get(found);
+    String entityId =
+        IntStream.range(0, 1_000)
+            .mapToObj(String::valueOf)
+            .filter(id -> !shards.of(type.name() + "|" + id).preferredLeader().equals(store.self()))
+            .findFirst()
+            .orElseThrow();
+    EntityRef<M> entity = ReplicatedSharding.get(system).entityRefFor(type, entityId);
+    return system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            Duration.ZERO,
+            Duration.ofSeconds(1),
+            () -> entity.tell(message),
+            system.executionContext());
   }
 
   @Test
@@ -210,8 +213,6 @@ class BadInputTest {
             .init(Entity.of(type, context -> Behaviors.ignore()));
       }
 
-      EntityRef<Unsendable> remote =
-          ReplicatedSharding.get(nodes.system(0)).entityRefFor(type, entityElsewhere(nodes));
       LoggingTestKit.error("Failed to serialize message")
           .withCustom(
               event ->
@@ -219,38 +220,8 @@ class BadInputTest {
                       .contains("a message of " + Unsendable.class + " to entity"))
           .withCheckExcess(false)
           .expect(
-              nodes.system(0),
-              () -> {
-                remote.tell(new Unsendable(new Object()));
-                return true;
-              });
+              nodes.system(0), () -> keepSendingAway(nodes, type, new Unsendable(new Object())));
     }
-  }
-
-  /** Returns the id of an entity whose shard is led by another node than the first. */
-  private static String entityElsewhere(Nodes nodes) {
-    StoreNode store = StoreNode.get(nodes.system(0));
-    Shards shards = get(store.shards());
-    CompletableFuture<Integer> elsewhere = new CompletableFuture<>();
-    for (int number = 0; number < shards.all().size(); number++) {
-      int shard = number;
-      shards
-          .all()
-          .get(number)
-          .group()
-          .watchLeader(
-              leadership -> {
-                if (leadership.leader().isPresent() && !leadership.isOf(store.self())) {
-                  elsewhere.complete(shard);
-                }
-              });
-    }
-    int shard = get(elsewhere);
-    return IntStream.range(0, 1_000)
-        .mapToObj(String::valueOf)
-        .filter(id -> shards.numberOf("Unsendable|" + id) == shard)
-        .findFirst()
-        .orElseThrow();
   }
 
   /** Such as the volume of the same node of a cluster for tests. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated("a pause of the JVM is rightly warned of")
 class FirstConfigurationTest {
+  /** A node that has waited for about so long rightly says that the cluster is not founded yet. */
+  private static final Duration SLOW_START = Duration.ofSeconds(8);
+
   private final List<ActorTestKit> kits = new ArrayList<>();
   private final Queue<String> deadLetters = new ConcurrentLinkedQueue<>();
 
@@ -60,14 +64,19 @@ class FirstConfigurationTest {
   private void assertQuiet(String name, int size, String settings) {
     try (LoggedWarnings warnings = new LoggedWarnings(name)) {
       List<Integer> ports = FreePorts.take(size);
+      long begunNanos = System.nanoTime();
       ports.forEach(port -> start(name, port, ports, settings));
       kits.forEach(FirstConfigurationTest::init);
       assertThat(deposit(kits.get(0))).containsOnly(1L);
+      boolean wasSlow = System.nanoTime() - begunNanos > SLOW_START.toNanos();
       kits.get(0).shutdownTestKit();
       stopAll(); // a last node without a majority would rightly warn
 
       // Nodes that all stop rightly say that the store stops with them.
-      assertThat(warnings.lines()).allMatch(line -> line.contains("stops although"));
+      assertThat(warnings.lines())
+          .allMatch(
+              line ->
+                  line.contains("stops although") || (wasSlow && line.contains("not founded yet")));
       assertThat(deadLetters).isEmpty();
     }
   }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Troupe's warnings and errors on the current thread and on those of the ActorSystems with one
- * name. Other tests log at the same time.
+ * name. Other tests log at the same time, and make state machines slow: that warning is left out.
  */
 public final class LoggedWarnings extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.troupe");
@@ -29,6 +29,7 @@ public final class LoggedWarnings extends AppenderBase<ILoggingEvent> implements
   protected void append(ILoggingEvent event) {
     String from = event.getThreadName();
     if (event.getLevel().isGreaterOrEqual(Level.WARN)
+        && !event.getLoggerName().endsWith(".SlowMachineWarning")
         && (from.equals(thread) || from.startsWith(system + "-"))) {
       lines.add(event.getFormattedMessage());
     }

@@ -75,7 +75,8 @@ class RememberedEntitiesTest {
         entityId + " starts",
         PATIENCE,
         () ->
-            starts.subList(seen, starts.size()).stream()
+            starts.stream()
+                .skip(seen)
                 .filter(start -> start.entityId().equals(entityId))
                 .findFirst());
   }
@@ -92,9 +93,15 @@ class RememberedEntitiesTest {
       tell(nodes, "a", "stop");
       Start again = awaitStart("a", seen);
 
-      seen = starts.size();
       nodes.stop(again.node());
-      assertThat(awaitStart("a", seen).node()).isNotEqualTo(again.node());
+      Waiting.until(
+          "a runs on another node",
+          PATIENCE,
+          () ->
+              starts.stream()
+                  .filter(start -> start.entityId().equals("a"))
+                  .reduce((earlier, later) -> later)
+                  .filter(last -> last.node() != again.node()));
     }
   }
 

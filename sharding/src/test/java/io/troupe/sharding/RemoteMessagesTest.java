@@ -41,7 +41,9 @@ class RemoteMessagesTest {
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    nodes = new Nodes(directory, 1, "troupe.sharding.shards = 2");
+    // At worst, each message is a batch of its own, and Artery sends none until all are queued.
+    String queue = "pekko.remote.artery.advanced.outbound-message-queue-size = 20000";
+    nodes = new Nodes(directory, 1, "troupe.sharding.shards = 2, " + queue);
     nodes.startGuest();
     nodes.startGuest("troupe.gateway.direct.enabled = off");
     for (int node = 0; node < 3; node++) {

@@ -28,6 +28,7 @@ class ShardingAdminTest {
     admin = ShardingAdmin.get(nodes.system(0));
     StoredAccounts.await(
         "all shards have a leader", () -> get(admin.status()).leaders().size() == 2);
+    StoredAccounts.await("the node is ready", () -> admin.readiness().isYes());
   }
 
   @AfterAll

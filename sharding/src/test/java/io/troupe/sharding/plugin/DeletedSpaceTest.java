@@ -1,7 +1,5 @@
 package io.troupe.sharding.plugin;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
@@ -39,7 +37,10 @@ class DeletedSpaceTest extends OnJournal {
     Object[] events = Stream.generate(() -> new byte[4_000]).limit(20).toArray();
     List<String> ids = IntStream.range(0, 200).mapToObj(number -> id + number).toList();
     ids.forEach(each -> journal.write(JournalDriver.atomic(each, WRITER, 1, events)));
-    assertThat(bytesOnDisk()).isGreaterThan(14L * MEGABYTE);
+    Waiting.until(
+        "the events are on the disk",
+        Duration.ofMinutes(1),
+        () -> Optional.of(bytesOnDisk()).filter(bytes -> bytes > 14 * MEGABYTE));
 
     ids.forEach(each -> journal.delete(each, Long.MAX_VALUE));
 

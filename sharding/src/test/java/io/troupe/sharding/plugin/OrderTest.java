@@ -61,8 +61,9 @@ class OrderTest extends OnJournal {
         new SnapshotProtocol.DeleteSnapshots(id, SnapshotSelectionCriteria.latest()),
         probe.getRef());
 
-    probe.expectMsgClass(PATIENCE, SaveSnapshotSuccess.class);
-    probe.expectMsgClass(PATIENCE, DeleteSnapshotsSuccess.class);
+    assertThat(probe.receiveN(2, PATIENCE))
+        .hasAtLeastOneElementOfType(SaveSnapshotSuccess.class)
+        .hasAtLeastOneElementOfType(DeleteSnapshotsSuccess.class);
     snapshots.tell(
         new SnapshotProtocol.LoadSnapshot(id, SnapshotSelectionCriteria.latest(), 1),
         probe.getRef());

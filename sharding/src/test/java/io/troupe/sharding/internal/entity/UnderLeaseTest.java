@@ -14,7 +14,10 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
+import io.troupe.testkit.multijvm.Waiting;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -63,17 +66,40 @@ class UnderLeaseTest {
     return key;
   }
 
-  /** Sends one message at a time, so that each round begins a busy period of the store. */
+  /** Sends each message to an idle store, and counts those that have made it busy. */
   private long roundsFor(EntityRef<String> entity) {
+    StoreNode store = StoreNode.get(KIT.system());
+    store
+        .shards()
+        .thenCompose(shards -> shards.all().get(0).awaitLevel2())
+        .toCompletableFuture()
+        .join();
     entity.tell("start");
     got.expectMessage("start");
-    Activity activity = StoreNode.get(KIT.system()).activity();
-    long before = activity.busyPeriod();
+    long rounds = 0;
+    long before = periodOnceIdle(store.activity());
     for (int i = 0; i < MESSAGES; i++) {
       entity.tell("next");
       got.expectMessage("next");
+      long after = periodOnceIdle(store.activity());
+      rounds += after - before > 2 ? 1 : 0;
+      before = after;
     }
-    return activity.busyPeriod() - before;
+    return rounds;
+  }
+
+  /**
+   * A round may still count as under way when its message is handled. Each look at an idle store
+   * begins a new period, so this call adds two.
+   */
+  private static long periodOnceIdle(Activity activity) {
+    return Waiting.until(
+        "the store is idle",
+        Duration.ofSeconds(30),
+        () -> {
+          long first = activity.busyPeriod();
+          return Optional.of(activity.busyPeriod()).filter(second -> second > first);
+        });
   }
 
   @Test

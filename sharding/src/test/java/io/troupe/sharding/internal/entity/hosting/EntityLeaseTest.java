@@ -175,8 +175,8 @@ class EntityLeaseTest {
     host.leave();
     claim.complete(LeaderConfirmation.NO);
 
-    assertThat(lease.hasEnded()).isTrue();
     assertThat(delivered).succeedsWithin(TIMEOUT);
+    handled.awaitAssert(TIMEOUT, () -> assertThat(lease.hasEnded()).isTrue());
     handled.expectTerminated(Adapter.toTyped(entity), TIMEOUT);
   }
 
