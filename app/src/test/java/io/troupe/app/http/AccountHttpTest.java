@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.troupe.app.node.AppNode;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +14,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +61,13 @@ class AccountHttpTest {
   private AppNode start(Path directory) throws Exception {
     AppNode node = AppNode.start(OneNode.config(directory));
     url = URI.create("http://127.0.0.1:" + node.httpAddress().getPort());
+    HttpRequest read = HttpRequest.newBuilder(URI.create(url + "/accounts/alice")).build();
+    Waiting.until(
+        "an account answers",
+        Duration.ofMinutes(2),
+        () ->
+            Optional.of(http.sendAsync(read, BodyHandlers.discarding()).join())
+                .filter(response -> response.statusCode() == 200));
     return node;
   }
 

@@ -23,6 +23,8 @@ public final class OneNode {
                 troupe.sharding { founding-nodes = [node-1], shards = 3 }
                 troupe.app.http { port = 0, max-body-bytes = %d }
                 troupe.management.server = off
+                # A cold JVM on a busy machine takes seconds for the first write.
+                troupe { client.request-timeout = 40s, raft.disk-stall-timeout = 60s }
                 pekko.actor.provider = cluster
                 pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                 pekko.cluster.seed-nodes = ["pekko://troupe@127.0.0.1:%d"]

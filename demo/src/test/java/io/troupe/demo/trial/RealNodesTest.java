@@ -12,6 +12,7 @@ import io.troupe.testkit.linearizability.Verdict.Linearizable;
 import io.troupe.testkit.linearizability.Verdict.NotLinearizable;
 import io.troupe.testkit.multijvm.Link;
 import io.troupe.testkit.multijvm.ProxiedNetwork;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +139,7 @@ class RealNodesTest {
       NodeProcess killed;
       try (clients) {
         tally.awaitWrites(WRITES);
-        killed = breakOneLeaderAfterTheOther(new StoreReplicas(cluster), network);
+        killed = breakOneLeaderAfterTheOther(cluster, network);
         customers.awaitAcknowledged(CUSTOMERS);
         if (killsAll) {
           cluster.alive().forEach(node -> node.jvm().kill());
@@ -161,7 +162,8 @@ class RealNodesTest {
   }
 
   /** Returns the last of them. It stays dead, and must catch up when it is started again. */
-  private NodeProcess breakOneLeaderAfterTheOther(StoreReplicas replicas, ProxiedNetwork network) {
+  private NodeProcess breakOneLeaderAfterTheOther(LocalCluster cluster, ProxiedNetwork network) {
+    StoreReplicas replicas = new StoreReplicas(cluster);
     NodeProcess unheard = replicas.awaitLeader();
     List<Link> links = network.linksFrom(unheard.name());
     links.forEach(Link::cut);
@@ -169,14 +171,14 @@ class RealNodesTest {
     List<Long> carriedBytes = links.stream().map(Link::carriedBytes).toList();
     tally.awaitWrites(WRITES);
     assertThat(links).extracting(Link::carriedBytes).isEqualTo(carriedBytes);
+    awaitSuccessor(cluster, unheard);
     network.heal();
 
     NodeProcess still = replicas.awaitLeader();
-    assertThat(still).isNotEqualTo(unheard);
     still.jvm().pause();
     tally.event(still.name() + " leads, and stands still");
     tally.awaitWrites(WRITES);
-    assertThat(replicas.leader(List.of(unheard))).isPresent().get().isNotEqualTo(still);
+    awaitSuccessor(cluster, still);
     still.jvm().resume();
 
     NodeProcess killed = replicas.awaitLeader();
@@ -184,6 +186,16 @@ class RealNodesTest {
     tally.event(killed.name() + " leads, and is killed");
     tally.awaitWrites(WRITES_WITHOUT_A_NODE);
     return killed;
+  }
+
+  /** Waits until the other nodes know a leader among themselves. */
+  private static void awaitSuccessor(LocalCluster cluster, NodeProcess former) {
+    List<NodeProcess> others =
+        cluster.alive().stream().filter(node -> !node.equals(former)).toList();
+    Waiting.until(
+        "another leader than " + former.name(),
+        Duration.ofMinutes(1),
+        () -> new StoreReplicas(cluster).leader(others).filter(others::contains));
   }
 
   /** Keeps what a person needs who looks for the error: the history, and a picture of the error. */

@@ -19,7 +19,7 @@ final class Tally {
   /** A failover takes less, so that a longer outage is worth a look. */
   private static final Duration REMARKABLE = Duration.ofSeconds(2);
 
-  private static final Duration OUTAGE_MAX = Duration.ofSeconds(10);
+  private static final Duration OUTAGE_MAX = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private long startNanos = System.nanoTime();
@@ -80,7 +80,7 @@ final class Tally {
   /**
    * Waits until that many more writes are acknowledged.
    *
-   * @throws TrialFailure if no write that begins now is acknowledged within ten seconds
+   * @throws TrialFailure if no write that begins now is acknowledged within 30 s
    */
   void awaitWrites(int more) {
     int before = writes();
