@@ -50,6 +50,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     Runnable flush = () -> self.tell(new Flush());
     this.envelopes = new Envelopes(setup, peers, recipients, () -> CyclePool.at(Step.SEND, flush));
     setup.direct().ifPresent(port -> port.receive(envelope -> receiveDirect(envelope, self)));
+    setup.direct().ifPresent(port -> port.setReachable(peers::isReachable));
     context.spawn(
         BeatActor.create(peers.all(), setup.surroundings(), self), "beats", BeatActor.DISPATCHER);
     setup.settings().contactPoints().forEach(handshake::discover);

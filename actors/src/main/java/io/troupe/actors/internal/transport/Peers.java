@@ -32,6 +32,10 @@ final class Peers {
     return Optional.ofNullable(byNode.get(node));
   }
 
+  boolean isReachable(NodeId node) {
+    return get(node).filter(Peer::isReachable).isPresent();
+  }
+
   /** Returns a view, which follows later changes. */
   Collection<Peer> all() {
     return byNode.values();

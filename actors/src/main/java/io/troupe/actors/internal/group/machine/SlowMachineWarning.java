@@ -31,8 +31,9 @@ final class SlowMachineWarning {
       hasWarned = true; // once may have been a pause of this JVM
       LOG.warn(
           "group {}: its state machine took {} ms for one batch, and was as slow shortly before."
-              + " The group's requests wait for it. Make it faster, or check this JVM for long"
-              + " pauses",
+              + " The group's requests wait for it. Check this node's disk, CPU and garbage"
+              + " collection. If the application has written this state machine, check its apply"
+              + " and query too",
           group,
           time.toMillis());
     }

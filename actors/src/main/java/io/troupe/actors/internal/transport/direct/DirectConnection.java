@@ -41,9 +41,6 @@ public final class DirectConnection {
   /** A younger connection is not replaced: what was sent on it may not have been answered yet. */
   private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** The number of failed attempts in a row that is logged. */
-  private static final int FAILURES_TO_WARN = 20;
-
   private final NodeId node;
   private final String host;
   private final DirectAccess access;
@@ -63,7 +60,7 @@ public final class DirectConnection {
   private volatile boolean isDropping;
 
   /** Belongs to Netty's thread. */
-  private int failures;
+  private final ConnectionWarning warning;
 
   DirectConnection(
       NodeId node,
@@ -72,6 +69,7 @@ public final class DirectConnection {
       Bootstrap bootstrap,
       Resolver resolver,
       Predicate<SSLSession> isTrusted,
+      Predicate<NodeId> isReachable,
       int maxFrameBytes) {
     this.node = node;
     this.host = host;
@@ -80,6 +78,7 @@ public final class DirectConnection {
     this.resolver = resolver;
     this.isTrusted = isTrusted;
     this.maxFrameBytes = maxFrameBytes;
+    this.warning = new ConnectionWarning(node, host + ":" + access.port(), isReachable);
   }
 
   /**
@@ -217,7 +216,7 @@ public final class DirectConnection {
                 readyNanos = System.nanoTime();
                 ready = (OutgoingChannel) channel;
                 frames = new Frames((OutgoingChannel) channel);
-                failures = 0;
+                warning.connected();
               }
               if (isClosed) {
                 channel.close();
@@ -231,17 +230,8 @@ public final class DirectConnection {
         ready != null && System.nanoTime() - readyNanos > MILLISECONDS.toNanos(PAUSE_MILLIS);
     ready = null;
     frames = null;
-    failures++;
-    if (failures == FAILURES_TO_WARN) {
-      LOG.warn(
-          "no direct connection to node {} at {}:{}: {}. Messages to it go through Artery, which is"
-              + " slower. Open that port, or choose another with troupe.gateway.direct.port",
-          node,
-          host,
-          access.port(),
-          why);
-    }
     if (!isClosed && !loop().isShuttingDown()) {
+      warning.failed(why);
       loop().schedule(this::open, hadWorked ? 0 : PAUSE_MILLIS, MILLISECONDS);
     }
   }

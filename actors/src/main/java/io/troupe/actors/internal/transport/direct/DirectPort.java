@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -59,6 +60,7 @@ public final class DirectPort implements AutoCloseable {
   private final DirectAccess access;
   private volatile Consumer<Envelope> gateway = tooEarly -> {};
   private volatile Consumer<byte[]> frames = tooEarly -> {};
+  private volatile Predicate<NodeId> isReachable = tooEarly -> false;
 
   private DirectPort(DirectSettings settings, ExtendedActorSystem system, Resolver resolver) {
     this.settings = settings;
@@ -118,6 +120,11 @@ public final class DirectPort implements AutoCloseable {
     frames = receiver;
   }
 
+  /** Sets what tells a closed port from a dead node, for the log. Any thread may ask it. */
+  public void setReachable(Predicate<NodeId> nodes) {
+    isReachable = nodes;
+  }
+
   /** A connection says by its token what it brings. */
   private static long tokenForFrames(DirectAccess access) {
     return ~access.token();
@@ -175,6 +182,7 @@ public final class DirectPort implements AutoCloseable {
             bootstrap,
             resolver,
             session -> tls != null && tls.trustsServer(host, session),
+            other -> isReachable.test(other),
             settings.maxFrameBytes());
     connection.open();
     return connection;
