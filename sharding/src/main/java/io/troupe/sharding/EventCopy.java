@@ -152,14 +152,15 @@ public final class EventCopy {
         .orElseThrow()
         .map(event -> ByteBuffer.wrap(serialization.serialize(event.event()).get()))
         .runWith(Sink.seq(), system)
-        .thenAccept(
+        .thenAcceptAsync(
             both -> {
               if (last > 0 && both.size() != 2) {
                 throw new Refusal("its event " + last + " is in only one of the journals");
               } else if (last > 0 && !both.get(0).equals(both.get(1))) {
                 throw new Refusal("the replicated journal has different events for it");
               }
-            });
+            },
+            Runnable::run);
   }
 
   /** Returns how many events were copied. */
@@ -171,13 +172,14 @@ public final class EventCopy {
         .grouped(EVENTS_AT_ONCE)
         .mapAsync(1, events -> write(id, writer, events))
         .runWith(Sink.fold(0L, Long::sum), system)
-        .thenApply(
+        .thenApplyAsync(
             events -> {
               if (last + events == 0) {
                 throw new Refusal("all of its events were deleted");
               }
               return events;
-            });
+            },
+            Runnable::run);
   }
 
   private static EventEnvelope requireNumber(EventEnvelope event, long expected) {

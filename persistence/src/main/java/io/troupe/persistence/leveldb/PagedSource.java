@@ -66,7 +66,7 @@ final class PagedSource<E> {
           return from(after, to, () -> watch.next().thenApply(signal -> true))
               .watchTermination(
                   (notUsed, done) -> {
-                    done.whenComplete((ended, failure) -> watch.close());
+                    done.whenCompleteAsync((ended, failure) -> watch.close(), Runnable::run);
                     return notUsed;
                   });
         });
@@ -99,13 +99,15 @@ final class PagedSource<E> {
                   return store.pending().map(durable -> page.get(), reads);
                 },
                 reads);
+    // Without an executor, a stage that comes from Scala would use the common pool.
     return FutureConverters.asJava(read)
-        .thenCompose(
+        .thenComposeAsync(
             page ->
                 page.isEnd() && page.items().isEmpty() && page.last() < to
                     ? isMore.thenCompose(
                         goesOn -> next(goesOn ? page.last() : Long.MAX_VALUE, to, more))
                     : CompletableFuture.completedFuture(
-                        Optional.of(Pair.create(page.last(), page.items()))));
+                        Optional.of(Pair.create(page.last(), page.items()))),
+            Runnable::run);
   }
 }

@@ -53,7 +53,7 @@ final class Viewers {
     } else {
       queue.offer(first.get());
       queues.add(queue);
-      ended.whenComplete((done, failure) -> queues.remove(queue));
+      ended.whenCompleteAsync((done, failure) -> queues.remove(queue), Runnable::run);
     }
     return NotUsed.getInstance();
   }

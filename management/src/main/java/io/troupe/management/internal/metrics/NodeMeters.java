@@ -54,7 +54,7 @@ public final class NodeMeters {
       ActorSystem<?> system, MeterRegistry registry, Consumer<Sample> onSample) {
     NodeMeters meters = new NodeMeters(system, registry, onSample);
     meters.every(SAMPLE_INTERVAL, meters::update);
-    system.getWhenTerminated().thenRun(meters::close);
+    system.getWhenTerminated().thenRunAsync(meters::close, Runnable::run);
     return meters;
   }
 

@@ -128,7 +128,9 @@ public final class BoundedServer {
         .to(Sink.foreach(incoming -> server.serve(incoming, bound)))
         .addAttributes(attributes())
         .run(system)
-        .thenApply(tcp -> server.new Binding(tcp, limits.idleTimeout().dividedBy(4)));
+        .thenApplyAsync(
+            tcp -> server.new Binding(tcp, limits.idleTimeout().dividedBy(4)),
+            system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER)));
   }
 
   private static Attributes attributes() {
@@ -220,7 +222,7 @@ public final class BoundedServer {
     public CompletionStage<Done> close(Duration grace) {
       long deadline = System.nanoTime() + grace.toNanos();
       sweep.cancel();
-      return tcp.unbind().thenCompose(unbound -> closeConnections(deadline));
+      return tcp.unbind().thenComposeAsync(unbound -> closeConnections(deadline), Runnable::run);
     }
 
     /** Waits once more after the last handler, whose response is then written. */

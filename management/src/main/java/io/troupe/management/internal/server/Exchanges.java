@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -67,13 +68,14 @@ public final class Exchanges {
     }
     return body.withSizeLimit(limits.maxBodyBytes())
         .toStrict(limits.bodyTimeout().toMillis(), limits.maxBodyBytes() + 1L, system)
-        .handle(
+        .handleAsync(
             (whole, failure) -> {
               if (failure != null) {
                 throw unreadable(causeOf(failure)).raised();
               }
               return request.withEntity(whole);
-            });
+            },
+            system.dispatchers().lookup(DispatcherSelector.fromConfig(BoundedServer.DISPATCHER)));
   }
 
   /** The parser tells of a chunk that is too large only by its message. */

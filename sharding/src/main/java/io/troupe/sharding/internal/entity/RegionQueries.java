@@ -133,11 +133,12 @@ final class RegionQueries {
             system.classicSystem().actorSelection(node + "/system/" + Regions.actorName(type)),
             ShardRegion.getRegionStatsInstance(),
             timeout)
-        .handle(
+        .handleAsync(
             (stats, failure) ->
                 stats instanceof ShardRegionStats known
                     ? known
-                    : new ShardRegionStats(immutable(Map.of())));
+                    : new ShardRegionStats(immutable(Map.of())),
+            Runnable::run);
   }
 
   /** Returns the nodes that hold shards and can be reached. Each of them must run the type. */

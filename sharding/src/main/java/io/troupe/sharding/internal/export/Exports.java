@@ -48,7 +48,8 @@ public final class Exports {
     this.reader = new StoreReader(store);
     system
         .getWhenTerminated()
-        .thenRun(() -> Optional.ofNullable(running.get()).ifPresent(Thread::interrupt));
+        .thenRunAsync(
+            () -> Optional.ofNullable(running.get()).ifPresent(Thread::interrupt), Runnable::run);
   }
 
   public CompletionStage<AdminResult<Copied>> export(

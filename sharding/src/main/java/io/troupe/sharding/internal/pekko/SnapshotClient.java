@@ -45,7 +45,7 @@ public final class SnapshotClient {
 
   private CompletionStage<Object> ask(Object request) {
     return Patterns.ask(store, request, timeout)
-        .thenApply(
+        .thenApplyAsync(
             answer -> {
               if (answer instanceof SnapshotProtocol.LoadSnapshotFailed failed) {
                 throw failure(failed.cause());
@@ -53,7 +53,8 @@ public final class SnapshotClient {
                 throw failure(failed.cause());
               }
               return answer;
-            });
+            },
+            Runnable::run);
   }
 
   private IllegalStateException failure(Throwable cause) {

@@ -67,7 +67,7 @@ public final class Restores {
     }
     thread.setDaemon(true);
     thread.start();
-    system.getWhenTerminated().thenRun(thread::interrupt);
+    system.getWhenTerminated().thenRunAsync(thread::interrupt, Runnable::run);
     return result;
   }
 

@@ -74,13 +74,14 @@ final class OtherStores {
             .formatted(member, RingSettings.KEY);
     return RemoteActors.ask(
             Adapter.toClassic(system), member + "/system/" + MARK, new Identify(MARK), TIMEOUT)
-        .handle(
+        .handleAsync(
             (answer, failure) ->
                 answer instanceof ActorIdentity identity
                     ? identity.getActorRef().map(mark -> hasStore)
                     : Optional.of(
                         "the member "
                             + member
-                            + " does not say whether it has a store: start it, or down it"));
+                            + " does not say whether it has a store: start it, or down it"),
+            Runnable::run);
   }
 }
