@@ -25,7 +25,7 @@ public interface StoreListener {
    */
   default void delivered(String type, int messages, long waitedNanos) {}
 
-  /** A message was dropped on its way to an entity. */
+  /** A message was dropped on its way to an entity; or, as {@link #OTHER_TYPE}, a reply. */
   default void dropped(String type) {}
 
   /** An ask that was made on this node, through an {@code EntityRef}, has its answer. */

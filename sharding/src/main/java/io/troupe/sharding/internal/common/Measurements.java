@@ -41,10 +41,15 @@ public final class Measurements {
     return types.computeIfAbsent(type, OfType::new);
   }
 
+  /** Returns those of a type that another node names, which may not be started on this one. */
+  public OfType ofAnyType(String type) {
+    return types.getOrDefault(type, other);
+  }
+
   /** Returns those of the type that a persistence id names. An unknown name may be a user's id. */
   public OfType ofPersistenceId(String id) {
     int end = id.indexOf('|');
-    return end < 0 ? other : types.getOrDefault(id.substring(0, end), other);
+    return end < 0 ? other : ofAnyType(id.substring(0, end));
   }
 
   /** Returns the number of entities in memory, by type. */

@@ -13,6 +13,8 @@ import org.apache.pekko.pattern.Patterns;
  * drops actor selections, so references are used there.
  */
 public final class RemoteActors {
+  private static final String TRUSTED_PATHS = "pekko.remote.artery.trusted-selection-paths";
+
   private RemoteActors() {}
 
   public static void tell(ActorSystem system, String path, Object message, ActorRef sender) {
@@ -30,7 +32,13 @@ public final class RemoteActors {
         : Patterns.ask(system.actorSelection(path), message, timeout);
   }
 
-  private static boolean isUntrusted(ActorSystem system) {
+  /** Returns whether Artery lets other nodes select the actor of this node at a path. */
+  public static boolean maySelect(ActorSystem system, String path) {
+    return !isUntrusted(system)
+        || system.settings().config().getStringList(TRUSTED_PATHS).contains(path);
+  }
+
+  public static boolean isUntrusted(ActorSystem system) {
     return system.settings().config().getBoolean("pekko.remote.artery.untrusted-mode");
   }
 

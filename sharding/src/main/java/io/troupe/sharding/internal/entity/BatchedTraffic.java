@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.Cycle;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.EntityMessageSerializer.Reply;
 import io.troupe.sharding.internal.entity.link.Link;
@@ -46,6 +48,7 @@ final class BatchedTraffic {
 
   private final ReplicaHost host;
   private final NodeId self;
+  private final Measurements measurements;
   private final Consumer<RegionMessage> regions;
   private final ExecutionContextExecutor dispatcher;
   private final EntityMessageSerializer serializer;
@@ -58,11 +61,16 @@ final class BatchedTraffic {
   /**
    * @param regions takes the messages for this node's regions
    */
-  BatchedTraffic(ActorSystem<?> system, NodeId self, Consumer<RegionMessage> regions) {
+  BatchedTraffic(
+      ActorSystem<?> system,
+      NodeId self,
+      Measurements measurements,
+      Consumer<RegionMessage> regions) {
     ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
     Config config = system.settings().config();
     this.host = ReplicaHost.get(system);
     this.self = self;
+    this.measurements = measurements;
     this.regions = regions;
     this.dispatcher = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);
     this.serializer = new EntityMessageSerializer(classic);
@@ -79,10 +87,14 @@ final class BatchedTraffic {
                 this::atNextTick,
                 batchBytes,
                 config.getInt(ARTERY + "outbound-message-queue-size"),
-                this::open),
+                this::open,
+                this::countDropped),
             RegionTransport.PATH);
     this.replies = new AskReplies(classic, this::asker);
-    host.onDirectFrame(this::onFrame);
+    // Artery would bring the same batch to this path.
+    Consumer<RegionBatch> receiver =
+        RemoteActors.maySelect(classic, RegionTransport.PATH) ? this::receive : this::countDropped;
+    host.onDirectFrame(frame -> onFrame(frame, receiver));
   }
 
   private void atNextTick(Runnable task) {
@@ -180,9 +192,9 @@ final class BatchedTraffic {
     }
   }
 
-  private void onFrame(byte[] frame) {
+  private void onFrame(byte[] frame, Consumer<RegionBatch> receiver) {
     try {
-      receive(RegionBatch.parseFrom(frame));
+      receiver.accept(RegionBatch.parseFrom(frame));
     } catch (InvalidProtocolBufferException unreadable) {
       LOG.error("a batch of messages to entities cannot be read, and is dropped", unreadable);
     }
@@ -213,7 +225,16 @@ final class BatchedTraffic {
           "a message from node {} to or from an entity cannot be deserialized, and is dropped",
           node,
           thrown);
+      countDropped(part);
     }
+  }
+
+  private void countDropped(RegionBatch batch) {
+    batch.getEnvelopesList().forEach(this::countDropped);
+  }
+
+  private void countDropped(ByteString part) {
+    EntityMessageSerializer.typeOf(part).ifPresent(type -> measurements.ofAnyType(type).dropped());
   }
 
   /** Serializers may throw checked exceptions and errors, which Artery survives too. */

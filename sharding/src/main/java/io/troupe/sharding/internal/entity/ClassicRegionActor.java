@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
@@ -16,20 +17,30 @@ final class ClassicRegionActor extends AbstractActor {
   private final Extractor extractor;
   private final boolean isProxy;
   private final Differences differences;
+  private final Measurements.OfType measured;
 
   private ClassicRegionActor(
-      ActorRef region, Extractor extractor, boolean isProxy, Differences differences) {
+      ActorRef region,
+      Extractor extractor,
+      boolean isProxy,
+      Differences differences,
+      Measurements.OfType measured) {
     this.region = region;
     this.extractor = extractor;
     this.isProxy = isProxy;
     this.differences = differences;
+    this.measured = measured;
   }
 
   static Props create(
-      ActorRef region, Extractor extractor, boolean isProxy, Differences differences) {
+      ActorRef region,
+      Extractor extractor,
+      boolean isProxy,
+      Differences differences,
+      Measurements.OfType measured) {
     return Props.create(
             ClassicRegionActor.class,
-            () -> new ClassicRegionActor(region, extractor, isProxy, differences))
+            () -> new ClassicRegionActor(region, extractor, isProxy, differences, measured))
         .withDispatcher(ShardingDispatcher.ID);
   }
 
@@ -39,7 +50,11 @@ final class ClassicRegionActor extends AbstractActor {
         .match(ShardRegion.GracefulShutdown$.class, shutdown -> onGracefulShutdown())
         .match(ShardRegion.ShardRegionQuery.class, this::forward)
         .match(ShardRegion.SetActiveEntityLimit.class, this::forward)
-        .matchAny(message -> extractor.address(message, getContext()).ifPresent(this::forward))
+        .matchAny(
+            message ->
+                extractor
+                    .address(message, getContext())
+                    .ifPresentOrElse(this::forward, measured::dropped))
         .build();
   }
 

@@ -185,6 +185,21 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     }
   }
 
+  /**
+   * Returns the entity type that a part of a batch names, without the application's serializers. It
+   * is "" for a reply and for what is not readable, and absent for the questions and answers of
+   * routes, which are repeated.
+   */
+  static Optional<String> typeOf(ByteString part) {
+    try {
+      RegionEnvelope read = RegionEnvelope.parseFrom(part);
+      boolean isRepeated = read.getKind().equals("F") || read.getKind().equals("H");
+      return isRepeated ? Optional.empty() : Optional.of(read.getType());
+    } catch (InvalidProtocolBufferException unreadable) {
+      return Optional.of("");
+    }
+  }
+
   private static IllegalArgumentException unreadable(Exception cause) {
     return new IllegalArgumentException("a message to an entity is not readable", cause);
   }

@@ -226,7 +226,11 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onSent(Object message) {
     Optional<Addressed> addressed = extractor.address(message, classic);
-    return addressed.isPresent() ? accept(addressed.get()) : this;
+    if (addressed.isEmpty()) {
+      measured.dropped();
+      return this;
+    }
+    return accept(addressed.get());
   }
 
   private Behavior<Object> accept(Addressed addressed) {
@@ -250,7 +254,10 @@ final class RegionActor extends AbstractBehavior<Object> {
     } else if (envelope == null) {
       hosts.onToHost(sent);
     } else {
-      extractor.open(envelope, classic).map(sent::withContent).ifPresent(hosts::onToHost);
+      extractor
+          .open(envelope, classic)
+          .map(sent::withContent)
+          .ifPresentOrElse(hosts::onToHost, measured::dropped);
     }
     return this;
   }

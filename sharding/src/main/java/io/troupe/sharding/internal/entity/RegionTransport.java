@@ -6,6 +6,8 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
@@ -21,16 +23,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.PossiblyHarmful;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries messages between the regions of different nodes: as {@link BatchedTraffic}, or one by one
  * through Artery before level 2 and for types with large messages. Thread-safe.
  */
 final class RegionTransport {
+  private static final Logger LOG = LoggerFactory.getLogger(RegionTransport.class);
   private static final String NAME = "troupe-entities";
 
   /** The actor to which other nodes send. */
@@ -54,16 +60,20 @@ final class RegionTransport {
   private final ActorSystem<?> system;
   private final ReplicaHost host;
   private final Compatibility compatibility;
+  private final Measurements measurements;
+  private final boolean isUntrusted;
   private final BatchedTraffic batches;
   private final Map<Destination, Consumer<Object>> destinations = new ConcurrentHashMap<>();
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
 
   /** Starts the actor that receives other nodes' messages. */
-  RegionTransport(ActorSystem<?> system, NodeId self) {
+  RegionTransport(ActorSystem<?> system, NodeId self, Measurements measurements) {
     this.system = system;
     this.host = ReplicaHost.get(system);
     this.compatibility = host.compatibility();
-    this.batches = new BatchedTraffic(system, self, this::toRegion);
+    this.measurements = measurements;
+    this.isUntrusted = RemoteActors.isUntrusted(system.classicSystem());
+    this.batches = new BatchedTraffic(system, self, measurements, this::toRegion);
     system.systemActorOf(
         Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
@@ -123,11 +133,29 @@ final class RegionTransport {
 
   private void toRegion(RegionMessage message) {
     Region region = regions.get(message.origin().type());
-    if (region != null) {
+    if (isUntrusted && isPossiblyHarmful(message)) {
+      drop(message, "it is PossiblyHarmful, and pekko.remote.artery.untrusted-mode is on");
+    } else if (region != null) {
       region.actor().tell(message);
     } else {
-      refusal(message).ifPresent(answer -> send(message.origin().node(), answer));
+      refusal(message)
+          .flatMap(answer -> send(message.origin().node(), answer))
+          .filter(why -> message instanceof ToHost)
+          .ifPresent(why -> drop(message, "its type is not started here, and it cannot go back"));
     }
+  }
+
+  /** Artery cannot tell, as it does not look into the messages of regions. */
+  private static boolean isPossiblyHarmful(RegionMessage message) {
+    return (message instanceof ToHost sent && sent.message().content() instanceof PossiblyHarmful)
+        || (message instanceof Returned back
+            && back.message().content() instanceof PossiblyHarmful);
+  }
+
+  private void drop(RegionMessage message, String why) {
+    String type = message.origin().type();
+    LOG.warn("a message from another node to an entity of type {} is dropped: {}", type, why);
+    measurements.ofAnyType(type).dropped();
   }
 
   /** Returns the answer of a node that runs no entities of the message's type. */

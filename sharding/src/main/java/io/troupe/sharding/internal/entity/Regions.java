@@ -70,7 +70,7 @@ public final class Regions implements Extension {
     this.settings = EntitySettings.read(system.settings().config());
     this.store = StoreNode.get(system);
     store.monitor().watchEntityTypes(started.keySet());
-    this.transport = new RegionTransport(system, store.self());
+    this.transport = new RegionTransport(system, store.self(), store.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
     this.state =
         system.systemActorOf(
@@ -189,7 +189,8 @@ public final class Regions implements Extension {
     ActorRef classic =
         ((ExtendedActorSystem) system.classicSystem())
             .systemActorOf(
-                ClassicRegionActor.create(region, extractor, isProxy, differences),
+                ClassicRegionActor.create(
+                    region, extractor, isProxy, differences, store.measurements().ofType(type)),
                 (isProxy ? "troupe-proxy-" : "troupe-classic-") + URLEncoder.encode(type, UTF_8));
     publish(type, classic, isProxy);
     return classic;

@@ -39,6 +39,7 @@ public final class Link {
    * @param batchBytes which only a batch of one message exceeds
    * @param minMessages for which a queue has room however large they are
    * @param open takes a batch that has arrived; may block
+   * @param dropped takes a batch that has arrived and is not opened; must not block
    */
   public record Setup(
       NodeId self,
@@ -48,7 +49,8 @@ public final class Link {
       Executor nextTick,
       int batchBytes,
       int minMessages,
-      Consumer<RegionBatch> open) {}
+      Consumer<RegionBatch> open,
+      Consumer<RegionBatch> dropped) {}
 
   private final Setup setup;
   private final Consumer<Object> artery;
@@ -147,6 +149,9 @@ public final class Link {
     if (batch.getNumber() > received) {
       received = batch.getNumber();
       boolean isTaken = inbox.offer(batch);
+      if (!isTaken) {
+        setup.dropped().accept(batch);
+      }
       if (!isTaken && !isDropping) {
         LOG.warn(
             "messages to entities from node {} are dropped: they come faster than they are"

@@ -28,6 +28,7 @@ class LinkTest {
   private final Queue<Runnable> artery = new ArrayDeque<>();
   private final List<Queue<Runnable>> paths = new ArrayList<>(List.of(artery));
   private final List<Integer> got = new ArrayList<>();
+  private final List<RegionBatch> dropped = new ArrayList<>();
   private final List<Link> ends = List.of(link(0), link(1));
   private @Nullable Wire wire;
   private int sent;
@@ -91,9 +92,8 @@ class LinkTest {
             256,
             MIN_MESSAGES,
             batch ->
-                batch
-                    .getEnvelopesList()
-                    .forEach(it -> got.add(Integer.valueOf(it.toStringUtf8()))));
+                batch.getEnvelopesList().forEach(it -> got.add(Integer.valueOf(it.toStringUtf8()))),
+            dropped::add);
     return new Link(
         setup,
         new Peer(self),
@@ -221,6 +221,24 @@ class LinkTest {
 
     send();
     assertAllArrivedInOrder("only the present one");
+  }
+
+  @Test
+  void a_batch_that_finds_no_room_is_reported_once() {
+    RegionBatch.Builder batch =
+        RegionBatch.newBuilder()
+            .setIncarnation(10)
+            .setToIncarnation(11)
+            .addEnvelopes(ByteString.copyFrom(new byte[1 << 20]));
+
+    // The first is about to be opened, and takes no room.
+    for (int number = 1; number <= MIN_MESSAGES + 3; number++) {
+      ends.get(1).receive(batch.setNumber(number).build());
+      ends.get(1).receive(batch.build());
+    }
+
+    assertThat(dropped.stream().map(RegionBatch::getNumber))
+        .containsExactly(MIN_MESSAGES + 2L, MIN_MESSAGES + 3L);
   }
 
   @Test
