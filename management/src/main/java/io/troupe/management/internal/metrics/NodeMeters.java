@@ -54,7 +54,10 @@ public final class NodeMeters {
       ActorSystem<?> system, MeterRegistry registry, Consumer<Sample> onSample) {
     NodeMeters meters = new NodeMeters(system, registry, onSample);
     meters.every(SAMPLE_INTERVAL, meters::update);
-    system.getWhenTerminated().thenRunAsync(meters::close, Runnable::run);
+    // Closing waits for an update, and no dispatcher is left by then.
+    system
+        .getWhenTerminated()
+        .thenRunAsync(meters::close, task -> new Thread(task, "troupe-close-meters").start());
     return meters;
   }
 
