@@ -6,6 +6,8 @@ import io.troupe.actors.Outcome.Committed;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
 import io.troupe.actors.Outcome.Unknown;
+import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.group.client.GroupHandle;
 import io.troupe.protocols.raft.RoleKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +73,12 @@ class AdmissionTest {
     try (TestNode node = new TestNode(directory, stalled)) {
       TestCluster.await("a leader", () -> node.status().role() == RoleKind.LEADER);
 
-      assertThat(TestCluster.get(node.group.read("all")))
+      // After a pause of the node, a read is refused before it is begun.
+      assertThat(
+              TestCluster.askUntil(
+                  "read that is begun",
+                  () -> node.group.read("all"),
+                  outcome -> !(outcome instanceof Rejected)))
           .isInstanceOfSatisfying(
               Unknown.class, unknown -> assertThat(unknown.message()).contains("in time"));
     }
@@ -108,6 +115,9 @@ class AdmissionTest {
     }
     List<String> outcomes =
         new ArrayList<>(probe.receiveSeveralMessages(writes, TestCluster.PATIENCE));
+    // Whoever was told that there is no outcome in time keeps its place until the replica answers.
+    Callers<?, ?> callers = ((GroupHandle<?, ?, ?>) node.group).callers();
+    TestCluster.await("free places", () -> callers.requests() == 0);
     probe.expectNoMessage(Duration.ZERO);
     return outcomes;
   }

@@ -35,7 +35,8 @@ class CompatibilityTest {
 
   @Test
   void the_level_rises_when_the_last_node_is_upgraded_and_then_an_older_node_is_refused() {
-    try (TestCluster cluster = new TestCluster(directory, 0, QUICK)) {
+    // Were the first node quick, it would take the older one for lost after a short pause.
+    try (TestCluster cluster = new TestCluster(directory, 0, "")) {
       cluster.addPlaces(2);
       cluster.start("node-1");
       Compatibility first = of(cluster.system("node-1"));

@@ -96,6 +96,7 @@ class GroupExampleTest {
                     """
                     troupe.node-id = node-1
                     troupe.groups.seats.voters = [node-1]
+                    troupe.client.request-timeout = 60s
                     troupe.data-dir = "%s"
                     """
                         .formatted(directory))

@@ -15,7 +15,8 @@ class GroupTest {
 
   @Test
   void any_node_takes_writes_and_reads_what_the_others_wrote() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+      cluster.elect("node-1");
       assertThat(cluster.write("node-1", "+a")).isEqualTo("1");
       assertThat(cluster.write("node-2", "+b")).isEqualTo("2");
       assertThat(cluster.write("node-3", "+c")).isEqualTo("3");
@@ -28,7 +29,8 @@ class GroupTest {
 
   @Test
   void what_was_acknowledged_is_there_after_all_nodes_restarted() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+      cluster.elect("node-2");
       List<CompletionStage<Outcome<String>>> outcomes = new ArrayList<>();
       for (int i = 0; i < 1000; i++) {
         outcomes.add(cluster.group("node-1").write("+" + i));
@@ -36,6 +38,7 @@ class GroupTest {
       outcomes.forEach(
           outcome -> assertThat(TestCluster.get(outcome)).isInstanceOf(Outcome.Committed.class));
       cluster.stopAll();
+      cluster.reconfigure("");
       List.of("node-1", "node-2", "node-3").forEach(cluster::start);
 
       assertThat(cluster.read("node-2", "size")).isEqualTo("1000");
@@ -45,7 +48,7 @@ class GroupTest {
   @Test
   void writing_goes_on_when_the_leader_stops() {
     try (TestCluster cluster = new TestCluster(directory, 3, "")) {
-      cluster.write("node-1", "+before");
+      cluster.writeUntilCommitted("node-1", "+before");
       String leader = cluster.awaitLeader();
       cluster.stop(leader);
       String other = leader.equals("node-1") ? "node-2" : "node-1";
@@ -53,7 +56,7 @@ class GroupTest {
       // Unknown is an honest outcome while the leader changes, so the write may be repeated.
       cluster.writeUntilCommitted(other, "+after");
 
-      assertThat(cluster.read(other, "all")).startsWith("+before,+after");
+      assertThat(cluster.readWithoutRepeats(other)).isEqualTo("+before,+after");
     }
   }
 }

@@ -31,8 +31,9 @@ class GuestTest {
 
   @Test
   void it_writes_and_reads_as_any_replica_does() {
-    try (TestCluster cluster = new TestCluster(directory, 3, NO_TIMEOUT);
+    try (TestCluster cluster = new TestCluster(directory, 3, NO_TIMEOUT + TestCluster.STEADY);
         TestGuest guest = guest(cluster)) {
+      cluster.elect("node-2");
       assertThat(committed(guest.group.write("+a"))).isEqualTo("1");
       for (String node : cluster.running()) {
         assertThat(cluster.read(node, "all")).startsWith("+a");
@@ -91,14 +92,15 @@ class GuestTest {
 
   @Test
   void it_says_that_it_has_no_replica_and_who_leads_once_it_knows() {
-    try (TestCluster cluster = new TestCluster(directory, 3, NO_TIMEOUT);
+    try (TestCluster cluster = new TestCluster(directory, 3, NO_TIMEOUT + TestCluster.STEADY);
         TestGuest guest = guest(cluster)) {
+      NodeId leader = new NodeId(cluster.elect("node-2"));
       List<Leadership> seen = new CopyOnWriteArrayList<>();
       guest.group.watchLeader(seen::add);
 
       committed(guest.group.write("+a"));
 
-      NodeId leader = new NodeId(cluster.awaitLeader());
+      TestCluster.await("news of the leader", () -> seen.size() > 1); // follows the outcome
       assertThat(seen)
           .containsExactly(
               new Leadership(0, Optional.empty()), new Leadership(0, Optional.of(leader)));

@@ -23,7 +23,7 @@ class LostDataTest {
       for (int i = 0; i < 20; i++) {
         cluster.writeUntilCommitted("node-1", "+" + "x".repeat(100) + i);
       }
-      awaitState(cluster, "node-3", cluster.read("node-1", "all"));
+      cluster.awaitState("node-3", cluster.read("node-1", "all"));
       cluster.stop("node-3");
       Path log = DamageTest.newest(cluster.directory("node-3").resolve("journal/log"), ".log");
       byte[] good = Files.readAllBytes(log);
@@ -50,7 +50,7 @@ class LostDataTest {
       cluster.stop("node-3");
       delete(cluster.directory("node-3"));
       LoggingTestKit.error("group ledger: this node has lost the log that it had")
-          .withMessageContains("run `troupe replace node-3`")
+          .withMessageRegex("run `troupe replace node-3`")
           .withCheckExcess(false)
           .expect(
               cluster.system("node-1"),
@@ -75,7 +75,7 @@ class LostDataTest {
   @Test
   void a_node_with_the_id_of_another_stops_its_groups_and_the_other_goes_on() {
     try (TestCluster cluster = new TestCluster(directory, 3, "")) {
-      cluster.write("node-1", "+a");
+      cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
 
       cluster.startAs("node-3", "node-1", directory.resolve("copy"));
@@ -94,7 +94,7 @@ class LostDataTest {
         "troupe.raft { snapshot-after-bytes = 8KiB, retained-bytes = 1KiB,"
             + " max-log-bytes = 24 KiB, snapshot-chunk-bytes = 1KiB }";
     try (TestCluster cluster = new TestCluster(directory, 3, small)) {
-      cluster.write("node-1", "+a");
+      cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
       for (int i = 0; i < 60; i++) {
         cluster.writeUntilCommitted("node-1", "+" + "x".repeat(500) + i);
@@ -107,7 +107,7 @@ class LostDataTest {
       cluster.start("node-3");
 
       assertThat(cluster.read("node-3", "all")).isEqualTo(state);
-      awaitState(cluster, "node-3", state);
+      cluster.awaitState("node-3", state);
       assertThat(cluster.status("node-3").snapshotIndex()).isGreaterThan(30);
     }
   }
@@ -115,7 +115,7 @@ class LostDataTest {
   @Test
   void a_command_that_throws_stops_the_group_everywhere_and_all_is_there_once_it_is_mended() {
     try (TestCluster cluster = new TestCluster(directory, 3, "")) {
-      cluster.write("node-1", "+a");
+      cluster.writeUntilCommitted("node-1", "+a");
 
       assertThat(TestCluster.get(cluster.group("node-2").write("!")))
           .isNotInstanceOf(Outcome.Committed.class);
@@ -127,16 +127,8 @@ class LostDataTest {
       cluster.stopAll();
       nodes.forEach(node -> cluster.start(node, Ledger.MENDED));
       cluster.writeUntilCommitted("node-1", "+b");
-      assertThat(cluster.read("node-3", "all")).startsWith("+a,!").endsWith("+b");
+      assertThat(cluster.readWithoutRepeats("node-3")).isEqualTo("+a,!,+b");
     }
-  }
-
-  private static void awaitState(TestCluster cluster, String node, String state) {
-    TestCluster.await(
-        "catching up",
-        () ->
-            TestCluster.get(cluster.group(node).readLocal("all"))
-                .match(committed -> committed.reply().equals(state), no -> false, no -> false));
   }
 
   private static long stopped(TestCluster cluster) {

@@ -28,11 +28,17 @@ class MembersTest {
 
   /** Asks until the group takes the change: it refuses one while it carries out another. */
   private static void change(Group<?, ?, ?> group, String... names) {
+    // An earlier request with an unknown outcome may have been carried out.
+    String done = "the members are " + String.join(",", names) + " already";
     TestCluster.await(
         "a change of members",
         () ->
             TestCluster.get(
-                group.changeMembers(nodes(names)).handle((members, refusal) -> refusal == null)));
+                group
+                    .changeMembers(nodes(names))
+                    .handle(
+                        (members, refusal) ->
+                            refusal == null || refusal.toString().contains(done))));
   }
 
   private static void awaitMembers(TestCluster cluster, String node, String... names) {
@@ -90,7 +96,7 @@ class MembersTest {
       throws IOException {
     try (TestCluster cluster = new TestCluster(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
-      assertThat(cluster.read("node-3", "all")).isEqualTo("+a");
+      assertThat(cluster.readWithoutRepeats("node-3")).isEqualTo("+a");
       assertThatThrownBy(() -> TestCluster.get(cluster.group("node-3").goOnAlone()))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasMessageContaining("the group has a leader");
@@ -105,19 +111,11 @@ class MembersTest {
       cluster.writeUntilCommitted("node-3", "+b");
       cluster.start("node-1");
       cluster.start("node-2");
-      TestCluster.await(
-          "room for members",
-          () ->
-              TestCluster.get(
-                  cluster
-                      .group("node-3")
-                      .changeMembers(nodes("node-1", "node-2", "node-3"))
-                      .handle((members, refusal) -> refusal == null)));
-
+      change(cluster.group("node-3"), "node-1", "node-2", "node-3");
       awaitMembers(cluster, "node-3", "node-1", "node-2", "node-3");
       cluster.stop("node-3");
       cluster.writeUntilCommitted("node-1", "+c");
-      assertThat(cluster.read("node-2", "all")).isEqualTo("+a,+b,+c");
+      assertThat(cluster.readWithoutRepeats("node-2")).isEqualTo("+a,+b,+c");
     }
   }
 
@@ -147,8 +145,8 @@ class MembersTest {
       awaitMembers(cluster, "node-2", "node-1", "node-2", "node-3");
       awaitDeletion(troupe, called.id(), others);
 
-      assertThat(TestCluster.get(called.write("+b"))).isInstanceOf(Outcome.Committed.class);
-      assertThat(cluster.read("node-1", "all")).isEqualTo("+a,+b");
+      TestCluster.awaitReply("commit through the handle", () -> called.write("+b"));
+      assertThat(cluster.readWithoutRepeats("node-1")).isEqualTo("+a,+b");
     }
   }
 
@@ -202,6 +200,7 @@ class MembersTest {
     try (TestCluster cluster = new TestCluster(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
+      cluster.writeUntilCommitted("node-2", "+after"); // so it knows who leads now
 
       TestCluster.get(cluster.group("node-2").destroy());
       cluster.start("node-3");

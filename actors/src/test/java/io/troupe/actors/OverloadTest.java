@@ -82,9 +82,16 @@ class OverloadTest {
         "troupe { client.request-timeout = 1s, dispatcher.fork-join-executor.parallelism-min = 2 }";
     node.close();
     start(settings);
-    TestCluster.get(group.write("hang"));
+    TestCluster.askUntil(
+        "hanging", () -> group.write("hang"), outcome -> !(outcome instanceof Rejected));
 
-    assertThat(TestCluster.get(group.write(""))).isEqualTo(refused());
+    // After a pause of the node, the caller may be told that its time is over before it is refused.
+    assertThat(
+            TestCluster.askUntil(
+                "certain outcome",
+                () -> group.write(""),
+                outcome -> !(outcome instanceof Outcome.Unknown)))
+        .isEqualTo(refused());
   }
 
   private static Outcome<String> refused() {

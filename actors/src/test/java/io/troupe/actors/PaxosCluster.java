@@ -23,7 +23,7 @@ final class PaxosCluster implements AutoCloseable {
   PaxosCluster(Path directory, String extraConfig) {
     this.directory = directory;
     this.extraConfig = extraConfig;
-    NODES.forEach(node -> ports.put(node, TestCluster.freePort()));
+    NODES.forEach(node -> ports.put(node, TestPorts.take()));
     NODES.forEach(this::start);
   }
 

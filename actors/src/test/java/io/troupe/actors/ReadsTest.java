@@ -15,12 +15,12 @@ class ReadsTest {
 
   @Test
   void every_replica_answers_reads_itself_and_knows_every_acknowledged_write() {
-    try (TestCluster cluster = new TestCluster(directory, 0, "")) {
+    try (TestCluster cluster = new TestCluster(directory, 0, TestCluster.STEADY)) {
       cluster.addPlaces(3);
       for (String node : new String[] {"node-1", "node-2", "node-3"}) {
         cluster.start(node, Ledger.signedBy(node));
       }
-      cluster.awaitLeader();
+      cluster.elect("node-1");
       StringBuilder written = new StringBuilder();
       for (int i = 0; i < WRITES; i++) {
         String asked = "node-" + (1 + i % 3);
@@ -37,14 +37,17 @@ class ReadsTest {
     try (TestCluster cluster = new TestCluster(directory, 3, "troupe.client.request-timeout=2s")) {
       String leader = cluster.awaitLeader();
       String asked = cluster.anyBut(leader);
-      cluster.write(asked, "+a");
-      assertThat(cluster.read(asked, "all")).isEqualTo("+a");
+      cluster.writeUntilCommitted(asked, "+a");
+      // A replica that is behind would leave the read to the leader, and learn nothing from it.
+      String state = cluster.read(leader, "all");
+      cluster.awaitState(asked, state);
+      assertThat(cluster.read(asked, "all")).isEqualTo(state);
       cluster.running().stream().filter(node -> !node.equals(asked)).forEach(cluster::stop);
 
       Group<String, String, String> alone = cluster.group(asked);
-      assertThat(TestCluster.get(alone.read("all", Duration.ofHours(1))))
-          .isInstanceOfSatisfying(
-              Outcome.Committed.class, old -> assertThat(old.reply()).isEqualTo("+a"));
+      // The last of the others may have handed over to it, and then it leads for a moment.
+      assertThat(TestCluster.awaitReply("old read", () -> alone.read("all", Duration.ofHours(1))))
+          .isEqualTo(state);
       assertThat(TestCluster.get(alone.read("all", Duration.ofMillis(1))))
           .isNotInstanceOf(Outcome.Committed.class);
     }

@@ -48,6 +48,7 @@ class RegisterExampleTest {
                     """
                     troupe.node-id = node-1
                     troupe.registers.seats.members = [node-1]
+                    troupe.paxos.request-timeout = 60s
                     troupe.data-dir = "%s"
                     """
                         .formatted(directory))

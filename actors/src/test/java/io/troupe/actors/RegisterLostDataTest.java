@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RegisterLostDataTest {
   private static final String CONFIG =
       """
-      troupe.paxos.request-timeout = 1s
       pekko.actor.testkit.typed.filter-leeway = 20s
       troupe.registers.seats.members = [node-1, node-2, node-3]
       """;
@@ -23,7 +22,8 @@ class RegisterLostDataTest {
 
   @Test
   void p5_a_member_that_lost_its_disk_makes_no_quorum() throws IOException {
-    try (PaxosCluster cluster = new PaxosCluster(directory, CONFIG)) {
+    String timeout = "troupe.paxos.request-timeout = 1s";
+    try (PaxosCluster cluster = new PaxosCluster(directory, CONFIG + timeout)) {
       ReplicatedRegister<String> first = begin(cluster);
       cluster.stop("node-3");
       cluster.stop("node-2");
@@ -39,7 +39,8 @@ class RegisterLostDataTest {
 
   @Test
   void a_member_that_lost_its_disk_learns_from_the_others_and_counts_again() throws IOException {
-    try (PaxosCluster cluster = new PaxosCluster(directory, CONFIG)) {
+    String timeout = "troupe.paxos.request-timeout = 30s";
+    try (PaxosCluster cluster = new PaxosCluster(directory, CONFIG + timeout)) {
       ReplicatedRegister<String> first = begin(cluster);
       cluster.stop("node-3");
       assertThat(TestCluster.get(first.write("12A", "bob"))).isInstanceOf(Committed.class);

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegisterTest {
   private static final String CONFIG =
       """
-      troupe.paxos { compact-after-events = 50, max-pending-requests = 100 }
+      troupe.paxos { compact-after-events = 50, max-pending-requests = 100, request-timeout = 15s }
       troupe.registers.counters.members = [node-1, node-2, node-3]
       """;
 
@@ -35,6 +36,7 @@ class RegisterTest {
   static void start() {
     cluster = new PaxosCluster(directory, CONFIG);
     PaxosCluster.NODES.forEach(RegisterTest::startRegister);
+    PaxosCluster.NODES.forEach(node -> read(node, "any")); // so they have begun
   }
 
   @AfterAll
@@ -174,20 +176,24 @@ class RegisterTest {
   @Test
   void more_requests_than_may_wait_are_rejected_as_overload() {
     List<CompletionStage<RegisterOutcome<String>>> outcomes = new ArrayList<>();
+    CompletableFuture<Optional<String>> value = new CompletableFuture<>();
     for (int i = 0; i < 200; i++) {
-      outcomes.add(register("node-1").write("crowd", "x" + i));
+      // None ends, and makes room, before all have asked.
+      outcomes.add(register("node-1").change("crowd", before -> value.join()));
     }
+    value.complete(Optional.of("x"));
 
     List<RegisterOutcome<String>> all = outcomes.stream().map(TestCluster::get).toList();
 
-    assertThat(all).anyMatch(Committed.class::isInstance);
-    assertThat(all)
-        .filteredOn(Rejected.class::isInstance)
-        .hasSizeLessThanOrEqualTo(100)
-        .isNotEmpty()
-        .allSatisfy(
-            outcome ->
-                assertThat(((Rejected<String>) outcome).reason()).isEqualTo(Reason.OVERLOADED));
+    // On a busy machine, the last of those that were let in run out of time.
+    assertThat(all.subList(0, 100))
+        .anyMatch(Committed.class::isInstance)
+        .noneMatch(RegisterTest::isOverload);
+    assertThat(all.subList(100, 200)).allMatch(RegisterTest::isOverload);
+  }
+
+  private static boolean isOverload(RegisterOutcome<String> outcome) {
+    return outcome instanceof Rejected<String> rejected && rejected.reason() == Reason.OVERLOADED;
   }
 
   @Test

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.troupe.actors.spi.HostedGroup;
+import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,17 +17,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Nodes in one JVM, each an ActorSystem of its own, talking over Artery TCP on loopback. */
 final class TestCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** A pause ends no leadership and no transfer. The first leader comes by {@link #elect}. */
+  static final String STEADY = "troupe.raft.election-timeout = 20s\n";
+
+  /** A leader refuses what has waited for half of it, and the start of a group takes seconds. */
+  private static final Config PATIENT =
+      ConfigFactory.parseString("troupe.client.request-timeout = 20s");
 
   private final Path directory;
   private String extraConfig;
@@ -53,20 +61,20 @@ final class TestCluster implements AutoCloseable {
   /** Names nodes that are to be started one by one. */
   void addPlaces(int size) {
     for (int i = 1; i <= size; i++) {
-      ports.put("node-" + i, freePort());
+      ports.put("node-" + i, TestPorts.take());
       voters.add("node-" + i);
     }
   }
 
   /** Starts a node that is none of the group's first members. */
   void join(String node) {
-    ports.put(node, freePort());
+    ports.put(node, TestPorts.take());
     start(node);
   }
 
   /** Starts a node that has no replica of the group. */
   Group<String, String, String> call(String node) {
-    ports.put(node, freePort());
+    ports.put(node, TestPorts.take());
     ActorTestKit kit = ActorTestKit.create("test", config(placeOf(node), node, directory(node)));
     Group<String, String, String> group = Troupe.get(kit.system()).call(Ledger.GROUP);
     nodes.put(node, new Node(kit, group));
@@ -135,6 +143,12 @@ final class TestCluster implements AutoCloseable {
     return leaders.get(0);
   }
 
+  /** Has a node of a new group stand at once, and returns the leader. */
+  String elect(String node) {
+    ((HostedGroup<?, ?, ?>) group(node)).offerLeadership(new NodeId(node));
+    return awaitLeader();
+  }
+
   GroupStatus status(String node) {
     return get(group(node).status());
   }
@@ -169,10 +183,45 @@ final class TestCluster implements AutoCloseable {
         () -> get(group(node).write(command)) instanceof Outcome.Committed);
   }
 
+  /** Reads linearizably, and again if that has no outcome in time. */
   String read(String node, String query) {
-    Outcome<String> outcome = get(group(node).read(query));
-    assertThat(outcome).isInstanceOf(Outcome.Committed.class);
-    return ((Outcome.Committed<String>) outcome).reply();
+    return awaitReply("reading at " + node, () -> group(node).read(query));
+  }
+
+  /** Reads the ledger without the repetitions of {@link #writeUntilCommitted}. */
+  String readWithoutRepeats(String node) {
+    return Stream.of(read(node, "all").split(",")).distinct().collect(Collectors.joining(","));
+  }
+
+  /** Waits until the replica of a node has this ledger. */
+  void awaitState(String node, String state) {
+    await(
+        "catching up of " + node,
+        () ->
+            get(group(node).readLocal("all"))
+                .match(committed -> committed.reply().equals(state), no -> false, no -> false));
+  }
+
+  /** Asks until the outcome is {@code Committed}. */
+  static String awaitReply(String what, Supplier<CompletionStage<Outcome<String>>> ask) {
+    return ((Outcome.Committed<String>) askUntil(what, ask, Outcome.Committed.class::isInstance))
+        .reply();
+  }
+
+  /** Asks until the outcome is a wanted one, and returns that. */
+  static Outcome<String> askUntil(
+      String what,
+      Supplier<CompletionStage<Outcome<String>>> ask,
+      Predicate<Outcome<String>> isWanted) {
+    List<Outcome<String>> last = new ArrayList<>();
+    await(
+        what,
+        () -> {
+          last.clear();
+          last.add(get(ask.get()));
+          return isWanted.test(last.get(0));
+        });
+    return last.get(0);
   }
 
   static <T> T get(CompletionStage<T> stage) {
@@ -219,22 +268,7 @@ final class TestCluster implements AutoCloseable {
                 .formatted(
                     port, nodeId, dataDirectory.toString(), contacts, String.join(",", voters)))
         .withFallback(ConfigFactory.parseString(extraConfig))
+        .withFallback(PATIENT)
         .withFallback(ConfigFactory.load());
-  }
-
-  /**
-   * Below the range that systems take outgoing connections' ports from, since a node that is down
-   * must find its port free when it comes back.
-   */
-  static int freePort() {
-    for (int tries = 0; tries < 1_000; tries++) {
-      int port = ThreadLocalRandom.current().nextInt(10_240, 32_000);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return socket.getLocalPort();
-      } catch (IOException e) {
-        // Taken: another one will do.
-      }
-    }
-    throw new AssertionError("no free port between 10240 and 32000");
   }
 }

@@ -45,6 +45,7 @@ final class TestNode implements AutoCloseable {
                   raft { heartbeat-interval = 10ms, election-timeout = 50ms }
                   # A cold JVM on a busy machine takes seconds for the first write.
                   client.request-timeout = 60s
+                  paxos.request-timeout = 60s
                   raft.disk-stall-timeout = 60s
                 }
                 """

@@ -41,11 +41,14 @@ class ScrubTest {
   /** Returns the files below a directory that contain a text. */
   private static List<Path> filesWith(String text, Path directory) throws IOException {
     List<Path> found = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(each -> each.toFile().isFile()).toList()) {
+    // Files.walk throws if a file is deleted meanwhile.
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.toList()) {
         try {
-          if (new String(Files.readAllBytes(file), ISO_8859_1).contains(text)) {
-            found.add(directory.relativize(file));
+          if (Files.isDirectory(file)) {
+            found.addAll(filesWith(text, file));
+          } else if (new String(Files.readAllBytes(file), ISO_8859_1).contains(text)) {
+            found.add(file);
           }
         } catch (NoSuchFileException merged) {
           // LevelDB goes on compacting.

@@ -207,10 +207,7 @@ class StateDatabaseTest {
     try (StateDatabase database = open(useNative)) {
       writeUpTo(database, 1, 1000);
     }
-    try (RandomAccessFile file = new RandomAccessFile(liveTable().toFile(), "rw")) {
-      file.seek(300);
-      file.write(7);
-    }
+    flipBit(liveTable());
 
     assertThatExceptionOfType(JournalException.Damaged.class)
         .isThrownBy(

@@ -111,16 +111,16 @@ class ProxiedNetworkTest {
 
   @Test
   void a_delay_holds_up_every_byte_but_not_the_rate() throws IOException {
-    there.delay(Duration.ofMillis(100));
+    there.delay(Duration.ofMillis(500)); // 30 s in all, if the delays added up
 
     long beganNanos = System.nanoTime();
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < 60; i++) {
       send(a, "x");
       passOtherLinks();
     }
 
-    assertThat(receive(b, 20)).isEqualTo("x".repeat(20));
-    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isLessThan(Duration.ofSeconds(2));
+    assertThat(receive(b, 60)).isEqualTo("x".repeat(60));
+    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isLessThan(Duration.ofSeconds(30));
   }
 
   @Test

@@ -25,6 +25,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class PeerWatchActorTest {
   private static final NodeId PEER = new NodeId("peer");
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(20);
+
+  /** The pause also limits the time to connect, after which a connection does not count. */
+  private static final Duration LONG_PAUSE = Duration.ofMinutes(1);
 
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final TestProbe<ConnectionReset> gateway = kit.createTestProbe(ConnectionReset.class);
@@ -43,7 +47,7 @@ class PeerWatchActorTest {
 
   @Test
   void a_peer_whose_connection_is_reset_and_that_refuses_another_has_died() throws IOException {
-    watch(Duration.ZERO);
+    watch(Duration.ZERO, LONG_PAUSE);
     Socket connection = peer.accept();
 
     peer.close();
@@ -54,7 +58,7 @@ class PeerWatchActorTest {
 
   @Test
   void a_peer_whose_connection_is_reset_and_that_takes_another_lives() throws IOException {
-    watch(Duration.ZERO);
+    watch(Duration.ZERO, LONG_PAUSE);
 
     peer.accept().close();
 
@@ -68,8 +72,12 @@ class PeerWatchActorTest {
   @Test
   void a_proxy_that_closes_one_connection_after_the_other_speaks_for_a_dead_peer()
       throws Exception {
-    watch(Duration.ofMillis(200));
+    watch(Duration.ofMillis(200), LONG_PAUSE);
     Socket lasting = peer.accept();
+    // More than the sockets hold: this returns when the actor reads, and so knows of the
+    // connection.
+    lasting.setSendBufferSize(64 << 10);
+    lasting.getOutputStream().write(new byte[2 << 20]);
     gateway.expectNoMessage(Duration.ofMillis(300));
 
     lasting.close();
@@ -94,7 +102,7 @@ class PeerWatchActorTest {
 
   @Test
   void one_that_is_closed_at_once_is_no_hint() throws IOException {
-    watch(Duration.ofHours(1));
+    watch(Duration.ofHours(1), SHORT_PAUSE);
 
     peer.accept().close();
 
@@ -106,7 +114,7 @@ class PeerWatchActorTest {
   void a_peer_that_does_not_listen_is_tried_until_it_does() throws IOException {
     int port = peer.getLocalPort();
     peer.close();
-    watch(Duration.ZERO);
+    watch(Duration.ZERO, SHORT_PAUSE);
 
     peer = listen(port);
     patience();
@@ -114,14 +122,14 @@ class PeerWatchActorTest {
     assertThat(peer.accept().isConnected()).isTrue();
   }
 
-  private void watch(Duration toLast) {
+  private void watch(Duration toLast, Duration pause) {
     PeerWatchActor.Setup setup =
         new PeerWatchActor.Setup(
             PEER,
             7,
             InetSocketAddress.createUnresolved("127.0.0.1", peer.getLocalPort()),
             toLast,
-            Duration.ofMillis(20),
+            pause,
             gateway.getRef());
     kit.spawn(
         Behaviors.setup(

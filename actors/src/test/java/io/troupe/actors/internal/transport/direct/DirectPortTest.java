@@ -11,6 +11,7 @@ import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -198,7 +199,7 @@ class DirectPortTest {
       int before = attempts.get();
 
       probe.awaitAssert(
-          Duration.ofSeconds(10),
+          Duration.ofSeconds(30),
           () -> {
             connection.reconnect(); // does nothing while the connection is young
             assertThat(attempts).hasValueGreaterThan(before);
@@ -211,7 +212,7 @@ class DirectPortTest {
             return true;
           });
       probe.fishForMessage(
-          Duration.ofSeconds(10),
+          Duration.ofSeconds(30),
           arrived ->
               arrived.equals(envelope(2))
                   ? FishingOutcomes.complete()
@@ -232,9 +233,10 @@ class DirectPortTest {
     }
   }
 
-  /** Says a token, and then an empty message. */
+  /** Says a token and an empty message, in one write: the other side may close after the token. */
   private static void say(Socket connection, long token) throws IOException {
-    DataOutputStream out = new DataOutputStream(connection.getOutputStream());
+    DataOutputStream out =
+        new DataOutputStream(new BufferedOutputStream(connection.getOutputStream()));
     out.writeInt(Long.BYTES);
     out.writeLong(token);
     out.writeInt(0);
