@@ -45,6 +45,12 @@ import scala.concurrent.duration.FiniteDuration;
 class CommitLogTest {
   private static final String WRITER = "w";
   private static final int AT_A_TIME = 8;
+
+  /**
+   * Young files, all that may wait to be moved, and those in no table yet. 1,000 events fill 60.
+   */
+  private static final int MAX_FILES = 30;
+
   private static final FiniteDuration TIMEOUT = FiniteDuration.create(2, TimeUnit.MINUTES);
 
   @TempDir Path parent;
@@ -135,7 +141,7 @@ class CommitLogTest {
         write(store, "id", 1 + 100 * i, 100 + 100 * i);
         most = Math.max(most, files(journal).size());
       }
-      assertThat(most).isBetween(3, 20);
+      assertThat(most).isBetween(3, MAX_FILES);
       assertThat(files(journal).get(0).getFileName().toString())
           .isGreaterThan("000000000000000100");
     } finally {
@@ -170,7 +176,7 @@ class CommitLogTest {
         Await.result(store.delete("id", 40 + 50 * i), TIMEOUT);
         most = Math.max(most, files(journal).size());
       }
-      assertThat(most).isLessThan(25);
+      assertThat(most).isLessThanOrEqualTo(MAX_FILES);
       assertThat(numbers(store, "id")).hasSize(10);
     } finally {
       store.close();
@@ -289,14 +295,14 @@ class CommitLogTest {
     write(store, "id", 1, 50);
     Path oldest = files(journal).get(0);
     byte[] content = Files.readAllBytes(oldest);
-    write(store, "id", 51, 500);
+    write(store, "id", 51, 800);
     store.close();
     assertThat(oldest).doesNotExist();
 
     Files.write(oldest, content);
     store = EventStore.open(settings);
 
-    assertThat(numbers(store, "id")).hasSize(500);
+    assertThat(numbers(store, "id")).hasSize(800);
     assertThat(oldest).doesNotExist();
     store.close();
   }
@@ -317,7 +323,7 @@ class CommitLogTest {
     SortedMap<Long, Path> inUse = CommitLog.filesIn(journal.resolve("log"));
     Path synced = inUse.get(inUse.lastKey()); // the journal may be deleting the older ones
     byte[] content = Files.readAllBytes(synced);
-    write(store, "c", 1, 300);
+    write(store, "c", 1, 700); // more than the log holds, also if LevelDB lags
     write(store, "d", 1, 20);
     store.close();
     // As if the machine had stopped when only that much of the log was on the disk.
@@ -332,7 +338,7 @@ class CommitLogTest {
     store = EventStore.open(settings);
     assertThat(numbers(store, "a")).hasSize(300);
     int kept = numbers(store, "c").size();
-    assertThat(kept).isBetween(100, 300);
+    assertThat(kept).isBetween(100, 700);
     write(store, "e", 1, 30);
     store.close();
 

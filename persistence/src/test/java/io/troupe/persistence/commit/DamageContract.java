@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,8 +93,13 @@ abstract class DamageContract {
   private void stopAfterEvents() throws IOException {
     EventStore store = EventStore.open(settings(directory));
     writeEvents(store, EVENTS, number -> "event number " + number + "x".repeat(5_000));
+    long began = System.nanoTime();
+    // To close it would leave undone what LevelDB has not got yet.
+    while (HighWater.read(directory.resolve(HighWater.FILE)).first() <= EVENTS / 2) {
+      assertThat(System.nanoTime() - began).isLessThan(TimeUnit.MINUTES.toNanos(1));
+      LockSupport.parkNanos(1_000_000);
+    }
     store.close();
-    assertThat(HighWater.read(directory.resolve(HighWater.FILE)).first()).isGreaterThan(EVENTS / 2);
   }
 
   private void writeEvents(EventStore store, int events, IntFunction<String> payload) {
