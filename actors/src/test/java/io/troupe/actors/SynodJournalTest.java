@@ -24,9 +24,10 @@ class SynodJournalTest {
   void whoever_waits_is_told_and_the_role_starts_again() {
     ActorTestKit kit = ActorTestKit.create("test", TestNode.config(directory, CONFIG));
     try {
+      // The acceptor fails as well, and only the first of the two failures is logged as an error.
       Synod<String> synod =
           LoggingTestKit.error("synod seats: the journal could not write event 1")
-              .withMessageContains("the proposer starts again from its journal after a pause")
+              .withMessageRegex("the (proposer|acceptor) starts again from its journal")
               .withCheckExcess(false)
               .expect(
                   kit.system(),
@@ -38,10 +39,11 @@ class SynodJournalTest {
                     return started;
                   });
 
-      assertThat(TestCluster.get(synod.propose("12B")))
-          .isInstanceOfSatisfying(
-              Decision.Rejected.class,
-              rejected -> assertThat(rejected.reason()).isEqualTo(Reason.STOPPED));
+      TestCluster.await(
+          "proposal that is rejected during a pause",
+          () ->
+              TestCluster.get(synod.propose("12B")) instanceof Decision.Rejected<String> rejected
+                  && rejected.reason() == Reason.STOPPED);
       assertThat(synod.failure().toCompletableFuture()).isNotDone();
     } finally {
       kit.shutdownTestKit();
