@@ -105,17 +105,23 @@ public final class BackupRun {
     long[] fullSize;
     long[] incrementSize;
     try (JvmGroup nodes = nodes("first")) {
+      announce("filling the store");
       nodes.startAll();
       generate(generated);
       awaitPlaced(nodes);
       ask(0, "restore", generated);
       Directories.deleteAll(generated);
       IntStream.range(0, NODES).forEach(node -> ask(node, "write", writers));
+      announce("warming up");
       pass(warmUp);
+      announce("writing");
       Turn before = pass(turn);
+      announce("backing up");
       fullSize = ask(0, "backup", backups);
       beside = endTurn();
+      announce("writing");
       without = before.plus(pass(turn));
+      announce("taking an increment");
       incrementSize = ask(0, "backup", backups);
       increment = endTurn();
     }
@@ -145,6 +151,7 @@ public final class BackupRun {
     try (JvmGroup nodes = nodes("second")) {
       nodes.startAll();
       awaitPlaced(nodes);
+      announce("restoring");
       long beganNanos = System.nanoTime();
       ask(0, "restore", backups);
       long tookNanos = System.nanoTime() - beganNanos;
@@ -246,6 +253,10 @@ public final class BackupRun {
     } catch (UncheckedIOException notListeningYet) {
       return Optional.empty();
     }
+  }
+
+  private void announce(String step) {
+    System.err.printf(Locale.ROOT, "%,d entities: %s%n", entities, step);
   }
 
   private Turn pass(Duration duration) {
