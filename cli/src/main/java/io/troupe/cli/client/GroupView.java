@@ -42,6 +42,21 @@ public record GroupView(
         json.path("stage").asText().equals("settled"));
   }
 
+  /** Returns whether the node has entries. Without any, its members are only the configured ones. */
+  public boolean hasLog() {
+    return lastIndex > 0;
+  }
+
+  /** Returns whether the node has entries and hears a leader, and so knows the members. */
+  public boolean isCurrent() {
+    return hasLog() && leader.isPresent();
+  }
+
+  /** Returns whether the node says that it leads. */
+  public boolean isLeader() {
+    return leader.equals(Optional.of(node));
+  }
+
   /** Returns whether it is the application's own group, and no part of the store. */
   public boolean isOwn() {
     return !group.equals(RING) && !group.matches("shard-\\d+");

@@ -5,6 +5,7 @@ import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,6 +15,12 @@ import java.util.function.Function;
  * to another node only if the first has certainly not begun it. Not thread-safe.
  */
 public final class NodeClient {
+  private static final Comparator<GroupView> BY_KNOWLEDGE =
+      Comparator.comparing(GroupView::isCurrent)
+          .thenComparingLong(GroupView::term)
+          .thenComparing(GroupView::isLeader)
+          .thenComparingLong(GroupView::lastIndex);
+
   private final Exchange exchange;
   private final List<NodeAddress> addresses;
   private final Function<Request, Optional<Request>> substitute;
@@ -71,6 +78,26 @@ public final class NodeClient {
 
   public GroupView group(String name) throws CommandFailure {
     return GroupView.of(send(Request.get("/groups/" + Request.encoded(name))));
+  }
+
+  /**
+   * Asks all nodes for a group, and returns the answer of the one that knows it best. That node is
+   * asked first from now on.
+   */
+  public GroupView bestViewOf(String name) throws CommandFailure {
+    GroupView best = null;
+    for (int at = 0; at < addresses.size(); at++) {
+      try {
+        GroupView view = only(addresses.get(at)).group(name);
+        if (best == null || BY_KNOWLEDGE.compare(view, best) > 0) {
+          best = view;
+          current = at;
+        }
+      } catch (CommandFailure e) {
+        // Reported below, if no node has the group.
+      }
+    }
+    return best == null ? group(name) : best;
   }
 
   /** Returns the body of an answer that means "done", and fails otherwise. */

@@ -50,6 +50,9 @@ public final class GroupCommand {
   /** A hand-over takes an election timeout at most. */
   private static final long TRANSFER_NANOS = Duration.ofSeconds(10).toNanos();
 
+  /** A change waits so long for a leader. */
+  private static final long ELECTION_NANOS = Duration.ofSeconds(3).toNanos();
+
   private static final String EVEN = "Allow an even number of members.";
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -92,6 +95,9 @@ public final class GroupCommand {
 
   private static String members(GroupView group) {
     String voters = String.join(", ", group.voters());
+    if (!group.hasLog()) {
+      return voters + " (as configured; this node has no log)";
+    }
     return group.isSettled() ? voters : voters + "; soon " + String.join(", ", group.next());
   }
 
@@ -162,11 +168,12 @@ public final class GroupCommand {
       @Option(names = "--node", paramLabel = "NODE", required = true) String node)
       throws CommandFailure {
     int changed = 0;
-    for (GroupView group : named(name)) {
+    for (String each : names(name)) {
+      GroupView group = api().bestViewOf(each);
       if (group.voters().contains(node)) {
         say(group.group() + ": " + node + " receives the state again");
-        put(api(), group.group(), "members?renewed=" + Request.encoded(node));
-        awaitSettled(group.group(), group.voters());
+        put(group, "members?renewed=" + Request.encoded(node));
+        awaitSettled(group, group.voters());
         changed++;
       }
     }
@@ -184,7 +191,7 @@ public final class GroupCommand {
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--node", paramLabel = "NODE", required = true) String node)
       throws CommandFailure {
-    put(leaderOf(name), name, "leader?to=" + Request.encoded(node));
+    put(api().bestViewOf(name), "leader?to=" + Request.encoded(node));
     long begunNanos = System.nanoTime();
     while (!api().group(name).leader().equals(Optional.of(node))) {
       if (System.nanoTime() - begunNanos > TRANSFER_NANOS) {
@@ -196,21 +203,6 @@ public final class GroupCommand {
     }
     say(name + ": " + node + " leads");
     return ExitCode.OK;
-  }
-
-  /** Returns the named node that leads; or any, whose refusal names the leader. */
-  private NodeClient leaderOf(String name) throws CommandFailure {
-    for (NodeClient node : api().each()) {
-      try {
-        GroupView group = node.group(name);
-        if (group.leader().equals(Optional.of(group.node()))) {
-          return node;
-        }
-      } catch (CommandFailure e) {
-        // The request that follows reports it, if no node leads.
-      }
-    }
-    return api();
   }
 
   @Command(
@@ -247,7 +239,7 @@ public final class GroupCommand {
                   group.lastIndex(),
                   group.term()));
       if (yes) {
-        put(api(), group.group(), "members?alone=" + Request.encoded(node));
+        put(group, "members?alone=" + Request.encoded(node));
       }
     }
     if (!yes) {
@@ -257,7 +249,8 @@ public final class GroupCommand {
   }
 
   private int change(@Nullable String name, boolean even, Change change) throws CommandFailure {
-    for (GroupView group : named(name)) {
+    for (String each : names(name)) {
+      GroupView group = currentViewOf(each);
       List<String> target = change.apply(group.next()).stream().sorted().toList();
       if (target.equals(group.next())) {
         say(group.group() + ": nothing to do, the members are " + members(group));
@@ -270,17 +263,34 @@ public final class GroupCommand {
                 .formatted(target.size(), (target.size() - 1) / 2, target.size() - 1));
       }
       put(
-          api(),
-          group.group(),
+          group,
           "members?voters="
               + Request.encoded(String.join(",", target))
               + (even ? "&even=yes" : ""));
-      awaitSettled(group.group(), target);
+      awaitSettled(group, target);
     }
     return ExitCode.OK;
   }
 
-  private void awaitSettled(String name, List<String> target) throws CommandFailure {
+  /** A change names all members, so one that is made from an old list would remove some. */
+  private GroupView currentViewOf(String name) throws CommandFailure {
+    long begunNanos = System.nanoTime();
+    GroupView group = api().bestViewOf(name);
+    while (!group.isCurrent()) {
+      if (System.nanoTime() - begunNanos > ELECTION_NANOS) {
+        throw new CommandFailure(
+            ExitCode.NO,
+            "%s: no node that was asked is a member that hears a leader, so nothing is changed. Name members of the group with --at"
+                .formatted(name));
+      }
+      Polling.pause(BETWEEN_LOOKS);
+      group = api().bestViewOf(name);
+    }
+    return group;
+  }
+
+  private void awaitSettled(GroupView before, List<String> target) throws CommandFailure {
+    String name = before.group();
     long begunNanos = System.nanoTime();
     try (Printer out = new Printer(spec)) {
       Polling.follow(
@@ -288,7 +298,8 @@ public final class GroupCommand {
           out,
           () -> {
             GroupView group = api().group(name);
-            return group.isSettled() && group.voters().equals(target)
+            boolean knowsChange = group.commitIndex() > before.commitIndex();
+            return knowsChange && group.isSettled() && group.voters().equals(target)
                 ? Optional.empty()
                 : Optional.of(progress(name, fed(group), System.nanoTime() - begunNanos));
           });
@@ -319,8 +330,12 @@ public final class GroupCommand {
     return name == null ? api().groups() : List.of(api().group(name));
   }
 
-  private static void put(NodeClient node, String group, String change) throws CommandFailure {
-    node.send(Request.put("/groups/" + Request.encoded(group) + "/" + change));
+  private List<String> names(@Nullable String name) throws CommandFailure {
+    return name == null ? api().groups().stream().map(GroupView::group).toList() : List.of(name);
+  }
+
+  private void put(GroupView group, String change) throws CommandFailure {
+    api().send(Request.put("/groups/" + Request.encoded(group.group()) + "/" + change));
   }
 
   private NodeClient api() throws CommandFailure {
