@@ -4,46 +4,50 @@ import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.persistence.database.StateDatabase.Visitor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link Overlay} at one moment: the frozen database, with the changes that it lacked. */
 final class FrozenOverlay implements Frozen {
   private final Frozen written;
-  private final NavigableMap<byte[], Optional<ByteBuffer>> changed;
+  private final byte[][] keys;
+  private final byte[] @Nullable [] values;
 
-  FrozenOverlay(Frozen written, NavigableMap<byte[], Optional<ByteBuffer>> changed) {
+  /**
+   * @param keys of the changes, in their order
+   * @param values of those keys; null for one that is deleted
+   */
+  FrozenOverlay(Frozen written, byte[][] keys, byte[] @Nullable [] values) {
     this.written = written;
-    this.changed = changed;
+    this.keys = keys;
+    this.values = values;
   }
 
   @Override
   public void scan(byte[] from, Visitor visitor) {
     Merge merge = new Merge(from, visitor);
     written.scan(from, merge);
-    while (merge.goesOn && merge.next != null) {
-      merge.visitChange(merge.next);
+    while (merge.goesOn && merge.next < keys.length) {
+      merge.visitChange();
     }
   }
 
   private final class Merge implements Visitor {
     private final Visitor visitor;
-    private Map.@Nullable Entry<byte[], Optional<ByteBuffer>> next;
+    private int next;
     private boolean goesOn = true;
 
     private Merge(byte[] from, Visitor visitor) {
+      int found = Arrays.binarySearch(keys, from, Arrays::compareUnsigned);
       this.visitor = visitor;
-      this.next = changed.ceilingEntry(from);
+      this.next = found >= 0 ? found : -found - 1;
     }
 
     @Override
     public boolean visit(byte[] key, ByteBuffer value) {
       boolean isChanged = false;
-      while (goesOn && next != null && Arrays.compareUnsigned(next.getKey(), key) <= 0) {
-        isChanged = Arrays.equals(next.getKey(), key);
-        visitChange(next);
+      while (goesOn && next < keys.length && Arrays.compareUnsigned(keys[next], key) <= 0) {
+        isChanged = Arrays.equals(keys[next], key);
+        visitChange();
       }
       if (goesOn && !isChanged) {
         goesOn = visitor.visit(key, value);
@@ -51,10 +55,10 @@ final class FrozenOverlay implements Frozen {
       return goesOn;
     }
 
-    private void visitChange(Map.Entry<byte[], Optional<ByteBuffer>> change) {
-      byte[] key = change.getKey();
-      goesOn = change.getValue().map(value -> visitor.visit(key, value.duplicate())).orElse(true);
-      next = changed.higherEntry(key);
+    private void visitChange() {
+      byte[] value = values[next];
+      goesOn = value == null || visitor.visit(keys[next], ByteBuffer.wrap(value));
+      next++;
     }
   }
 

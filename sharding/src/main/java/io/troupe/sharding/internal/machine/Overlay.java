@@ -196,9 +196,14 @@ final class Overlay {
 
   /** Returns all entries as they are now, without writing any. Close it. */
   StateDatabase.Frozen freeze() {
-    NavigableMap<byte[], Optional<ByteBuffer>> values = new TreeMap<>(Arrays::compareUnsigned);
-    changed.forEach((key, entry) -> values.put(key, valueOf(entry)));
-    return new FrozenOverlay(database.freeze(), values);
+    byte[][] keys = new byte[changed.size()][];
+    byte[] @Nullable [] values = new byte[keys.length][];
+    int at = 0;
+    for (Entry entry : changed.values()) {
+      keys[at] = entry.key;
+      values[at++] = entry.value();
+    }
+    return new FrozenOverlay(database.freeze(), keys, values);
   }
 
   /** Writes all changes at once. */
