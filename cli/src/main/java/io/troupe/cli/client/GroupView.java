@@ -42,7 +42,9 @@ public record GroupView(
         json.path("stage").asText().equals("settled"));
   }
 
-  /** Returns whether the node has entries. Without any, its members are only the configured ones. */
+  /**
+   * Returns whether the node has entries. Without any, its members are only the configured ones.
+   */
   public boolean hasLog() {
     return lastIndex > 0;
   }

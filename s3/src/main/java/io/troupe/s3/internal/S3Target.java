@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,10 +56,10 @@ public final class S3Target implements BackupTarget {
    * existing objects on a server that ignores conditions.
    */
   @Override
-  public boolean create(String name, byte[] content) throws IOException {
+  public boolean create(String name, byte[] content, int length) throws IOException {
     String key = keyOf(name);
     try {
-      return !exists(key) && upload(key, content);
+      return !exists(key) && upload(key, Arrays.copyOf(content, length));
     } catch (RuntimeException e) {
       throw failures.of("write " + name + " to", e);
     }

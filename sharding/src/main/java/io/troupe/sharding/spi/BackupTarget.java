@@ -27,10 +27,17 @@ public interface BackupTarget extends Closeable {
    * Stores an object durably, unless there is one with this name. No reader ever sees a part of it.
    * Of two calls at once with one name, only one stores its content.
    *
+   * @param content begins with the object; the caller changes it after the call
+   * @param length of the object
    * @return false if the name was taken, perhaps by an earlier try of this call
    * @throws IOException if it may be stored or not
    */
-  boolean create(String name, byte[] content) throws IOException;
+  boolean create(String name, byte[] content, int length) throws IOException;
+
+  /** Stores a whole array, as {@link #create(String, byte[], int)} does. */
+  default boolean create(String name, byte[] content) throws IOException {
+    return create(name, content, content.length);
+  }
 
   /** Opens an object, or returns empty if there is none. The caller closes the stream. */
   Optional<InputStream> read(String name) throws IOException;

@@ -90,7 +90,8 @@ public final class BackupWriter {
     Manifest complete = manifest.setMoment(moment).build();
     requireAllThatItNeeds(complete);
     stage = Stage.COMPLETING;
-    if (!create(attempt.backup().manifest(), Envelope.wrap(complete))) {
+    byte[] object = Envelope.wrap(complete);
+    if (!create(attempt.backup().manifest(), object, object.length)) {
       stage = Stage.FAILED;
       throw overtaken();
     }
@@ -155,16 +156,23 @@ public final class BackupWriter {
   }
 
   /** Returns whether the object has this content now. The target may have repeated the call. */
-  private boolean create(String name, byte[] object) throws IOException {
-    return target.create(name, object)
-        || Arrays.equals(catalog.read(name, object.length + 1), object);
+  private boolean create(String name, byte[] object, int length) throws IOException {
+    if (target.create(name, object, length)) {
+      return true;
+    }
+    byte[] stored = catalog.read(name, length + 1);
+    return Arrays.equals(stored, 0, stored.length, object, 0, length);
   }
 
-  /** The records of the next piece. */
+  /**
+   * The records of the next piece, encoded. All pieces use one array: in a small heap, G1 would
+   * begin to mark all objects whenever another of this size was made.
+   */
   private final class Pending {
     private final boolean hasErasures;
-    private final BackupRecords.Builder content = BackupRecords.newBuilder();
-    private long bytes;
+    private byte[] object = new byte[0];
+    private int bytes;
+    private int count;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -175,27 +183,34 @@ public final class BackupWriter {
       if (bytes + size > PIECE_BYTES) {
         store();
       }
-      content.addRecords(record);
+      if (Envelope.OWN_BYTES + bytes + size > object.length) {
+        int room = Math.max(bytes + size, Math.min(2 * object.length, PIECE_BYTES));
+        object = Arrays.copyOf(object, Envelope.OWN_BYTES + room);
+      }
+      CodedOutputStream.newInstance(object, Envelope.HEADER_BYTES + bytes, size)
+          .writeMessage(BackupRecords.RECORDS_FIELD_NUMBER, record);
       bytes += size;
+      count++;
     }
 
     private void store() throws IOException {
       if (bytes == 0) {
         return;
       }
-      byte[] object = Envelope.wrap(content.build());
+      int checksum = Envelope.writeAround(object, bytes);
+      int length = Envelope.OWN_BYTES + bytes;
       String name = attempt.piece(manifest.getPiecesCount());
-      if (!create(name, object)) {
+      if (!create(name, object, length)) {
         throw new UnreadableBackupException(name, "exists already: take the backup again");
       }
       manifest.addPieces(
           Piece.newBuilder()
-              .setBytes(object.length)
-              .setChecksum(Envelope.checksum(object))
-              .setRecords(content.getRecordsCount())
+              .setBytes(length)
+              .setChecksum(checksum)
+              .setRecords(count)
               .setHasErasures(hasErasures));
-      content.clear();
       bytes = 0;
+      count = 0;
     }
   }
 }

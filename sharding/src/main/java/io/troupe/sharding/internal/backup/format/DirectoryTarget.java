@@ -50,7 +50,7 @@ final class DirectoryTarget implements BackupTarget {
   }
 
   @Override
-  public boolean create(String name, byte[] content) throws IOException {
+  public boolean create(String name, byte[] content, int length) throws IOException {
     Path file = fileOf(name);
     Path directory = Objects.requireNonNull(file.getParent());
     Path temporary = fileOf(name + "." + UUID.randomUUID() + ".tmp");
@@ -58,7 +58,7 @@ final class DirectoryTarget implements BackupTarget {
       Directories.create(directory);
       boolean isNew;
       try {
-        write(temporary, content);
+        write(temporary, content, length);
         isNew = FreeNames.give(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
@@ -70,14 +70,12 @@ final class DirectoryTarget implements BackupTarget {
     }
   }
 
-  private static void write(Path file, byte[] content) throws IOException {
+  private static void write(Path file, byte[] content, int length) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       int at = 0;
-      while (at < content.length) {
-        at +=
-            channel.write(
-                ByteBuffer.wrap(content, at, Math.min(BYTES_IN_WRITE, content.length - at)));
+      while (at < length) {
+        at += channel.write(ByteBuffer.wrap(content, at, Math.min(BYTES_IN_WRITE, length - at)));
       }
       channel.force(true);
     }

@@ -15,17 +15,25 @@ import troupe.shaded.protobuf.Parser;
 final class Envelope {
   static final int VERSION = 1;
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
-  private static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
-  private static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
+  static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
+  static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
 
   private Envelope() {}
 
   static byte[] wrap(MessageLite content) throws IOException {
     int length = content.getSerializedSize();
-    ByteBuffer object = ByteBuffer.allocate(OWN_BYTES + length);
-    object.put(MAGIC).putInt(VERSION).putInt(length);
-    content.writeTo(CodedOutputStream.newInstance(object.array(), HEADER_BYTES, length));
-    return object.putInt(HEADER_BYTES + length, computeChecksum(object.array())).array();
+    byte[] object = new byte[OWN_BYTES + length];
+    content.writeTo(CodedOutputStream.newInstance(object, HEADER_BYTES, length));
+    writeAround(object, length);
+    return object;
+  }
+
+  /** Completes an object whose content stands after {@link #HEADER_BYTES}. Returns its checksum. */
+  static int writeAround(byte[] object, int contentLength) {
+    ByteBuffer bytes = ByteBuffer.wrap(object).put(MAGIC).putInt(VERSION).putInt(contentLength);
+    int checksum = computeChecksum(object, contentLength);
+    bytes.putInt(HEADER_BYTES + contentLength, checksum);
+    return checksum;
   }
 
   /** Checks an object, and returns its content. */
@@ -39,7 +47,7 @@ final class Envelope {
     if (length < 0 || length < bytes.getInt(MAGIC.length + Integer.BYTES)) {
       throw new UnreadableBackupException(name, "is truncated to " + object.length + " bytes");
     }
-    if (checksum(object) != computeChecksum(object)) {
+    if (checksum(object) != computeChecksum(object, length)) {
       throw new UnreadableBackupException(name, "is damaged: its checksum is wrong");
     }
     int version = bytes.getInt(MAGIC.length);
@@ -64,9 +72,9 @@ final class Envelope {
     return ByteBuffer.wrap(object).getInt(object.length - Integer.BYTES);
   }
 
-  private static int computeChecksum(byte[] object) {
+  private static int computeChecksum(byte[] object, int contentLength) {
     CRC32C crc = new CRC32C();
-    crc.update(object, 0, object.length - Integer.BYTES);
+    crc.update(object, 0, HEADER_BYTES + contentLength);
     return (int) crc.getValue();
   }
 }

@@ -494,17 +494,17 @@ class BackupFormatTest {
   private record FaultyTarget(BackupTarget target, String ending, Fault fault)
       implements BackupTarget {
     @Override
-    public boolean create(String name, byte[] content) throws IOException {
+    public boolean create(String name, byte[] content, int length) throws IOException {
       if (name.endsWith(ending)) {
         if (fault == Fault.FULL) {
           throw new IOException("No space left on device");
         }
-        target.create(name, content);
+        target.create(name, content, length);
         if (fault == Fault.LOST_ANSWER) {
           throw new IOException("timed out");
         }
       }
-      return target.create(name, content);
+      return target.create(name, content, length);
     }
 
     @Override
