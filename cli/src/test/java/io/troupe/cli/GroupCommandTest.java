@@ -72,11 +72,21 @@ class GroupCommandTest {
     a.on("/groups/kv", 200, EMPTY)
         .on("/groups/kv/members", 200, "{}")
         .on("/groups/kv", 200, EMPTY)
-        .on("/groups/kv", 200, view("a", "c", 12, "'a','b','c'"));
+        .on("/groups/kv", 200, view("a", "c", 12, "'a','c','d'"));
 
-    Ran.at(a.address(), "group replace kv --node a".split(" ")).done();
+    assertThat(Ran.at(a.address(), "group replace kv --node a".split(" ")).done())
+        .contains("the members are a, c, d");
 
     assertThat(a.requests()).filteredOn(request -> request.startsWith("GET")).hasSize(3);
+  }
+
+  @Test
+  void no_node_is_asked_after_the_leader() {
+    changesFrom("'c'", "'a','b','c'");
+
+    Ran.at(c.address() + "," + a.address(), "group add kv --node a --node b".split(" ")).done();
+
+    assertThat(a.requests()).isEmpty();
   }
 
   @Test

@@ -6,8 +6,10 @@ import io.troupe.cli.console.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -25,6 +27,7 @@ public final class NodeClient {
   private final List<NodeAddress> addresses;
   private final Function<Request, Optional<Request>> substitute;
   private final Duration retryFor;
+  private final Set<NodeAddress> silent = new HashSet<>();
   private int current;
   private boolean wasBusy;
 
@@ -81,23 +84,32 @@ public final class NodeClient {
   }
 
   /**
-   * Asks all nodes for a group, and returns the answer of the one that knows it best. That node is
-   * asked first from now on.
+   * Returns a group as its leader knows it, or else the node that knows it best. That node is asked
+   * first from now on. A node that has not answered such a call is left out of later ones.
    */
   public GroupView bestViewOf(String name) throws CommandFailure {
     GroupView best = null;
-    for (int at = 0; at < addresses.size(); at++) {
-      try {
-        GroupView view = only(addresses.get(at)).group(name);
-        if (best == null || BY_KNOWLEDGE.compare(view, best) > 0) {
-          best = view;
-          current = at;
-        }
-      } catch (CommandFailure e) {
-        // Reported below, if no node has the group.
+    int first = current;
+    for (int tried = 0; tried < addresses.size() && (best == null || !best.isLeader()); tried++) {
+      int at = (first + tried) % addresses.size();
+      GroupView view = viewAt(addresses.get(at), name).orElse(null);
+      if (view != null && (best == null || BY_KNOWLEDGE.compare(view, best) > 0)) {
+        best = view;
+        current = at;
       }
     }
-    return best == null ? group(name) : best;
+    return best == null ? group(name) : best; // which says why no node has answered
+  }
+
+  private Optional<GroupView> viewAt(NodeAddress node, String name) {
+    try {
+      return silent.contains(node) ? Optional.empty() : Optional.of(only(node).group(name));
+    } catch (CommandFailure e) {
+      if (e.exitCode() == ExitCode.UNAVAILABLE) {
+        silent.add(node);
+      }
+      return Optional.empty();
+    }
   }
 
   /** Returns the body of an answer that means "done", and fails otherwise. */

@@ -14,7 +14,10 @@ import io.troupe.cli.console.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -173,7 +176,7 @@ public final class GroupCommand {
       if (group.voters().contains(node)) {
         say(group.group() + ": " + node + " receives the state again");
         put(group, "members?renewed=" + Request.encoded(node));
-        awaitSettled(group, group.voters());
+        awaitSettled(group, voters -> voters.contains(node));
         changed++;
       }
     }
@@ -267,7 +270,7 @@ public final class GroupCommand {
           "members?voters="
               + Request.encoded(String.join(",", target))
               + (even ? "&even=yes" : ""));
-      awaitSettled(group, target);
+      awaitSettled(group, target::equals);
     }
     return ExitCode.OK;
   }
@@ -289,8 +292,10 @@ public final class GroupCommand {
     return group;
   }
 
-  private void awaitSettled(GroupView before, List<String> target) throws CommandFailure {
+  private void awaitSettled(GroupView before, Predicate<List<String>> isTarget)
+      throws CommandFailure {
     String name = before.group();
+    AtomicReference<GroupView> newest = new AtomicReference<>(before);
     long begunNanos = System.nanoTime();
     try (Printer out = new Printer(spec)) {
       Polling.follow(
@@ -298,12 +303,13 @@ public final class GroupCommand {
           out,
           () -> {
             GroupView group = api().group(name);
+            newest.set(group);
             boolean knowsChange = group.commitIndex() > before.commitIndex();
-            return knowsChange && group.isSettled() && group.voters().equals(target)
+            return knowsChange && group.isSettled() && isTarget.test(group.voters())
                 ? Optional.empty()
                 : Optional.of(progress(name, fed(group), System.nanoTime() - begunNanos));
           });
-      out.done("the members are " + String.join(", ", target));
+      out.done("the members are " + members(Objects.requireNonNull(newest.get())));
     }
   }
 
