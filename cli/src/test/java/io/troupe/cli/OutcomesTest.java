@@ -87,6 +87,16 @@ class OutcomesTest {
   }
 
   @Test
+  void an_entity_that_is_not_persistent_is_erased_with_no_persistence_ids() {
+    node.on("/erase", ScriptedServer.HANG_UP, "");
+
+    Ran.at(node.address(), "erase A a --not-persistent --persistence-id p".split(" ")).failed(2);
+    Ran.at(node.address(), "erase A a --not-persistent --yes".split(" ")).failed(4);
+
+    assertThat(node.requests()).singleElement().asString().contains("\"persistenceIds\":[]");
+  }
+
+  @Test
   void a_drain_ends_only_when_the_ring_group_has_let_the_node_go_too() {
     String status = "{'ringVoters':[%s],'nodes':[{'node':'n3','holds':%d,'drained':%b}]}";
     node.on("/nodes/n3/drain", 200, "{}")

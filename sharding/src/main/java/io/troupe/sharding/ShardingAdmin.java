@@ -290,11 +290,11 @@ public final class ShardingAdmin implements Extension {
   /**
    * Removes an entity's events, snapshots, durable state and id for good, and stops its actor. When
    * this is done, no file of a node that runs has them; backups keep them. A later message starts
-   * the entity anew. Refused if nothing was ever stored under any of the persistence ids, or if
-   * they leave out {@code TYPE|ID} although that has events or a state. The result is unknown if
-   * the nodes need more than ten minutes; they go on.
+   * the entity anew. Refused if persistence ids are named under none of which anything was ever
+   * stored, or if they leave out {@code TYPE|ID} although that has events or a state. The result is
+   * unknown if the nodes need more than ten minutes; they go on.
    *
-   * @param persistenceIds of the entity, and of its children
+   * @param persistenceIds of the entity, and of its children; none if it is not persistent
    * @return the nodes that are away, and remove it from their files when they return
    */
   public CompletionStage<AdminResult<List<NodeId>>> erase(

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.query.EventEnvelope;
@@ -229,6 +231,35 @@ class ErasureTest {
       assertThat(write(nodes.system(0), "a", "")).isEqualTo("a");
       assertThat(write(nodes.system(0), "child", "more")).isEqualTo("childmore");
     }
+  }
+
+  @Test
+  @Tag("soak")
+  void an_entity_that_is_only_remembered_is_erased_when_no_persistence_id_is_named() {
+    EntityTypeKey<Write> echo = EntityTypeKey.create(Write.class, "Echo");
+    try (Nodes nodes = new Nodes(directory, 1, SETTINGS)) {
+      ActorSystem<?> system = nodes.system(0);
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      init(system);
+      ReplicatedSharding.get(system)
+          .init(Entity.of(echo, it -> Behaviors.receiveMessage(ErasureTest::echo)));
+      write(system, echo, SECRET, "hello");
+      write(system, "a", "a");
+      Waiting.until(
+          "a file has its id", PATIENCE, () -> filesWithSecret(idOf(system)).stream().findAny());
+
+      assertThat(get(admin.erase("Diary", "a", List.of(), progress -> {})))
+          .isInstanceOf(AdminResult.Refused.class);
+      done(admin.erase("Echo", SECRET, List.of(), progress -> {}));
+
+      assertThat(filesWithSecret(idOf(system))).isEmpty();
+      assertThat(StoreNode.get(system).hosted().startingWith("Echo|")).isEmpty();
+    }
+  }
+
+  private static Behavior<Write> echo(Write message) {
+    message.replyTo().tell(message.text());
+    return Behaviors.same();
   }
 
   @Test

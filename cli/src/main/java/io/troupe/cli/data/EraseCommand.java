@@ -36,14 +36,20 @@ public final class EraseCommand extends JobCommand {
       description = "In place of TYPE|ID. Repeat it to name the entity's own and its children's.")
   private List<String> persistenceIds = new ArrayList<>();
 
+  @Option(names = "--not-persistent", description = "The entity has no persistence id.")
+  private boolean isNotPersistent;
+
   @Override
   Request request() throws CommandFailure {
+    if (isNotPersistent && !persistenceIds.isEmpty()) {
+      throw CommandFailure.usage("give either --not-persistent or --persistence-id");
+    }
     Map<String, Object> body =
         new HashMap<>(Map.of("type", Arguments.decoded(type), "id", Arguments.decoded(id)));
     for (String persistenceId : persistenceIds) {
       Arguments.decoded(persistenceId);
     }
-    if (!persistenceIds.isEmpty()) {
+    if (isNotPersistent || !persistenceIds.isEmpty()) {
       body.put("persistenceIds", persistenceIds);
     }
     String others = persistenceIds.isEmpty() ? "" : ", under " + persistenceIds + ",";

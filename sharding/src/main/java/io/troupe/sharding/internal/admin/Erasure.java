@@ -56,12 +56,9 @@ final class Erasure {
   CompletionStage<AdminResult<List<NodeId>>> run(
       String type, String entityId, List<String> persistenceIds) {
     String key = type + "|" + entityId;
-    if (type.isEmpty()
-        || entityId.isEmpty()
-        || persistenceIds.isEmpty()
-        || persistenceIds.size() > MAX_IDS) {
+    if (type.isEmpty() || entityId.isEmpty() || persistenceIds.size() > MAX_IDS) {
       return Results.refused(
-          "name the entity's type, its id, and 1 to " + MAX_IDS + " persistence ids");
+          "name the entity's type, its id, and at most " + MAX_IDS + " persistence ids");
     } else if (Stream.concat(Stream.of(key), persistenceIds.stream()).anyMatch(Erasure::isNoId)) {
       return Results.refused("an id is too long or no valid text, so nothing is stored under it");
     } else if (!shards.of(key).isAtLevel2()) {
@@ -97,7 +94,7 @@ final class Erasure {
   private CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, List<String> persistenceIds) {
     String key = type + "|" + entityId;
-    CompletionStage<Boolean> isKnown = CompletableFuture.completedStage(false);
+    CompletionStage<Boolean> isKnown = CompletableFuture.completedStage(persistenceIds.isEmpty());
     for (String id : persistenceIds) {
       isKnown = isKnown.thenCompose(before -> erase(id).thenApply(now -> before || now));
     }
@@ -109,7 +106,8 @@ final class Erasure {
                     .thenCompose(done -> scrub())
                 : Results.<List<NodeId>>refused(
                     "nothing is stored under this persistence id. Check type and id; if the"
-                        + " entity's persistence id is not TYPE|ID, name it"));
+                        + " entity's persistence id is not TYPE|ID, name it; if it has none, say"
+                        + " so"));
   }
 
   private static boolean isNoId(String id) {
