@@ -85,7 +85,9 @@ public final class RecoverCommand implements Callable<Integer> {
         out.line("the other groups are recovered");
         throw cannotRecover(plan);
       }
-      out.done("every shard has a leader. Now start the lost nodes empty, or drain them");
+      out.done(
+          "every shard has a leader. Now start the lost nodes empty, or drain them, and follow"
+              + " `troupe status`");
     }
     return ExitCode.OK;
   }
