@@ -8,7 +8,7 @@ package io.troupe.protocols.ring;
  * length at a time (Dinic 1970). Columns are first filled to their lower bounds, then to the upper
  * ones: that is the cheapest flow of those that reach all lower bounds.
  *
- * <p>Deterministic: the result follows from the network alone. Measured in docs/performance.md.
+ * <p>Deterministic: the result follows from the network alone.
  */
 final class LeastChange {
   private final FlowNetwork network;
