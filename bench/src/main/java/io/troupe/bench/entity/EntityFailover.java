@@ -49,7 +49,7 @@ final class EntityFailover implements AutoCloseable {
 
   /** Returns the median of sorted times, or the higher of two. */
   static long median(List<Long> sorted) {
-    return sorted.get(sorted.size() / 2);
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 
   private interface Question {
