@@ -106,8 +106,8 @@ final class Erasure {
                     .thenCompose(done -> scrub())
                 : Results.<List<NodeId>>refused(
                     "nothing is stored under this persistence id. Check type and id; if the"
-                        + " entity's persistence id is not TYPE|ID, name it; if it has none, say"
-                        + " so"));
+                        + " entity's persistence id is not TYPE|ID, name it; if it has none, give"
+                        + " --not-persistent, or an empty list"));
   }
 
   private static boolean isNoId(String id) {
