@@ -56,13 +56,15 @@ class CompatibilityTest {
       cluster.start("node-2");
       cluster.writeUntilCommitted("node-1", "+b");
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
-      assertThat(first.level()).isEqualTo(2);
+      assertThat(first.level()).isEqualTo(Compatibility.NEWEST);
       cluster.writeUntilCommitted("node-1", "+c");
-      assertThat(of(cluster.system("node-2")).level()).as("of whom stored the write").isEqualTo(2);
+      assertThat(of(cluster.system("node-2")).level())
+          .as("of whom stored the write")
+          .isEqualTo(Compatibility.NEWEST);
 
       cluster.reconfigure(HELD);
       LoggingTestKit.error("node node-1: node node-3 at pekko://test@127.0.0.1:")
-          .withMessageRegex("understands compatibility level 1, .* at level 2. Run this node's")
+          .withMessageRegex("understands compatibility level 1, .* at level 3. Run this node's")
           .withCheckExcess(false)
           .expect(cluster.system("node-1"), () -> cluster.call("node-3"));
       assertThat(Troupe.get(cluster.system("node-1")).addressOf(new NodeId("node-3"))).isEmpty();
@@ -84,7 +86,7 @@ class CompatibilityTest {
     assertThatThrownBy(() -> DataDirectory.open(directory, OWNER))
         .hasMessageContaining("field format: expected 1, found 2");
     try (TestNode heldTooLate = new TestNode(directory, HELD)) {
-      assertThat(of(heldTooLate.kit.system()).level()).isEqualTo(2);
+      assertThat(of(heldTooLate.kit.system()).level()).isEqualTo(Compatibility.NEWEST);
     }
   }
 
@@ -98,7 +100,7 @@ class CompatibilityTest {
       assertThat(compatibility.level()).isOne();
 
       compatibility.require(2);
-      assertThat(compatibility.level()).isEqualTo(2);
+      assertThat(compatibility.level()).isEqualTo(Compatibility.NEWEST);
     }
   }
 
@@ -126,7 +128,7 @@ class CompatibilityTest {
     }
 
     assertThatThrownBy(() -> new TestNode(directory, ""))
-        .hasStackTraceContaining("field format: expected 1 to 2, found 3");
+        .hasStackTraceContaining("field format: expected 1 to 3, found 4");
     assertThat(directory.toFile().list()).containsExactlyInAnyOrder("identity", "lock");
   }
 
@@ -166,10 +168,10 @@ class CompatibilityTest {
 
   private static void awaitRaise(Compatibility compatibility) {
     await(
-        "level 2",
+        "newest level",
         () -> {
           compatibility.raiseIfUnderstoodBy(List.of(FIRST));
-          return compatibility.level() == 2;
+          return compatibility.level() == Compatibility.NEWEST;
         });
   }
 

@@ -15,17 +15,21 @@ import java.util.Collection;
  * <p>Thread-safe.
  */
 public interface Compatibility {
-  /** The highest level that this release understands. Level 1 is that of release 58752d80. */
-  int NEWEST = 2;
+  /**
+   * The highest level that this release understands. Level 1 is that of release 58752d80, and level
+   * 2 that of release 2c5f7b03.
+   */
+  int NEWEST = 3;
 
   /** Returns the level that this node may use, which is durable. Does not block. */
   int level();
 
   /**
-   * Raises {@link #level} to {@link #NEWEST} if all these members, and every other node that this
-   * one hears, have said that they understand it. Call it repeatedly: it does nothing while {@code
-   * troupe.compatibility.max-level} is lower, the disk fails, or the node has just been restarted
-   * and may not have met all others. It does not throw, and is cheap once the level is raised.
+   * Raises {@link #level} to the highest level that all these members, and every other node that
+   * this one hears, have said that they understand, and at most to {@code
+   * troupe.compatibility.max-level}. Call it repeatedly: it does nothing while the disk fails, or
+   * the node has just been restarted and may not have met all others. It does not throw, and is
+   * cheap once the level is raised.
    *
    * @param members may include this node
    */

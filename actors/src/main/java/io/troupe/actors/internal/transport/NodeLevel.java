@@ -95,18 +95,22 @@ public final class NodeLevel implements Compatibility {
 
   @Override
   public void raiseIfUnderstoodBy(Collection<NodeId> members) {
-    if (level() < NEWEST
-        && nanoTime.getAsLong() - raiseFromNanos >= 0
-        && members.stream().allMatch(this::understandsNewest)
-        && met.values().stream()
-            .noneMatch(node -> node.understood() < NEWEST && node.isHeard().getAsBoolean())) {
-      follow(NEWEST);
+    if (level() >= maxLevel || nanoTime.getAsLong() - raiseFromNanos < 0) {
+      return;
     }
-  }
-
-  private boolean understandsNewest(NodeId member) {
-    MetNode node = met.get(member);
-    return member.equals(self) || (node != null && node.understood() >= NEWEST);
+    int common = maxLevel;
+    for (NodeId member : members) {
+      if (!member.equals(self)) {
+        MetNode node = met.get(member);
+        common = Math.min(common, node == null ? 0 : node.understood());
+      }
+    }
+    for (MetNode node : met.values()) {
+      if (node.isHeard().getAsBoolean()) {
+        common = Math.min(common, node.understood());
+      }
+    }
+    follow(common);
   }
 
   /** Raises the level to {@code level} if this node may and can. Returns whether it is there. */
