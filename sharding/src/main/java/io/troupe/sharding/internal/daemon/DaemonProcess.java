@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.daemon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.net.URLEncoder;
@@ -35,7 +36,8 @@ public record DaemonProcess<T>(
   public void start(ActorSystem<?> system) {
     Entity<T, ShardingEnvelope<T>> entity = entity(system);
     ActorRef region = Adapter.toClassic(Regions.get(system).init(entity));
-    system.systemActorOf(
+    SystemActors.start(
+        system,
         KeepAliveActor.create(
             new KeepAliveActor.Setup(
                 entity.typeKey().name(),

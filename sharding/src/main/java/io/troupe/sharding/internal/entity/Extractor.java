@@ -15,6 +15,7 @@ import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.util.control.NonFatal;
 
 /**
  * Finds the entity that a message to a region is for, with the application's message extractor.
@@ -99,8 +100,8 @@ public final class Extractor {
               staysClosed ? message : contentOf(message),
               staysClosed,
               sent instanceof UnderLease));
-    } catch (Exception thrown) {
-      return drop(message, thrown.toString(), region);
+    } catch (Throwable thrown) {
+      return dropAfter(thrown, message, region);
     }
   }
 
@@ -108,8 +109,8 @@ public final class Extractor {
   Optional<Object> open(Object envelope, ActorContext region) {
     try {
       return Optional.of(contentOf(envelope));
-    } catch (Exception thrown) {
-      return drop(envelope, thrown.toString(), region);
+    } catch (Throwable thrown) {
+      return dropAfter(thrown, envelope, region);
     }
   }
 
@@ -134,6 +135,14 @@ public final class Extractor {
     return Objects.requireNonNull(
         isOwnEnvelope(message) ? content.apply(message) : ((ShardingEnvelope<?>) message).message(),
         "the message is null");
+  }
+
+  /** An error that is fatal to Pekko, such as a lack of memory, is left to Pekko. */
+  private <T> Optional<T> dropAfter(Throwable thrown, Object message, ActorContext region) {
+    if (thrown instanceof Error error && !NonFatal.apply(error)) {
+      throw error;
+    }
+    return drop(message, thrown.toString(), region);
   }
 
   private <T> Optional<T> drop(Object message, String why, ActorContext region) {

@@ -9,6 +9,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
@@ -74,8 +75,8 @@ final class RegionTransport {
     this.measurements = measurements;
     this.isUntrusted = RemoteActors.isUntrusted(system.classicSystem());
     this.batches = new BatchedTraffic(system, self, measurements, this::toRegion);
-    system.systemActorOf(
-        Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
+    SystemActors.startStateless(
+        system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
 
   /** Passes other nodes' messages for this type to {@code region} from now on. */

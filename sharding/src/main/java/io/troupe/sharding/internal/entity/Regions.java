@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
@@ -73,7 +74,8 @@ public final class Regions implements Extension {
     this.transport = new RegionTransport(system, store.self(), store.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
     this.state =
-        system.systemActorOf(
+        SystemActors.startStateless(
+            system,
             RegionQueries.typed(type -> Optional.ofNullable(regions.get(type)).map(Region::actor)),
             "troupe-shard-state",
             ShardingDispatcher.SELECTOR);
@@ -207,7 +209,8 @@ public final class Regions implements Extension {
 
   private Region spawn(String type, ClusterShardingSettings sharding) {
     org.apache.pekko.actor.typed.ActorRef<Object> region =
-        system.systemActorOf(
+        SystemActors.start(
+            system,
             RegionActor.create(
                 new RegionActor.Setup(type, store, transport, settings.with(sharding))),
             actorName(type),

@@ -8,6 +8,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.health.HealthMessage.Question;
 import io.troupe.sharding.internal.health.NodeReport.Phase;
@@ -77,6 +78,7 @@ public final class HealthMonitor {
   private final Surveyor surveyor;
   private final SurvivorLists survivors;
   private final File directory;
+  private final Supplier<List<String>> endedActors;
 
   /** Used by one tick at a time, as are the next two. */
   private final RecentSurveys recent = new RecentSurveys();
@@ -101,6 +103,7 @@ public final class HealthMonitor {
     this.self = host.self().orElseThrow();
     this.clock = host.surroundings()::nanoTime;
     this.directory = host.directory("").toFile();
+    this.endedActors = () -> SystemActors.ended(system);
     this.timeouts =
         new Timeouts(host.scheduler(), system.dispatchers().lookup(ShardingDispatcher.SELECTOR));
     this.surveyor = new Surveyor(setup.run(), host, timeouts, this::report, this::onQuestion);
@@ -264,8 +267,11 @@ public final class HealthMonitor {
 
   public HealthAnswer readiness() {
     Optional<Placement> placement = setup.placement().get().filter(Placement::isCurrent);
+    List<String> broken = whyBroken();
     if (isStopping) {
       return HealthAnswer.unless(List.of("node " + self + " is stopping"));
+    } else if (!broken.isEmpty()) {
+      return HealthAnswer.unless(broken);
     } else if (placement.isEmpty()) {
       return HealthAnswer.unless(List.of(notPlaced()));
     }
@@ -273,6 +279,14 @@ public final class HealthMonitor {
     List<String> open = closed.isEmpty() ? awaited : closed;
     return HealthAnswer.unless(
         open.isEmpty() ? ReadinessCheck.ofRunning(check(placement.get())) : open);
+  }
+
+  private List<String> whyBroken() {
+    return isStopping
+        ? List.of()
+        : endedActors.get().stream()
+            .map(path -> "the actor " + path + " has ended: see the log, and restart the node")
+            .toList();
   }
 
   private String notPlaced() {
@@ -285,7 +299,10 @@ public final class HealthMonitor {
   public HealthAnswer liveness() {
     View known = view;
     String failed = failure;
-    if (clock.getAsLong() - tickNanos > STUCK.toNanos()) {
+    List<String> ended = whyBroken();
+    if (!ended.isEmpty()) {
+      return HealthAnswer.unless(ended);
+    } else if (clock.getAsLong() - tickNanos > STUCK.toNanos()) {
       return HealthAnswer.unless(
           List.of("troupe.sharding.dispatcher is stuck: take a thread dump, and restart the node"));
     } else if (failed != null

@@ -5,6 +5,7 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.health.HealthMessage.Answer;
 import io.troupe.sharding.internal.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.health.HealthMessage.Question;
@@ -80,7 +81,8 @@ final class Surveyor {
 
   /** Starts the actor that takes the messages of other nodes. */
   void listen(ActorSystem<?> system) {
-    system.systemActorOf(
+    SystemActors.startStateless(
+        system,
         Behaviors.<HealthMessage>receiveMessage(
             message -> {
               receive(message);

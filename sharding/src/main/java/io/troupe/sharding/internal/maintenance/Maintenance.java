@@ -5,6 +5,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.database.ScanActor;
 import io.troupe.sharding.internal.database.ShardDatabase;
 import io.troupe.sharding.internal.machine.LargeItems;
@@ -65,20 +66,25 @@ public final class Maintenance {
                 replicas,
                 system.dispatchers().lookup(ShardingDispatcher.IO)));
     raiseLevel();
-    system.systemActorOf(
+    SystemActors.start(
+        system,
         MaintenanceActor.create(
             new MaintenanceActor.Setup(shared, shards, links, largeItems, this::raiseLevel)),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
-    system.systemActorOf(
+    SystemActors.start(
+        system,
         RefillActor.create(
             new RefillActor.Setup(
                 database, ReplicaHost.get(system), shards, now -> onRefill(ring, now))),
         "troupe-refill",
         ShardingDispatcher.IO);
     if (shared.settings().scanBytesPerSecond() > 0) {
-      system.systemActorOf(
-          ScanActor.create(database, shared.settings()), "troupe-scan", ShardingDispatcher.IO);
+      SystemActors.start(
+          system,
+          ScanActor.create(database, shared.settings()),
+          "troupe-scan",
+          ShardingDispatcher.IO);
     }
   }
 

@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.database.ShardDatabase;
 import io.troupe.sharding.internal.health.HealthMonitor;
 import io.troupe.sharding.internal.machine.LargeItems;
@@ -290,7 +291,8 @@ public final class StoreNode implements Extension {
     ShardGroups groups = ShardGroups.open(first, replicaHost, database, largeItems, shared);
     replicas = groups.replicas();
     replicas.forEach(replica -> monitor.watch(replica.group()));
-    system.systemActorOf(
+    SystemActors.start(
+        system,
         LeaderSpreadActor.create(self.node(), groups.shards(), monitor::isLeaving, surroundings),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
@@ -298,7 +300,8 @@ public final class StoreNode implements Extension {
     Shards placed = new Shards(first.table().keys(), groups.shards());
     shards.complete(placed);
     restoreGate.await(groups.shards()).thenRun(() -> openShards.complete(placed));
-    return system.systemActorOf(
+    return SystemActors.start(
+        system,
         PlacementActor.create(
             new PlacementActor.Setup(
                 self.node(),

@@ -9,6 +9,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.proto.ring.Erased;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Refill;
@@ -94,7 +95,8 @@ public final class RingClient {
           onPlacement.accept(RingRecords.placement(state, isCurrent));
         };
     ActorRef<RingCoordinatorActor.Event> actor =
-        system.systemActorOf(
+        SystemActors.start(
+            system,
             RingCoordinatorActor.create(
                 new RingCoordinatorActor.Setup(
                     self, replica.exists(), replica.group(), host, settings, onState)),

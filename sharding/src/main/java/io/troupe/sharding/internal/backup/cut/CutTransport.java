@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.machine.LargeItems;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
 import io.troupe.sharding.internal.proto.cut.CutPage;
@@ -75,7 +76,8 @@ final class CutTransport {
     this.largePages = largePages;
     this.requests = requests;
     this.steps = steps;
-    system.systemActorOf(Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.IO);
+    SystemActors.startStateless(
+        system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.IO);
   }
 
   NodeId self() {
