@@ -73,6 +73,22 @@ class CompatibilityTest {
   }
 
   @Test
+  void the_level_rises_to_the_highest_that_all_understand() {
+    try (TestCluster cluster = new TestCluster(directory, 0, "")) {
+      cluster.addPlaces(2);
+      cluster.start("node-1");
+      cluster.reconfigure(QUICK + "troupe.compatibility.max-level = 2");
+      cluster.start("node-2");
+      cluster.writeUntilCommitted("node-1", "+a");
+      Compatibility first = of(cluster.system("node-1"));
+
+      first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
+
+      assertThat(first.level()).isEqualTo(2);
+    }
+  }
+
+  @Test
   void a_directory_is_closed_to_older_releases_only_when_the_level_has_risen() throws IOException {
     try (TestNode held = new TestNode(directory, HELD)) {
       of(held.kit.system()).raiseIfUnderstoodBy(List.of(FIRST));
@@ -84,7 +100,7 @@ class CompatibilityTest {
     }
 
     assertThatThrownBy(() -> DataDirectory.open(directory, OWNER))
-        .hasMessageContaining("field format: expected 1, found 2");
+        .hasMessageContaining("field format: expected 1, found " + Compatibility.NEWEST);
     try (TestNode heldTooLate = new TestNode(directory, HELD)) {
       assertThat(of(heldTooLate.kit.system()).level()).isEqualTo(Compatibility.NEWEST);
     }
@@ -100,7 +116,7 @@ class CompatibilityTest {
       assertThat(compatibility.level()).isOne();
 
       compatibility.require(2);
-      assertThat(compatibility.level()).isEqualTo(Compatibility.NEWEST);
+      assertThat(compatibility.level()).isEqualTo(2);
     }
   }
 

@@ -157,7 +157,7 @@ class PekkoClusterTest {
     await(
         () ->
             systems.values().stream()
-                .allMatch(system -> ReplicaHost.get(system).compatibility().level() == 2));
+                .allMatch(system -> ReplicaHost.get(system).compatibility().level() >= 2));
   }
 
   private void start(int node, int port) {

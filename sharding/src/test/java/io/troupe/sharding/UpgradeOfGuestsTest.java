@@ -45,7 +45,7 @@ class UpgradeOfGuestsTest {
       Nodes.get(Nodes.get(olderStore.shards()).of("a").newest("a", 0));
 
       nodes.stop(older);
-      await(holder, () -> levelOf(holder) == 2 && levelOf(upgraded) == 2);
+      await(holder, () -> levelOf(holder) > 1 && levelOf(upgraded) > 1);
     }
   }
 
