@@ -80,7 +80,11 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
     regions.differences().checkStrategy(Optional.of(allocationStrategy));
     return regions.start(
         EntityType.classic(typeName, id -> entityProps, handOffStopMessage, settings),
-        Extractor.classic(typeName, messageExtractor::entityId, messageExtractor::entityMessage));
+        Extractor.classic(
+            typeName,
+            messageExtractor::entityId,
+            messageExtractor::entityMessage,
+            messageExtractor::shardId));
   }
 
   /** Starts a type of entity with Scala's extractor functions. */
@@ -96,7 +100,7 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
     regions.differences().checkStrategy(Optional.of(allocationStrategy));
     return regions.start(
         EntityType.classic(typeName, id -> entityProps, handOffStopMessage, settings),
-        extractor(typeName, extractEntityId));
+        extractor(typeName, extractEntityId, extractShardId));
   }
 
   /**
@@ -114,15 +118,20 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
       Function1<Object, String> extractShardId) {
     regions.differences().checkDataCenter(OptionConverters.toJava(dataCenter));
     return regions.startProxy(
-        typeName, OptionConverters.toJava(role), extractor(typeName, extractEntityId));
+        typeName,
+        OptionConverters.toJava(role),
+        extractor(typeName, extractEntityId, extractShardId));
   }
 
   private static Extractor extractor(
-      String typeName, PartialFunction<Object, Tuple2<String, Object>> extract) {
+      String typeName,
+      PartialFunction<Object, Tuple2<String, Object>> extract,
+      Function1<Object, String> shardId) {
     return Extractor.classic(
         typeName,
         message -> extract.isDefinedAt(message) ? extract.apply(message)._1() : null,
-        message -> extract.apply(message)._2());
+        message -> extract.apply(message)._2(),
+        shardId::apply);
   }
 
   @Override

@@ -36,6 +36,7 @@ public record DaemonProcess<T>(
   public void start(ActorSystem<?> system) {
     Entity<T, ShardingEnvelope<T>> entity = entity(system);
     ActorRef region = Adapter.toClassic(Regions.get(system).init(entity));
+    Regions.get(system).differences().checkDaemonProcess(name);
     SystemActors.start(
         system,
         KeepAliveActor.create(

@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.entity;
 
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.PoisonPill;
@@ -18,18 +20,24 @@ final class ClassicRegionActor extends AbstractActor {
   private final boolean isProxy;
   private final Differences differences;
   private final Measurements.OfType measured;
+  private final Consumer<ActorRef> onStop;
+  private final ShardIds shardIds;
 
   private ClassicRegionActor(
       ActorRef region,
       Extractor extractor,
       boolean isProxy,
       Differences differences,
-      Measurements.OfType measured) {
+      Measurements.OfType measured,
+      Consumer<ActorRef> onStop) {
     this.region = region;
     this.extractor = extractor;
     this.isProxy = isProxy;
     this.differences = differences;
     this.measured = measured;
+    this.onStop = onStop;
+    this.shardIds =
+        new ShardIds(extractor::shardIdOf, () -> differences.reportSharedEntity(extractor.type()));
   }
 
   static Props create(
@@ -37,10 +45,11 @@ final class ClassicRegionActor extends AbstractActor {
       Extractor extractor,
       boolean isProxy,
       Differences differences,
-      Measurements.OfType measured) {
+      Measurements.OfType measured,
+      Consumer<ActorRef> onStop) {
     return Props.create(
             ClassicRegionActor.class,
-            () -> new ClassicRegionActor(region, extractor, isProxy, differences, measured))
+            () -> new ClassicRegionActor(region, extractor, isProxy, differences, measured, onStop))
         .withDispatcher(ShardingDispatcher.ID);
   }
 
@@ -50,12 +59,27 @@ final class ClassicRegionActor extends AbstractActor {
         .match(ShardRegion.GracefulShutdown$.class, shutdown -> onGracefulShutdown())
         .match(ShardRegion.ShardRegionQuery.class, this::forward)
         .match(ShardRegion.SetActiveEntityLimit.class, this::forward)
-        .matchAny(
-            message ->
-                extractor
-                    .address(message, getContext())
-                    .ifPresentOrElse(this::forward, measured::dropped))
+        .matchAny(this::onSent)
         .build();
+  }
+
+  @Override
+  public void postStop() {
+    onStop.accept(getSelf());
+  }
+
+  /** The actor goes on after a restart, so that is no stop. */
+  @Override
+  public void preRestart(Throwable reason, Optional<Object> message) {}
+
+  private void onSent(Object message) {
+    Optional<Extractor.Addressed> addressed = extractor.address(message, getContext());
+    if (addressed.isEmpty()) {
+      measured.dropped();
+    } else {
+      shardIds.check(addressed.get().entityId(), message);
+      forward(addressed.get());
+    }
   }
 
   private void forward(Object message) {

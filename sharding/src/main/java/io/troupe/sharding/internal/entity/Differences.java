@@ -28,6 +28,7 @@ public final class Differences {
   private static final Logger LOG = LoggerFactory.getLogger(Differences.class);
   private static final String DATA_CENTER = "pekko.cluster.multi-data-center.self-data-center";
   private static final String UNTRUSTED_MODE = "pekko.remote.artery.untrusted-mode";
+  private static final String DEPLOYMENT = "pekko.actor.deployment";
   private static final String ROLE = ShardingKeys.PREFIX + "role";
 
   /** The actors that other nodes address by selection. */
@@ -74,6 +75,10 @@ public final class Differences {
       }
     }
     checkStopping(settings, defaults);
+    String guardian = "/" + config.getString(ShardingKeys.PREFIX + "guardian-name") + "/";
+    if (config.getObject(DEPLOYMENT).keySet().stream().anyMatch(it -> it.startsWith(guardian))) {
+      report(DEPLOYMENT, Difference.DEPLOYMENT);
+    }
     if (!config.getString(DATA_CENTER).equals(defaults.getString(DATA_CENTER))) {
       report(DATA_CENTER, Difference.DATA_CENTER);
     }
@@ -165,6 +170,17 @@ public final class Differences {
     if (shards != config.getInt(key)) {
       report(key, Difference.SHARDS);
     }
+  }
+
+  /** Reports a daemon process whose workers cannot run on this node. */
+  public void checkDaemonProcess(String name) {
+    if (!holdsShards) {
+      report("the daemon process " + name, Difference.WORKERS);
+    }
+  }
+
+  void reportSharedEntity(String type) {
+    report("the extractor of entity type " + type, Difference.SHARED_ENTITY);
   }
 
   void reportProxy() {

@@ -39,13 +39,16 @@ public final class Extractor {
   private final Function<Object, @Nullable String> entityId;
   private final UnaryOperator<Object> content;
   private final Predicate<Object> travels;
+  private final Function<Object, @Nullable String> shardId;
 
   private Extractor(
       String type,
       boolean isTyped,
       Function<Object, @Nullable String> entityId,
       UnaryOperator<Object> content,
-      Predicate<Object> travels) {
+      Predicate<Object> travels,
+      Function<Object, @Nullable String> shardId) {
+    this.shardId = shardId;
     this.type = type;
     this.isTyped = isTyped;
     this.entityId = entityId;
@@ -55,7 +58,8 @@ public final class Extractor {
 
   /** Returns one that knows only Pekko's envelope. */
   static Extractor typed(String type) {
-    return new Extractor(type, true, message -> null, message -> message, envelope -> false);
+    return new Extractor(
+        type, true, message -> null, message -> message, envelope -> false, message -> null);
   }
 
   /**
@@ -71,7 +75,8 @@ public final class Extractor {
         true,
         message -> extractor.entityId((E) message),
         message -> extractor.unwrapMessage((E) message),
-        travels);
+        travels,
+        message -> null);
   }
 
   /**
@@ -80,8 +85,27 @@ public final class Extractor {
    * @param entityId returns null for a message that it does not know
    */
   public static Extractor classic(
-      String type, Function<Object, @Nullable String> entityId, UnaryOperator<Object> content) {
-    return new Extractor(type, false, entityId, content, envelope -> true);
+      String type,
+      Function<Object, @Nullable String> entityId,
+      UnaryOperator<Object> content,
+      Function<Object, @Nullable String> shardId) {
+    return new Extractor(type, false, entityId, content, envelope -> true, shardId);
+  }
+
+  String type() {
+    return type;
+  }
+
+  /** Returns the shard that a classic extractor names. Routing does not need it, so it may fail. */
+  Optional<String> shardIdOf(Object message) {
+    try {
+      return isOwnEnvelope(message)
+          ? Optional.ofNullable(shardId.apply(message))
+          : Optional.empty();
+    } catch (Throwable thrown) {
+      rethrowIfFatal(thrown);
+      return Optional.empty();
+    }
   }
 
   /** Returns the message with its entity; or empty, after dropping it with a line in the log. */
@@ -101,7 +125,8 @@ public final class Extractor {
               staysClosed,
               sent instanceof UnderLease));
     } catch (Throwable thrown) {
-      return dropAfter(thrown, message, region);
+      rethrowIfFatal(thrown);
+      return drop(message, thrown.toString(), region);
     }
   }
 
@@ -110,7 +135,8 @@ public final class Extractor {
     try {
       return Optional.of(contentOf(envelope));
     } catch (Throwable thrown) {
-      return dropAfter(thrown, envelope, region);
+      rethrowIfFatal(thrown);
+      return drop(envelope, thrown.toString(), region);
     }
   }
 
@@ -138,11 +164,10 @@ public final class Extractor {
   }
 
   /** An error that is fatal to Pekko, such as a lack of memory, is left to Pekko. */
-  private <T> Optional<T> dropAfter(Throwable thrown, Object message, ActorContext region) {
+  private static void rethrowIfFatal(Throwable thrown) {
     if (thrown instanceof Error error && !NonFatal.apply(error)) {
       throw error;
     }
-    return drop(message, thrown.toString(), region);
   }
 
   private <T> Optional<T> drop(Object message, String why, ActorContext region) {

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
@@ -31,6 +32,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -66,6 +68,11 @@ public final class Regions implements Extension {
   private final Map<String, ActorRef> proxies = new ConcurrentHashMap<>();
   private final Map<String, EntityTypeKey<?>> typeKeys = new HashMap<>();
 
+  /** The classic regions in {@link #started} and {@link #proxies} that have stopped. */
+  private final Set<ActorRef> stopped = ConcurrentHashMap.newKeySet();
+
+  private int restarts;
+
   private Regions(ActorSystem<?> system) {
     this.system = system;
     this.settings = EntitySettings.read(system.settings().config());
@@ -79,6 +86,19 @@ public final class Regions implements Extension {
             RegionQueries.typed(type -> Optional.ofNullable(regions.get(type)).map(Region::actor)),
             "troupe-shard-state",
             ShardingDispatcher.SELECTOR);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterShutdown(),
+            "troupe-classic-regions",
+            this::stopClassicRegions);
+  }
+
+  /** Applications watch them, and the ActorSystem may outlive its membership. */
+  private CompletionStage<Done> stopClassicRegions() {
+    Stream.concat(started.entrySet().stream(), proxies.entrySet().stream())
+        .filter(region -> !region.getValue().path().name().equals(actorName(region.getKey())))
+        .forEach(region -> region.getValue().tell(PoisonPill.getInstance(), ActorRef.noSender()));
+    return CompletableFuture.completedStage(Done.getInstance());
   }
 
   /** Returns the regions of {@code system}, and starts this node's shards if need be. */
@@ -140,11 +160,17 @@ public final class Regions implements Extension {
     return Extractor.typed(name, entity.messageExtractor().get(), envelopes::travels);
   }
 
-  /** Starts a classic entity type, or returns its region if it was started before. */
+  /**
+   * Starts a classic entity type, or returns its region if it was started before. A region that has
+   * stopped gets a successor, whose entities have the props and settings of the first start.
+   */
   public synchronized ActorRef start(EntityType type, Extractor extractor) {
     String name = type.name();
     if (started.containsKey(name)) {
-      return shardRegion(name);
+      ActorRef earlier = shardRegion(name);
+      return stopped.remove(earlier)
+          ? startClassic(name, region(name, type.settings()), extractor, false)
+          : earlier;
     } else if (!check(type, Optional.empty())) {
       return startProxy(name, Optional.empty(), extractor);
     }
@@ -155,7 +181,7 @@ public final class Regions implements Extension {
   /** Starts a proxy of a type, or returns the one that was started before. */
   public synchronized ActorRef startProxy(String type, Optional<String> role, Extractor extractor) {
     ActorRef earlier = proxies.get(type);
-    if (earlier != null) {
+    if (earlier != null && !stopped.remove(earlier)) {
       return earlier;
     }
     ClusterShardingSettings configured = ClusterShardingSettings.create(system.classicSystem());
@@ -172,6 +198,13 @@ public final class Regions implements Extension {
   /** Returns whether this node has the type's role, and reports the settings without effect. */
   private boolean check(EntityType type, Optional<String> role) {
     Names.require("entity type", type.name());
+    if (PekkoRegions.isRunByPekko(system.classicSystem(), type.name())) {
+      throw new TroupeConfigurationException(
+          ("Pekko's Cluster Sharding has started the entity type %s already, so each entity would"
+                  + " run twice: start the type or daemon process only with Troupe, or give one of"
+                  + " them another name")
+              .formatted(type.name()));
+    }
     boolean hasRole =
         differences.checkRole(
             type.name(), role.or(() -> OptionConverters.toJava(type.settings().role())));
@@ -188,12 +221,21 @@ public final class Regions implements Extension {
 
   private ActorRef startClassic(
       String type, ActorRef region, Extractor extractor, boolean isProxy) {
+    // The name of a stopped actor is not free at once. No encoded type has a colon.
+    String suffix = (isProxy ? proxies : started).containsKey(type) ? ":" + ++restarts : "";
     ActorRef classic =
         ((ExtendedActorSystem) system.classicSystem())
             .systemActorOf(
                 ClassicRegionActor.create(
-                    region, extractor, isProxy, differences, store.measurements().ofType(type)),
-                (isProxy ? "troupe-proxy-" : "troupe-classic-") + URLEncoder.encode(type, UTF_8));
+                    region,
+                    extractor,
+                    isProxy,
+                    differences,
+                    store.measurements().ofType(type),
+                    stopped::add),
+                (isProxy ? "troupe-proxy-" : "troupe-classic-")
+                    + URLEncoder.encode(type, UTF_8)
+                    + suffix);
     publish(type, classic, isProxy);
     return classic;
   }
@@ -236,6 +278,7 @@ public final class Regions implements Extension {
     CompletableFuture<?>[] passed =
         Stream.concat(Stream.ofNullable(started.get(type)), Stream.ofNullable(proxies.get(type)))
             .filter(region -> !region.path().name().equals(actorName(type)))
+            .filter(region -> !stopped.contains(region))
             .map(region -> Patterns.ask(region, new Identify(type), PASS_TIMEOUT))
             .map(CompletionStage::toCompletableFuture)
             .toArray(CompletableFuture<?>[]::new);

@@ -18,6 +18,21 @@ public final class PekkoRegions {
 
   private PekkoRegions() {}
 
+  /** Returns whether Pekko's own Cluster Sharding has a region of a type on this node. */
+  public static boolean isRunByPekko(ActorSystem system, String type) {
+    if (!system.settings().HasCluster()) {
+      return false;
+    }
+    ClusterSharding sharding = ClusterSharding.get(system);
+    return sharding.getShardTypeNames().contains(type)
+        && isOfPekko(system, sharding.shardRegion(type));
+  }
+
+  private static boolean isOfPekko(ActorSystem system, ActorRef region) {
+    String guardian = system.settings().config().getString("pekko.cluster.sharding.guardian-name");
+    return region.path().parent().name().equals(guardian);
+  }
+
   /** Does nothing without Pekko Cluster, or if Pekko runs a region of that name itself. */
   public static void add(ActorSystem system, String type, ActorRef region, boolean isProxy) {
     if (!system.settings().HasCluster()) {
@@ -29,7 +44,10 @@ public final class PekkoRegions {
       @SuppressWarnings("unchecked") // as Pekko declares both
       Map<String, ActorRef> regions =
           (Map<String, ActorRef>) field.get(ClusterSharding.get(system));
-      regions.putIfAbsent(isProxy ? type + "Proxy" : type, region);
+      regions.merge(
+          isProxy ? type + "Proxy" : type,
+          region,
+          (earlier, now) -> isOfPekko(system, earlier) ? earlier : now);
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.warn(
           "with this version of Pekko, ClusterSharding.shardRegion and"
