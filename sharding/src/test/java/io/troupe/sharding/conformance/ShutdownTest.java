@@ -6,11 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy$;
+import org.apache.pekko.persistence.AbstractPersistentActor;
 
 /** Typed entities whose node ends by its coordinated shutdown. */
 class ShutdownTest extends Cases {
@@ -84,5 +89,83 @@ class ShutdownTest extends Cases {
         shared.onOwnNodes(3, node -> "", run -> shutDown(run, settings, Duration.ofSeconds(8)));
     assertThat(seen.contains("finished")).isNotEqualTo(shared.isTroupe());
     return seen;
+  }
+
+  /** Persists three seconds after its stop message. */
+  private static final class LastWriter extends AbstractPersistentActor {
+    private final Observations seen;
+
+    private LastWriter(Observations seen) {
+      this.seen = seen;
+    }
+
+    @Override
+    public String persistenceId() {
+      return "Last|1";
+    }
+
+    @Override
+    public Receive createReceiveRecover() {
+      return receiveBuilder().build();
+    }
+
+    @Override
+    public Receive createReceive() {
+      return receiveBuilder()
+          .matchEquals(
+              "bye",
+              bye ->
+                  getContext()
+                      .getSystem()
+                      .scheduler()
+                      .scheduleOnce(
+                          Duration.ofSeconds(3),
+                          getSelf(),
+                          "write",
+                          getContext().getDispatcher(),
+                          getSelf()))
+          .matchEquals(
+              "write",
+              write ->
+                  persist(
+                      1,
+                      event -> {
+                        seen.add("stored");
+                        getContext().stop(getSelf());
+                      }))
+          .matchAny(start -> seen.add("started"))
+          .build();
+    }
+
+    @Override
+    public void postStop() throws Exception {
+      seen.add("stopped");
+      super.postStop();
+    }
+  }
+
+  @Case(soak = true)
+  Object an_entity_persists_on_its_stop_message_when_all_nodes_end_together(Run shared) {
+    Observations seen = new Observations();
+    Props props = Props.create(LastWriter.class, () -> new LastWriter(seen));
+    shared.onOwnNodes(
+        3,
+        node -> "",
+        run -> {
+          run.onEachNode(
+                  node ->
+                      run.classic(node)
+                          .start(
+                              "Last",
+                              props,
+                              ClusterShardingSettings.create(node.classicSystem()),
+                              Counter.EXTRACTOR,
+                              ShardAllocationStrategy$.MODULE$.leastShardAllocationStrategy(1, 0.1),
+                              "bye"))
+              .get(0)
+              .tell(new Counter.Envelope("1", "start"), ActorRef.noSender());
+          return seen.until("started");
+        });
+    return seen.until("stopped");
   }
 }

@@ -73,11 +73,14 @@ public final class Regions implements Extension {
 
   private int restarts;
 
+  /** The types in {@link #started}, until the end of this node has stopped their entities. */
+  private final Set<String> running = ConcurrentHashMap.newKeySet();
+
   private Regions(ActorSystem<?> system) {
     this.system = system;
     this.settings = EntitySettings.read(system.settings().config());
     this.store = StoreNode.get(system);
-    store.monitor().watchEntityTypes(started.keySet());
+    store.monitor().watchEntityTypes(running);
     this.transport = new RegionTransport(system, store.self(), store.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
     this.state =
@@ -242,6 +245,9 @@ public final class Regions implements Extension {
 
   private void publish(String type, ActorRef region, boolean isProxy) {
     (isProxy ? proxies : started).put(type, region);
+    if (!isProxy) {
+      running.add(type);
+    }
     PekkoRegions.add(system.classicSystem(), type, region, isProxy);
   }
 
@@ -267,7 +273,7 @@ public final class Regions implements Extension {
               CompletableFuture<Done> flushed = new CompletableFuture<>();
               afterClassicRegions(type, () -> region.tell(new RegionActor.Flush(flushed)));
               flushed.minimalCompletionStage().thenRun(() -> region.tell(new Hosts.StopAll(done)));
-              return done;
+              return done.whenComplete((ended, never) -> running.remove(type));
             });
     return new Region(
         Adapter.toClassic(region), new Asks(type, settings.refusesHopelessAsks(), store));

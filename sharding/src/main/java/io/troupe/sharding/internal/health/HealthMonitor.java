@@ -49,6 +49,11 @@ public final class HealthMonitor {
   private static final Duration STUCK = Duration.ofSeconds(60);
 
   private static final Duration LAST_SURVEY = Duration.ofMillis(500);
+  private static final Duration BETWEEN_LAST_SURVEYS = Duration.ofMillis(100);
+
+  /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
+  private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
+
   private static final int MAX_PROBLEMS = 16;
   private static final int MAX_PROBLEM_CHARS = 1000;
 
@@ -117,6 +122,11 @@ public final class HealthMonitor {
     surveyor.listen(system);
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "troupe-health", this::onStop);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
+            "troupe-wait-for-entities",
+            () -> awaitEntitiesOfOthers(clock.getAsLong()));
     tickLater();
   }
 
@@ -341,6 +351,30 @@ public final class HealthMonitor {
         .map(now -> surveyor.survey(now, last, LAST_SURVEY).thenAccept(this::warnOfHarm))
         .orElse(CompletableFuture.completedStage(null))
         .handle((done, failed) -> Done.getInstance());
+  }
+
+  /** The entities of other nodes that stop now may need this node's replicas for a last write. */
+  private CompletionStage<Done> awaitEntitiesOfOthers(long sinceNanos) {
+    Optional<Placement> placement = setup.placement().get().filter(now -> now.nodes().size() > 1);
+    if (placement.isEmpty() || clock.getAsLong() - sinceNanos > ENTITIES_STOP.toNanos()) {
+      return CompletableFuture.completedStage(Done.getInstance());
+    }
+    return surveyor
+        .survey(placement.get(), LAST_SURVEY)
+        .thenCompose(
+            now ->
+                now.reports().stream().anyMatch(this::isStoppingEntities)
+                    ? timeouts
+                        .after(BETWEEN_LAST_SURVEYS)
+                        .thenCompose(later -> awaitEntitiesOfOthers(sinceNanos))
+                    : CompletableFuture.completedStage(Done.getInstance()))
+        .exceptionally(failed -> Done.getInstance());
+  }
+
+  private boolean isStoppingEntities(NodeReport report) {
+    return !report.node().equals(self)
+        && report.phase() == Phase.STOPPING
+        && !report.entityTypes().isEmpty();
   }
 
   private void warnOfHarm(Survey now) {
