@@ -45,7 +45,7 @@ final class Entities {
 
   static void write(Path directory, Engine engine) throws IOException {
     Systems nodes = new Systems(directory, engine, settings(engine));
-    Notebooks notebooks = start(nodes, directory, name -> {});
+    Notebooks notebooks = start(nodes, 3, directory, name -> {});
     notebooks.writeLines(1, Notebooks.LINES);
     notebooks.finish();
   }
@@ -53,14 +53,15 @@ final class Entities {
   static void check(Path directory, Engine engine) throws IOException {
     try (Systems nodes = new Systems(directory, engine, settings(engine))) {
       Set<String> started = ConcurrentHashMap.newKeySet();
-      Notebooks notebooks = start(nodes, directory, started::add);
+      Notebooks notebooks = start(nodes, 3, directory, started::add);
       Systems.await("remembered entities start", () -> started.containsAll(Notebooks.NAMES));
       notebooks.check();
     }
   }
 
-  private static Notebooks start(Systems nodes, Path directory, Consumer<String> onStart) {
-    for (int node = 1; node <= 3; node++) {
+  /** Starts the first {@code count} nodes. */
+  static Notebooks start(Systems nodes, int count, Path directory, Consumer<String> onStart) {
+    for (int node = 1; node <= count; node++) {
       init(nodes.start(node), onStart);
     }
     ActorSystem<?> system = nodes.system(1);

@@ -86,6 +86,11 @@ final class Notebooks {
   }
 
   void check() throws IOException {
+    checkContent();
+    checkOffsets(Files.readAllLines(offsets));
+  }
+
+  void checkContent() {
     for (String name : NAMES) {
       assertThat(append.apply(name, ""))
           .as("the state of %s", name)
@@ -107,7 +112,6 @@ final class Notebooks {
           .containsExactlyInAnyOrder(
               "State|kept UpdatedDurableState", "State|deleted DeletedDurableState");
     }
-    checkOffsets(Files.readAllLines(offsets));
   }
 
   private void checkOffsets(List<String> stored) {

@@ -22,14 +22,20 @@ import org.assertj.core.api.Assertions;
 /**
  * A released commit: the data that it stored, which is kept in the repository, and its jars, which
  * are built from the git history.
+ *
+ * @param level the highest compatibility level that it understands; 0 if it knows none
  */
-public record Release(String commit, List<Scenario> scenarios) {
+public record Release(String commit, int level, List<Scenario> scenarios) {
   /** The system property that names the directory in which releases are built. */
   public static final String BUILDS = "releases.directory";
 
-  static final Release FIRST = new Release("468f6c9", List.of(Scenario.JOURNAL, Scenario.GROUPS));
-  static final Release LATEST = new Release("58752d80", List.of(Scenario.values()));
-  public static final List<Release> ALL = List.of(FIRST, LATEST);
+  static final Release FIRST =
+      new Release("468f6c9", 0, List.of(Scenario.JOURNAL, Scenario.GROUPS));
+  static final Release SECOND =
+      new Release("58752d80", 1, List.of(Scenario.JOURNAL, Scenario.GROUPS, Scenario.ENTITIES));
+  static final Release LATEST =
+      new Release("2c5f7b03", 2, List.of(Scenario.JOURNAL, Scenario.GROUPS, Scenario.BACKUPS));
+  public static final List<Release> ALL = List.of(FIRST, SECOND, LATEST);
 
   private static final Path STORED = Path.of("src/test/resources/stored");
 

@@ -1,10 +1,9 @@
 package io.troupe.compatibility.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.compatibility.data.Scenario.Engine;
-import io.troupe.persistence.DurableFile;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
@@ -26,12 +25,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three JVMs go from the latest release to this build under load. In the profile {@code releases}.
- * It needs a machine that is otherwise idle: a node that stands still for 0.6 s loses the messages
- * that its entities have not answered.
+ * Three JVMs go from a release to this build under load. In the profile {@code releases}. It needs
+ * a machine that is otherwise idle: a node that stands still for 0.6 s loses the messages that its
+ * entities have not answered.
  */
 @EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
 class RollingUpgradeTest {
@@ -54,26 +54,34 @@ class RollingUpgradeTest {
     started.forEach(JvmGroup::close);
   }
 
+  static List<Arguments> upgrades() {
+    return List.of(
+        Arguments.of(Release.LATEST, Engine.NATIVE),
+        Arguments.of(Release.LATEST, Engine.JAVA),
+        Arguments.of(Release.SECOND, Engine.NATIVE));
+  }
+
   @ParameterizedTest
-  @EnumSource
-  void no_request_fails_and_the_way_back_is_open_until_the_last_node_is_upgraded(Engine used)
+  @MethodSource("upgrades")
+  void no_request_fails_and_the_way_back_is_open_until_the_level_rises(Release release, Engine used)
       throws Exception {
     engine = used;
-    List<Path> released = Release.LATEST.classPath();
+    List<Path> released = release.classPath();
     List<Path> today = Release.todaysClassPath();
+    String held = "-Dtroupe.compatibility.max-level=" + release.level();
     NODES.forEach(node -> start(node, released));
     awaitRequests("all nodes run the release");
+    Systems.await("all nodes are at the release's level", () -> allAreAt(release.level()));
 
-    restart(1, today, "node 1 is upgraded");
-    restart(1, released, "node 1 is rolled back");
-    restart(1, today, "node 1 is upgraded again");
-    restart(2, today, "node 2 is upgraded");
-    assertThat(NODES).allSatisfy(node -> assertThat(identityOf(node)).startsWith("format=1\n"));
+    NODES.forEach(node -> restart(node, today, "node " + node + " is upgraded and held", held));
+    assertThat(allAreAt(release.level())).as("held by max-level").isTrue();
+    restart(3, released, "node 3 is rolled back");
+    restart(1, today, "node 1 is not held any more");
+    restart(2, today, "node 2 is not held any more");
+    assertThat(allAreAt(release.level())).as("held by the node that runs the release").isTrue();
 
-    restart(3, today, "node 3 is upgraded");
-    Systems.await(
-        "all nodes are at level 2",
-        () -> NODES.stream().allMatch(node -> identityOf(node).startsWith("format=2\n")));
+    restart(3, today, "node 3 is upgraded again");
+    Systems.await("all nodes are at the newest level", () -> allAreAt(Compatibility.NEWEST));
     awaitRequests("the level is raised");
 
     stop(1);
@@ -82,7 +90,8 @@ class RollingUpgradeTest {
         "the release refuses to start",
         TIMEOUT,
         () -> Optional.of(tooLate).filter(jvm -> !jvm.isAlive()));
-    assertThat(tooLate.logTail()).contains("field format: expected 1, found 2");
+    assertThat(tooLate.logTail())
+        .containsPattern("field format: expected 1.*, found " + Compatibility.NEWEST);
     start(1, today);
     awaitRequests("a late rollback is refused");
 
@@ -91,9 +100,9 @@ class RollingUpgradeTest {
     assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
   }
 
-  private void restart(int node, List<Path> classPath, String step) {
+  private void restart(int node, List<Path> classPath, String step, String... properties) {
     stop(node);
-    start(node, classPath);
+    start(node, classPath, properties);
     awaitRequests(step);
   }
 
@@ -101,11 +110,12 @@ class RollingUpgradeTest {
     Optional.ofNullable(running.remove(node)).orElseThrow().stop(TIMEOUT);
   }
 
-  private JvmProcess start(int node, List<Path> classPath) {
+  private JvmProcess start(int node, List<Path> classPath, String... properties) {
     List<String> arguments = new ArrayList<>(List.of("" + directory, "" + node, engine.name()));
     ports.forEach(port -> arguments.add(port.toString()));
     List<String> options = new ArrayList<>(Release.JVM_OPTIONS);
     options.add("-Dtests.log=INFO");
+    options.addAll(List.of(properties));
     String name = "node-" + node;
     JvmSpec spec =
         JvmSpec.of(name, LoadedNode.class, directory.resolve(name + ".log"))
@@ -174,12 +184,7 @@ class RollingUpgradeTest {
     }
   }
 
-  private String identityOf(int node) {
-    try {
-      return new String(
-          DurableFile.readAll(directory.resolve("node-" + node + "/identity")), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private boolean allAreAt(int level) {
+    return NODES.stream().allMatch(node -> Systems.levelOf(directory, node) == level);
   }
 }

@@ -38,6 +38,17 @@ enum Scenario {
     void check(Path directory, Engine engine) throws Exception {
       Entities.check(directory, engine);
     }
+  },
+  BACKUPS {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      BackedUpEntities.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      BackedUpEntities.check(directory, engine);
+    }
   };
 
   /** The two implementations of LevelDB. */

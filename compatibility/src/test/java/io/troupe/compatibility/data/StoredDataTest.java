@@ -1,5 +1,6 @@
 package io.troupe.compatibility.data;
 
+import static io.troupe.compatibility.data.Scenario.BACKUPS;
 import static io.troupe.compatibility.data.Scenario.ENTITIES;
 import static io.troupe.compatibility.data.Scenario.Engine.JAVA;
 import static io.troupe.compatibility.data.Scenario.Engine.NATIVE;
@@ -31,7 +32,7 @@ class StoredDataTest {
           boolean isUsual =
               scenario == JOURNAL
                   || (scenario == GROUPS && writer == JAVA)
-                  || (scenario == ENTITIES && writer == NATIVE);
+                  || ((scenario == ENTITIES || scenario == BACKUPS) && writer == NATIVE);
           for (Engine reader : Engine.values()) {
             if (takesAll || (isUsual && reader == writer)) {
               all.add(Arguments.of(release, scenario, writer, reader));

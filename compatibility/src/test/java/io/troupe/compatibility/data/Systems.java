@@ -1,10 +1,15 @@
 package io.troupe.compatibility.data;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.compatibility.data.Scenario.Engine;
+import io.troupe.persistence.DurableFile;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +70,17 @@ final class Systems implements AutoCloseable {
         troupe.data-dir = "%s"
         """
             .formatted(ports.get(node - 1), addresses, node, directory.resolve("node-" + node)));
+  }
+
+  /** Returns the compatibility level that the data directory of a node is at. */
+  static int levelOf(Path directory, int node) {
+    try {
+      byte[] identity = DurableFile.readAll(directory.resolve("node-" + node + "/identity"));
+      String format = new String(identity, UTF_8).lines().findFirst().orElseThrow();
+      return Integer.parseInt(format.substring("format=".length()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   ActorSystem<Void> start(int node) {
