@@ -126,8 +126,23 @@ public interface Group<C, Q, R> {
   }
 
   /**
+   * Changes the voters as {@link #changeMembers(Collection)} does, but only if the leader has the
+   * members {@code from}; otherwise it is refused. Use this to add or remove a member: this node
+   * may not have heard of the last change, and a list made from its status would undo that change.
+   *
+   * <p>Below compatibility level 3 the leader is first asked for the members, and then to change
+   * them, so that a change by someone else in between is not noticed.
+   *
+   * @param from the {@link Members#next} of the status from which {@code to} was made, in any order
+   */
+  default CompletionStage<Members> changeMembers(Collection<NodeId> from, Collection<NodeId> to) {
+    return CompletableFuture.failedFuture(unsupported("changeMembers"));
+  }
+
+  /**
    * Sends the whole state to {@code lost}, a voter that now runs with an empty disk, and lets it
-   * vote again when it has caught up. Completes and fails as {@link #changeMembers} does.
+   * vote again when it has caught up. Completes and fails as {@link #changeMembers(Collection)}
+   * does.
    */
   default CompletionStage<Members> renewMember(NodeId lost) {
     return CompletableFuture.failedFuture(unsupported("renewMember"));
@@ -140,7 +155,8 @@ public interface Group<C, Q, R> {
    * afterwards, which ignore each other.
    *
    * <p>Ask the node whose replica has the last entry of the largest term. Add other members then;
-   * those that had the group need a new data directory. Fails as {@link #changeMembers} does.
+   * those that had the group need a new data directory. Fails as {@link #changeMembers(Collection)}
+   * does.
    */
   default CompletionStage<Members> goOnAlone() {
     return CompletableFuture.failedFuture(unsupported("goOnAlone"));
@@ -150,7 +166,7 @@ public interface Group<C, Q, R> {
    * Ends the group permanently and deletes its state on all members. The result completes when that
    * is certain. Unreachable members learn it when they are back, as long as a majority of the
    * others has the group started. Its name stays taken: a node that starts it again is told that it
-   * was destroyed. Fails as {@link #changeMembers} does.
+   * was destroyed. Fails as {@link #changeMembers(Collection)} does.
    */
   default CompletionStage<Done> destroy() {
     return CompletableFuture.failedFuture(unsupported("destroy"));

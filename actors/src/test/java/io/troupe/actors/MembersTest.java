@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups live longer than their nodes. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
@@ -48,6 +51,33 @@ class MembersTest {
           Members members = cluster.status(node).members();
           return members.stage() == Members.Stage.SETTLED && members.voters().equals(nodes(names));
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void a_change_that_starts_from_an_old_list_removes_no_member(int level) {
+    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+      Stream.of("node-1", "node-2", "node-3")
+          .forEach(node -> ReplicaHost.get(cluster.system(node)).compatibility().require(level));
+      cluster.join("node-4");
+      cluster.writeUntilCommitted("node-4", "+a");
+      change(cluster.group("node-1"), "node-1", "node-2", "node-3", "node-4");
+      String leader = cluster.awaitLeader();
+      awaitMembers(cluster, leader, "node-1", "node-2", "node-3", "node-4");
+      String follower = cluster.anyBut(leader);
+      List<NodeId> old = nodes("node-1", "node-2", "node-3");
+
+      for (String asked : List.of(leader, follower)) {
+        assertThatThrownBy(
+                () -> TestCluster.get(cluster.group(asked).changeMembers(old, old.subList(0, 2))))
+            .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
+            .hasMessageContaining("node-1,node-2,node-3,node-4");
+      }
+
+      List<NodeId> present = nodes("node-4", "node-3", "node-2", "node-1");
+      assertThat(TestCluster.get(cluster.group(follower).changeMembers(present, old)).next())
+          .isEqualTo(old);
+    }
   }
 
   @Test

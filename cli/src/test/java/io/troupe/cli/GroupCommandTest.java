@@ -44,7 +44,7 @@ class GroupCommandTest {
     changesFrom("'c'", "'a','b','c'");
 
     assertThat(askBoth("group add kv --node a --node b").done()).contains("c -> a, b, c");
-    assertThat(changes()).containsExactly("PUT /troupe/groups/kv/members?voters=a,b,c");
+    assertThat(changes()).containsExactly("PUT /troupe/groups/kv/members?voters=a,b,c&from=c");
   }
 
   @Test
@@ -54,7 +54,8 @@ class GroupCommandTest {
 
     askBoth("group add kv --node f --node g").done();
 
-    assertThat(changes()).containsExactly("PUT /troupe/groups/kv/members?voters=c,d,e,f,g");
+    assertThat(changes())
+        .containsExactly("PUT /troupe/groups/kv/members?voters=c,d,e,f,g&from=c,d,e");
   }
 
   @Test

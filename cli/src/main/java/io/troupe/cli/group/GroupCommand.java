@@ -269,13 +269,15 @@ public final class GroupCommand {
           group,
           "members?voters="
               + Request.encoded(String.join(",", target))
+              + "&from="
+              + Request.encoded(String.join(",", group.next()))
               + (even ? "&even=yes" : ""));
       awaitSettled(group, target::equals);
     }
     return ExitCode.OK;
   }
 
-  /** A change names all members, so one that is made from an old list would remove some. */
+  /** A change names all members, and the leader refuses one that is made from an old list. */
   private GroupView currentViewOf(String name) throws CommandFailure {
     long begunNanos = System.nanoTime();
     GroupView group = api().bestViewOf(name);

@@ -215,11 +215,19 @@ public sealed interface RaftInput {
    *
    * @param renewed a voter that has lost its log and comes back with an empty one
    * @param id the shell's name for the proposal
+   * @param from the {@link Members#next} that the change starts from; it is refused if the leader
+   *     has others. Empty for a change that starts from any
    */
-  record ChangeMembers(long id, List<NodeId> voters, Optional<NodeId> renewed)
+  record ChangeMembers(long id, List<NodeId> voters, Optional<NodeId> renewed, List<NodeId> from)
       implements RaftInput {
     public ChangeMembers {
       voters = List.copyOf(voters);
+      from = List.copyOf(from);
+    }
+
+    /** Makes a change that starts from any members. */
+    public ChangeMembers(long id, List<NodeId> voters, Optional<NodeId> renewed) {
+      this(id, voters, renewed, List.of());
     }
 
     @Override

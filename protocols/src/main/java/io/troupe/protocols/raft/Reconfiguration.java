@@ -4,6 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Refusal.ChangeInProgress;
 import io.troupe.protocols.raft.Refusal.NoSuchChange;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Says what a leader appends to change the members (§6). Never two entries about members that are
@@ -36,6 +37,10 @@ final class Reconfiguration {
       return Optional.of(new NoSuchChange(why));
     } else if (!isCommitted() || members.stage() == Members.Stage.JOINT) {
       return Optional.of(new ChangeInProgress(members));
+    } else if (!change.from().isEmpty()
+        && !Set.copyOf(change.from()).equals(Set.copyOf(members.next()))) {
+      String why = "the change starts from %s, but the members are %s; repeat it with those";
+      return Optional.of(new NoSuchChange(why.formatted(change.from(), members)));
     } else if (change.renewed().isPresent()
         && hasOldLease
         && members.stage() == Members.Stage.LEARNING) {

@@ -50,6 +50,19 @@ class MembersRulesTest {
     return leader.on(new ChangeMembers(9, List.of(voters), Optional.empty()));
   }
 
+  @Test
+  void a_change_that_starts_from_other_members_than_the_leaders_is_refused() {
+    long last = leader.last().index();
+
+    List<Output> outputs =
+        leader.on(new ChangeMembers(9, List.of(A), Optional.empty(), List.of(A, B)));
+
+    assertThat(leader.only(Output.ProposalRefused.class, outputs)).hasSize(1);
+    assertThat(leader.last().index()).isEqualTo(last);
+    leader.on(new ChangeMembers(9, List.of(A, B), Optional.empty(), List.of(C, B, A)));
+    assertThat(leader.replica.members().next()).containsExactly(A, B);
+  }
+
   /** Everything in the leader's log is durable on these, and it hears so. */
   private void accept(NodeId... nodes) {
     leader.sync();

@@ -143,7 +143,7 @@ final class LocalGroups {
       ReplicaSettings replicaSettings,
       GroupActors.Factory factory) {
     GroupHandle<C, Q, R> handle =
-        new GroupHandle<>(group, replicaSettings, requestBytes, surroundings);
+        new GroupHandle<>(group, replicaSettings, requestBytes, surroundings, node.compatibility());
     groups.put(group.id(), handle);
     pending.register(handle.callers());
     begin(node, handle, factory);

@@ -58,10 +58,11 @@ public final class GroupRoutes {
   }
 
   /**
-   * Has the members changed: {@code voters=a,b,c} names all of them, {@code even=yes} allows that
-   * they are an even number, {@code renewed=c} names one that has lost its disk, {@code alone=a}
-   * this node, if it shall go on without the others. 200 when the group is certain to carry it out,
-   * 404, 409 with the reason if nothing is changed, or 504 if that is unknown.
+   * Has the members changed: {@code voters=a,b,c} names all of them, {@code from=a,b} those that
+   * the leader must have now, {@code even=yes} allows that they are an even number, {@code
+   * renewed=c} names one that has lost its disk, {@code alone=a} this node, if it shall go on
+   * without the others. 200 when the group is certain to carry it out, 404, 409 with the reason if
+   * nothing is changed, or 504 if that is unknown.
    */
   private CompletionStage<HttpResponse> change(String name, Call call) {
     Optional<String> voters = call.parameter("voters");
@@ -73,10 +74,11 @@ public final class GroupRoutes {
                   + " ?alone=node-1.")
           .toStage();
     }
-    List<NodeId> named =
-        Stream.of(voters.or(() -> renewed).or(() -> alone).get().split(",", -1))
-            .map(Call::nodeId)
-            .toList();
+    Optional<List<NodeId>> from = call.parameter("from").map(GroupRoutes::nodes);
+    if (from.isPresent() && voters.isEmpty()) {
+      return Problem.badRequest("Give ?from only together with ?voters.").toStage();
+    }
+    List<NodeId> named = nodes(voters.or(() -> renewed).or(() -> alone).get());
     int size = named.size();
     if (voters.isEmpty() && size > 1) {
       return Problem.badRequest("?renewed and ?alone each name one node.").toStage();
@@ -99,6 +101,8 @@ public final class GroupRoutes {
             group -> {
               if (alone.isPresent()) {
                 return goOnAlone(group, named.get(0));
+              } else if (from.isPresent()) {
+                return group.changeMembers(from.get().stream().distinct().toList(), named);
               }
               return renewed.isPresent()
                   ? group.renewMember(named.get(0))
@@ -106,6 +110,10 @@ public final class GroupRoutes {
             })
         .map(changed -> changed.handle(GroupRoutes::response))
         .orElseGet(() -> unknown(name));
+  }
+
+  private static List<NodeId> nodes(String names) {
+    return Stream.of(names.split(",", -1)).map(Call::nodeId).toList();
   }
 
   /** Only the node that is meant may be asked: it is the one whose state is kept. */

@@ -208,7 +208,7 @@ public final class LocalReplica<C, Q, R> {
       return status.members().stage() == Members.Stage.SETTLED;
     }
     group
-        .changeMembers(target)
+        .changeMembers(status.members().next(), target)
         .whenComplete(
             (members, failure) ->
                 LOG.debug(

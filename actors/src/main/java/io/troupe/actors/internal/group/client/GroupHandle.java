@@ -6,6 +6,7 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
 import io.troupe.actors.Leadership;
+import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
@@ -15,6 +16,7 @@ import io.troupe.actors.internal.common.Replies;
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.Surroundings;
@@ -22,6 +24,7 @@ import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.RoleKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +44,10 @@ import org.apache.pekko.actor.typed.Behavior;
  */
 @SuppressWarnings("deprecation") // three methods of HostedGroup are deprecated in Group
 public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
+  /** The compatibility level from which a change carries the members that it starts from. */
+  private static final int LEVEL_OF_FROM = 3;
+
+  private final Compatibility compatibility;
   private final ReplicatedGroup<C, Q, R> group;
   private final Callers<ReplicaCommand, Outcome<R>> callers;
   private final Surroundings surroundings;
@@ -50,7 +57,9 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
       ReplicatedGroup<C, Q, R> group,
       ReplicaSettings settings,
       ByteBudget budget,
-      Surroundings surroundings) {
+      Surroundings surroundings,
+      Compatibility compatibility) {
+    this.compatibility = compatibility;
     this.group = group;
     this.users = new LeadershipUsers(group.id());
     this.surroundings = surroundings;
@@ -218,17 +227,52 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<Members> changeMembers(Collection<NodeId> voters) {
-    return change(Members.of(voters).voters(), Optional.empty());
+    return change(Members.of(voters).voters(), Optional.empty(), List.of());
+  }
+
+  @Override
+  public CompletionStage<Members> changeMembers(Collection<NodeId> from, Collection<NodeId> to) {
+    List<NodeId> before = Members.of(from).voters();
+    List<NodeId> voters = Members.of(to).voters();
+    if (compatibility.level() >= LEVEL_OF_FROM) {
+      return change(voters, Optional.empty(), before);
+    }
+    return membersOfLeader()
+        .thenCompose(
+            members -> {
+              if (!members.next().equals(before)) {
+                throw new MembersChangeException.Refused(
+                    "group %s: the change starts from %s, but the members are %s; repeat it with those"
+                        .formatted(id(), before, members));
+              }
+              return changeMembers(voters);
+            });
+  }
+
+  /** Returns the members as the leader has them; a follower may not have heard of a change. */
+  private CompletionStage<Members> membersOfLeader() {
+    return status()
+        .handle((own, noReplica) -> Optional.ofNullable(own))
+        .thenCompose(
+            own -> {
+              if (own.isPresent() && own.get().role() == RoleKind.LEADER) {
+                return CompletableFuture.completedStage(own.get().members());
+              }
+              CompletableFuture<Members> told = new CompletableFuture<>();
+              callers.tell(
+                  new Request.ReadIndex(new MembersReply(id(), told), surroundings.nanoTime()));
+              return told;
+            });
   }
 
   @Override
   public CompletionStage<Members> renewMember(NodeId lost) {
-    return change(List.of(), Optional.of(lost));
+    return change(List.of(), Optional.of(lost), List.of());
   }
 
   @Override
   public CompletionStage<Done> destroy() {
-    return change(List.of(), Optional.empty()).thenApply(ended -> Done.getInstance());
+    return change(List.of(), Optional.empty(), List.of()).thenApply(ended -> Done.getInstance());
   }
 
   @Override
@@ -239,10 +283,11 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
     return result;
   }
 
-  private CompletionStage<Members> change(List<NodeId> voters, Optional<NodeId> renewed) {
+  private CompletionStage<Members> change(
+      List<NodeId> voters, Optional<NodeId> renewed, List<NodeId> from) {
     CompletableFuture<Members> result = new CompletableFuture<>();
     ReplyTo reply = new MembersReply(id(), result);
-    callers.tell(new Request.Change(voters, renewed, reply, surroundings.nanoTime()));
+    callers.tell(new Request.Change(voters, renewed, from, reply, surroundings.nanoTime()));
     return result;
   }
 

@@ -9,7 +9,7 @@ import io.troupe.protocols.raft.Members;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Somebody on this node waits for a change of members. */
+/** Somebody on this node waits for a change of members, or to be told the members. */
 public record MembersReply(GroupId group, CompletableFuture<Members> result) implements ReplyTo {
   @Override
   public void committed(Object reply, long index) {
@@ -18,7 +18,12 @@ public record MembersReply(GroupId group, CompletableFuture<Members> result) imp
 
   @Override
   public void committedEncoded(Bytes reply, long index) {
-    result.complete(Members.decode(reply));
+    if (reply.size() == 0) { // the answer to a ReadIndex while they change
+      String why = "the members are being changed already; wait for that, or ask the leader";
+      result.completeExceptionally(new MembersChangeException.Refused(named(why)));
+    } else {
+      result.complete(Members.decode(reply));
+    }
   }
 
   @Override

@@ -40,11 +40,18 @@ public sealed interface Request extends ClientCommand {
    * change, encoded, once that is committed.
    *
    * @param renewed see {@link RaftInput.ChangeMembers}
+   * @param from see there. Empty below compatibility level 3, where a leader may not decode it
    */
-  record Change(List<NodeId> voters, Optional<NodeId> renewed, ReplyTo replyTo, long askedNanos)
+  record Change(
+      List<NodeId> voters,
+      Optional<NodeId> renewed,
+      List<NodeId> from,
+      ReplyTo replyTo,
+      long askedNanos)
       implements Request {
     public Change {
       voters = List.copyOf(voters);
+      from = List.copyOf(from);
     }
 
     /**
@@ -54,11 +61,12 @@ public sealed interface Request extends ClientCommand {
      */
     static Change decode(Bytes change, ReplyTo replyTo, long askedNanos) {
       String[] words = US_ASCII.decode(change.asReadOnlyBuffer()).toString().split(" ", -1);
-      if (words.length != 2) {
-        throw new IllegalArgumentException("it has " + words.length + " fields instead of 2");
+      if (words.length != 2 && words.length != 3) {
+        throw new IllegalArgumentException("it has " + words.length + " fields instead of 2 or 3");
       }
       List<NodeId> voters = nodes(words[0]);
-      return new Change(voters, nodes(words[1]).stream().findFirst(), replyTo, askedNanos);
+      List<NodeId> from = words.length == 3 ? nodes(words[2]) : List.of();
+      return new Change(voters, nodes(words[1]).stream().findFirst(), from, replyTo, askedNanos);
     }
 
     private static List<NodeId> nodes(String names) {
@@ -68,9 +76,12 @@ public sealed interface Request extends ClientCommand {
     }
 
     Bytes encoded() {
-      String names = voters.stream().map(NodeId::value).collect(Collectors.joining(","));
-      String text = names + " " + renewed.map(NodeId::value).orElse("");
-      return Bytes.wrap(text.getBytes(US_ASCII));
+      String text = names(voters) + " " + renewed.map(NodeId::value).orElse("");
+      return Bytes.wrap((from.isEmpty() ? text : text + " " + names(from)).getBytes(US_ASCII));
+    }
+
+    private static String names(List<NodeId> nodes) {
+      return nodes.stream().map(NodeId::value).collect(Collectors.joining(","));
     }
 
     @Override

@@ -38,7 +38,7 @@ final class MembersChange {
         new Asked(
             change.replyTo(),
             change.askedNanos(),
-            new RaftInput.ChangeMembers(ID, change.voters(), change.renewed())));
+            new RaftInput.ChangeMembers(ID, change.voters(), change.renewed(), change.from())));
   }
 
   void begin(ClientCommand.GoOnAlone alone) {
