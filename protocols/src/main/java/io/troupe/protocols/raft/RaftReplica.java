@@ -34,6 +34,12 @@ import java.util.random.RandomGenerator;
  */
 @InternalApi
 public final class RaftReplica {
+  /**
+   * The terms that a replica skips when it goes on alone. The lost members may have had later terms
+   * than it knows, and other groups that keep those as fences would refuse a lower one.
+   */
+  private static final long TERMS_OF_LOST_MEMBERS = 1_000_000_000;
+
   private final RaftContext context;
   private final Map<NodeId, Long> incarnations = new HashMap<>();
   private RaftRole role;
@@ -456,7 +462,7 @@ public final class RaftReplica {
         return;
       }
       context.because("the operator says that the other members are lost");
-      context.persist(new TermStarted(context.term() + 1));
+      context.persist(new TermStarted(context.term() + TERMS_OF_LOST_MEMBERS));
       long index = context.log().last().index() + 1;
       context.outbox.emit(new Output.ProposalAppended(input.id(), context.term(), index));
       Members alone = Members.alone(context.newGroup(), context.self, context.state.logName());

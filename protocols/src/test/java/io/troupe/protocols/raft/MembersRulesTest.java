@@ -423,6 +423,7 @@ class MembersRulesTest {
 
     assertThat(left.replica.role()).isEqualTo(RoleKind.LEADER);
     assertThat(left.replica.members().voters()).containsExactly(A);
+    assertThat(left.term()).as("beyond the terms of the lost members").isGreaterThan(1_000_000);
     assertThat(left.replica.commitIndex()).isEqualTo(left.last().index());
     long term = left.term();
     left.on(
