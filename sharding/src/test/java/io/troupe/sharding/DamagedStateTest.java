@@ -3,15 +3,16 @@ package io.troupe.sharding;
 import static io.troupe.sharding.StoredAccounts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
+import io.troupe.sharding.internal.machine.ShardKeys;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedStateTest {
   private static final String NO_SCAN = "troupe.sharding.state.scan-rate = 0";
   private static final String SCAN = "troupe.sharding.state.scan-interval = 1s";
+
+  private static final List<Integer> ALL = List.of(0, 1, 2);
 
   @TempDir Path directory;
 
@@ -94,10 +97,12 @@ class DamagedStateTest {
       Files.writeString(state.resolve("db/CURRENT"), "damaged");
 
       accounts.restart(0, "");
-      accounts
-          .shards(0)
-          .forEach(shard -> assertThat(shard.group().status()).failsWithin(Nodes.PATIENCE));
-      assertThat(accounts.problems(0).toString()).contains("CURRENT is damaged", "stays in place");
+      accounts.shards(0);
+
+      await(
+          "it waits for evidence",
+          () -> accounts.problems(0).toString().contains("stays in place"));
+      assertThat(accounts.problems(0).toString()).contains("CURRENT is damaged");
       assertThat(state.resolve("db/CURRENT")).hasContent("damaged");
       accounts.restart(1, "");
       accounts.restart(2, "");
@@ -129,36 +134,106 @@ class DamagedStateTest {
 
   @Test
   @Tag("soak")
-  void when_all_nodes_are_damaged_the_last_keeps_its_state_and_fills_the_others_once_it_can()
+  void when_all_nodes_are_damaged_each_keeps_its_state_until_one_can_fill_the_others()
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, NO_SCAN)) {
       accounts.depositUntilCompacted();
-      List<Integer> all = List.of(0, 1, 2);
-      List<Path> states = all.stream().map(accounts::stateOf).toList();
-      all.forEach(accounts.nodes::stop);
-      List<byte[]> good = new ArrayList<>();
+      List<Path> states = stopAll(accounts);
+      byte[] good = Files.readAllBytes(states.get(2).resolve("db/CURRENT"));
       for (Path state : states) {
-        good.add(Files.readAllBytes(state.resolve("db/CURRENT")));
         Files.writeString(state.resolve("db/CURRENT"), "damaged");
       }
+      ALL.forEach(node -> accounts.restart(node, ""));
+      ALL.forEach(accounts::shards);
 
-      all.forEach(node -> accounts.restart(node, ""));
-      all.forEach(accounts::shards);
       await(
-          "two nodes wait for the third",
-          () ->
-              refilled(accounts, 0).size() == 3
-                  && all.stream().filter(node -> lacksState(accounts.shards(node).get(0))).count()
-                      == 2);
+          "health says that no state is whole",
+          () -> accounts.problems(0).toString().contains("no node has a whole state"));
+      assertThat(accounts.problems(0).toString()).doesNotContain("run `troupe recover`");
+      assertThat(states).allSatisfy(state -> assertThat(state.resolve("damaged-1")).doesNotExist());
+      Files.write(states.get(2).resolve("db/CURRENT"), good);
 
-      List<Integer> last =
-          all.stream()
-              .filter(node -> !Files.exists(states.get(node).resolve("damaged-1")))
-              .toList();
-      assertThat(last).hasSize(1);
-      Files.write(states.get(last.get(0)).resolve("db/CURRENT"), good.get(last.get(0)));
       accounts.assertServed(0);
       assertHealed(accounts);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("soak")
+  void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third(
+      boolean useNative) throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+      accounts.assertServed(0);
+      List<Path> states = ALL.stream().map(accounts::stateOf).toList();
+      accounts.nodes.stop(0);
+      accounts.depositUntilCompacted(List.of(1, 2), 10 * StoredAccounts.ACCOUNTS);
+      accounts.nodes.stop(1);
+      accounts.nodes.stop(2);
+      damageOnly(0, states.get(1));
+      damageOnly(2, states.get(2));
+
+      List.of(1, 2, 0).forEach(node -> accounts.restart(node, ""));
+      ALL.forEach(accounts::shards);
+
+      accounts.assertServed(0);
+      assertHealed(accounts);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("soak")
+  void the_last_node_serves_the_shards_that_its_damage_does_not_touch(boolean useNative)
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+      accounts.depositUntilCompacted(ALL, 10 * StoredAccounts.ACCOUNTS);
+      NodeId survivor = accounts.store(0).self();
+      Path state = stopAll(accounts).get(0);
+      damageOnly(1, state);
+      accounts.restart(0, "");
+      accounts.shards(0);
+      await("the damage is found", () -> accounts.problems(0).toString().contains("damaged"));
+
+      Nodes.get(ShardingAdmin.get(accounts.nodes.system(0)).recover(List.of(survivor)));
+
+      await(
+          "the node says why it keeps the shard",
+          () ->
+              accounts
+                  .problems(0)
+                  .toString()
+                  .matches("(?s).*(confirmed a whole state of the shards \\[1]|is kept in).*"));
+      accounts.assertServed(0, shard -> shard != 1);
+    }
+  }
+
+  private static List<Path> stopAll(StoredAccounts accounts) {
+    List<Path> states = ALL.stream().map(accounts::stateOf).toList();
+    ALL.forEach(accounts.nodes::stop);
+    return states;
+  }
+
+  /** Flips one bit in a table, at a place where that touches one shard and no other. */
+  private static void damageOnly(int shard, Path state) throws IOException {
+    for (Path table : tables(state)) {
+      for (long at = 100; at < Files.size(table); at += 1024) {
+        flipBit(table, at);
+        if (ALL.stream().allMatch(each -> isWhole(state, each) == (each != shard))) {
+          return;
+        }
+        flipBit(table, at);
+      }
+    }
+    throw new AssertionError("no block belongs to shard " + shard + " alone");
+  }
+
+  private static boolean isWhole(Path state, int shard) {
+    try {
+      StateDatabase.verify(state, new ShardKeys(shard).all());
+      return true;
+    } catch (JournalException.Damaged | IOException damaged) {
+      return false;
     }
   }
 
@@ -266,20 +341,28 @@ class DamagedStateTest {
 
   /** Flips a bit in each kilobyte of the first half of each table, where its entries are. */
   static void flipBits(Path state) throws IOException {
-    List<Path> tables;
-    try (Stream<Path> files = Files.list(state.resolve("db"))) {
-      tables = files.filter(file -> file.toString().matches(".*\\.(sst|ldb)")).toList();
-    }
-    assertThat(tables).isNotEmpty();
-    for (Path table : tables) {
-      try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
-        for (long at = 100; at < file.length() / 2; at += 1024) {
-          file.seek(at);
-          int old = file.read();
-          file.seek(at);
-          file.write(old ^ 1);
-        }
+    for (Path table : tables(state)) {
+      for (long at = 100; at < Files.size(table) / 2; at += 1024) {
+        flipBit(table, at);
       }
+    }
+  }
+
+  private static List<Path> tables(Path state) throws IOException {
+    try (Stream<Path> files = Files.list(state.resolve("db"))) {
+      List<Path> tables =
+          files.filter(file -> file.toString().matches(".*\\.(sst|ldb)")).sorted().toList();
+      assertThat(tables).isNotEmpty();
+      return tables;
+    }
+  }
+
+  private static void flipBit(Path table, long at) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+      file.seek(at);
+      int old = file.read();
+      file.seek(at);
+      file.write(old ^ 1);
     }
   }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Three nodes with accounts in all shards, and logs so short that only the state has them. */
@@ -78,8 +79,14 @@ final class StoredAccounts implements AutoCloseable {
 
   /** Deposits 1 in each account. Tells whether all were acknowledged in time. */
   CompletableFuture<Boolean> deposit(int node) {
+    return deposit(node, shard -> true);
+  }
+
+  private CompletableFuture<Boolean> deposit(int node, IntPredicate inShard) {
+    StoreNode.Shards shards = Nodes.get(store(node).shards());
     return CompletableFuture.allOf(
             IntStream.range(0, ACCOUNTS)
+                .filter(id -> inShard.test(shards.numberOf("Account|a" + id)))
                 .mapToObj(id -> deposit(node, id))
                 .toArray(CompletableFuture<?>[]::new))
         .handle((done, failure) -> failure == null);
@@ -102,23 +109,32 @@ final class StoredAccounts implements AutoCloseable {
 
   /** Checks that all accounts come to take deposits, and that none has ever forgotten one. */
   void assertServed(int node) {
-    await("all accounts answer node " + node, () -> Nodes.get(deposit(node)));
+    assertServed(node, shard -> true);
+  }
+
+  /** Checks the same for the accounts in some shards. */
+  void assertServed(int node, IntPredicate inShard) {
+    await("all accounts answer node " + node, () -> Nodes.get(deposit(node, inShard)));
     assertThat(losses).isEmpty();
   }
 
   /** Deposits until no replica has the first deposits in its log. */
   void depositUntilCompacted() {
+    depositUntilCompacted(IntStream.range(0, NODES).boxed().toList(), 2 * ACCOUNTS);
+  }
+
+  /** Deposits until the logs on these nodes begin after an index. */
+  void depositUntilCompacted(List<Integer> running, long after) {
     await(
         "all logs are compacted",
         () -> {
-          Nodes.get(deposit(0));
-          return IntStream.range(0, NODES)
-              .boxed()
+          Nodes.get(deposit(running.get(0)));
+          return running.stream()
               .flatMap(node -> shards(node).stream())
               .filter(Shard::isHere)
               .map(shard -> Nodes.get(shard.group().status()))
               .map(GroupStatus::snapshotIndex)
-              .allMatch(index -> index > 2 * ACCOUNTS);
+              .allMatch(index -> index > after);
         });
   }
 

@@ -89,11 +89,16 @@ public interface Surroundings {
     return StateDatabase.open(directory, useNative, writeBufferBytes);
   }
 
-  /**
-   * Has the next {@link #openStates} find an empty database, see {@link StateDatabase#setAside}.
-   */
-  default void setStatesAside(Path directory, String name) throws IOException {
-    StateDatabase.setAside(directory, name);
+  /** Reads one group's state from the database's files, see {@link StateDatabase#verify}. */
+  default void verifyStates(Path directory, byte[] prefix) throws IOException {
+    StateDatabase.verify(directory, prefix);
+  }
+
+  /** Has the next {@link #openStates} find only some states, see {@link StateDatabase#rebuild}. */
+  default void rebuildStates(
+      Path directory, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
+      throws IOException {
+    StateDatabase.rebuild(directory, name, prefixes, useNative, writeBufferBytes);
   }
 
   /** A replica of this node took an input, and is about to carry out what came of it. */

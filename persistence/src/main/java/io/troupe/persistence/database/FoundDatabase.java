@@ -66,9 +66,18 @@ public final class FoundDatabase {
     this.manifestFile = Manifest.fileOf(database);
     this.tables = Manifest.tablesIn(database);
     this.manifest = newestWhole();
+  }
+
+  private FoundDatabase checkTables() throws IOException {
     for (Map.Entry<Long, Manifest.Table> table : manifest.tables().entrySet()) {
       checkTable(table.getKey(), table.getValue());
     }
+    return this;
+  }
+
+  /** Returns the tables that a database without logs would be opened with, without a check. */
+  static Map<Long, Manifest.Table> tablesOf(Path database) throws IOException {
+    return new FoundDatabase(database, false, number -> true).manifest.tables();
   }
 
   /**
@@ -79,7 +88,8 @@ public final class FoundDatabase {
    * @throws io.troupe.persistence.JournalException.Damaged naming the file
    */
   public static FoundDatabase check(Path database, long logNumber) throws IOException {
-    FoundDatabase found = new FoundDatabase(database, false, number -> number >= logNumber);
+    FoundDatabase found =
+        new FoundDatabase(database, false, number -> number >= logNumber).checkTables();
     if (found.manifest.logNumber() < logNumber) {
       throw JournalDamage.of(found.manifestFile, "is older than the beginning of the commit log");
     }
@@ -89,7 +99,7 @@ public final class FoundDatabase {
   /** Checks a database that depends on its own logs; changes nothing. */
   public static FoundDatabase checkWithLogs(Path database) throws IOException {
     Set<Long> logs = Manifest.logsIn(database).keySet();
-    FoundDatabase found = new FoundDatabase(database, true, logs::contains);
+    FoundDatabase found = new FoundDatabase(database, true, logs::contains).checkTables();
     long oldest = found.manifest.logNumber();
     if (!logs.contains(oldest)) {
       throw JournalDamage.of(database.resolve(name(oldest, ".log")), "is missing");
@@ -223,7 +233,7 @@ public final class FoundDatabase {
     }
   }
 
-  private static String name(long number, String suffix) {
+  static String name(long number, String suffix) {
     return String.format("%06d%s", number, suffix);
   }
 }

@@ -96,6 +96,21 @@ final class LeveldbStateDatabase implements StateDatabase {
     }
   }
 
+  /** See {@link StateDatabase#verify}. */
+  static void verify(Path path, byte[] prefix) throws IOException {
+    StateFiles.verify(path.resolve(FILES), prefix);
+  }
+
+  /** See {@link StateDatabase#rebuild}. */
+  static void rebuild(Path path, String name, List<byte[]> prefixes, DatabaseOptions options)
+      throws IOException {
+    try (DataDirectory directory = DataDirectory.openToFill(path, OWNER)) {
+      StateRebuild.finish(directory.resolve(FILES));
+      StateRebuild.run(directory.resolve(FILES), directory.resolve(name), prefixes, options);
+      DurableFile.write(directory.resolve(MARKER), out -> out.write(FORMAT.getBytes(UTF_8)));
+    }
+  }
+
   private static StateDatabase open(
       DataDirectory directory, boolean useNative, int writeBufferBytes) throws IOException {
     Path marker = directory.resolve(MARKER);
@@ -107,6 +122,7 @@ final class LeveldbStateDatabase implements StateDatabase {
       directory.filled();
     }
     requireFormat(marker);
+    StateRebuild.finish(path);
     FoundDatabase found = FoundDatabase.check(path, 0);
     return new LeveldbStateDatabase(directory, found.open(directory.resolve(CUT), options));
   }

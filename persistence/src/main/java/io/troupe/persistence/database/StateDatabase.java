@@ -51,6 +51,33 @@ public interface StateDatabase extends AutoCloseable {
     LeveldbStateDatabase.setAside(path, name);
   }
 
+  /**
+   * Reads all entries under a prefix from the files of a database, which may be open, or too
+   * damaged to be opened. Damage under other prefixes does not count, unless it shares a block of a
+   * table, a table's index or the list of tables with this prefix. Changes nothing.
+   *
+   * @throws io.troupe.persistence.JournalException.Damaged if an entry may be missing or altered
+   * @throws IOException if the files cannot be read now, which says nothing about their content
+   */
+  static void verify(Path path, byte[] prefix) throws IOException {
+    LeveldbStateDatabase.verify(path, prefix);
+  }
+
+  /**
+   * Replaces a closed database by one that has only the entries under some prefixes, and moves its
+   * files into a subdirectory. If this fails, or after a crash, the next {@link #open} finds either
+   * the old database or the whole new one.
+   *
+   * @param name of the subdirectory, which must not exist
+   * @throws io.troupe.persistence.JournalException.Damaged if a prefix fails {@link #verify}
+   */
+  static void rebuild(
+      Path path, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
+      throws IOException {
+    LeveldbStateDatabase.rebuild(
+        path, name, prefixes, DatabaseOptions.of(useNative, writeBufferBytes));
+  }
+
   /** Changes that are made together or not at all. Not thread-safe. */
   final class Changes {
     /** About how many bytes an entry takes beyond its key and value. */

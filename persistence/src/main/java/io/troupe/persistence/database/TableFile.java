@@ -9,7 +9,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -29,7 +31,7 @@ final class TableFile {
   private static final int FOOTER_BYTES = 48;
   private static final int BLOCK_TRAILER_BYTES = 5;
   private static final byte UNCOMPRESSED = 0;
-  private static final byte DELETION = 0;
+  static final byte DELETION = 0;
   private static final int READ_ATTEMPTS = 2;
 
   /** The name of a file that is written to see whether the disk works. */
@@ -38,7 +40,7 @@ final class TableFile {
   private final FileChannel channel;
   private final long end;
 
-  private TableFile(FileChannel channel, long end) {
+  TableFile(FileChannel channel, long end) {
     this.channel = channel;
     this.end = end;
   }
@@ -150,26 +152,44 @@ final class TableFile {
     }
   }
 
-  /** A key shares its beginning with the one before, and ends with its type (1) and number (7). */
   private static boolean hasDeletion(ByteBuffer block, BiPredicate<byte[], Long> condition) {
+    for (Entry entry : entries(block)) {
+      int end = entry.key().length - Long.BYTES;
+      long suffix = ByteBuffer.wrap(entry.key()).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
+      if ((byte) suffix == DELETION
+          && condition.test(Arrays.copyOf(entry.key(), end), suffix >>> 8)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** An entry of a block. Its key ends with the entry's type (1) and number (7). */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Entry(byte[] key, ByteBuffer value) {}
+
+  /**
+   * Returns the entries of a block, in which a key shares its beginning with the one before.
+   *
+   * @throws IllegalArgumentException if the block is altered or compressed
+   */
+  static List<Entry> entries(ByteBuffer block) {
     if (!isIntact(block) || isCompressed(block)) {
       throw new IllegalArgumentException("a block is damaged or compressed");
     }
     limitToEntries(block);
+    List<Entry> entries = new ArrayList<>();
     byte[] key = {};
     while (block.hasRemaining()) {
       int shared = (int) Varints.get(block);
       int own = (int) Varints.get(block);
       int valueBytes = (int) Varints.get(block);
       key = Arrays.copyOf(key, shared + own);
-      block.get(key, shared, own).position(block.position() + valueBytes);
-      int end = key.length - Long.BYTES;
-      long suffix = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(end);
-      if ((byte) suffix == DELETION && condition.test(Arrays.copyOf(key, end), suffix >>> 8)) {
-        return true;
-      }
+      block.get(key, shared, own);
+      entries.add(new Entry(key, block.slice(block.position(), valueBytes)));
+      block.position(block.position() + valueBytes);
     }
-    return false;
+    return entries;
   }
 
   /** Returns whether the table has a compressed block. */
@@ -203,7 +223,7 @@ final class TableFile {
    *
    * @throws IllegalArgumentException if it is altered, or no table ends here
    */
-  private ByteBuffer index() throws IOException {
+  ByteBuffer index() throws IOException {
     ByteBuffer footer = read(end - FOOTER_BYTES, FOOTER_BYTES);
     if (footer.getLong(FOOTER_BYTES - Long.BYTES) != MAGIC) {
       throw new IllegalArgumentException("the footer of the table is missing");
@@ -217,7 +237,7 @@ final class TableFile {
   }
 
   /** Reads the block whose place and length come next. */
-  private ByteBuffer readBlock(ByteBuffer handle) throws IOException {
+  ByteBuffer readBlock(ByteBuffer handle) throws IOException {
     return read(Varints.get(handle), Varints.get(handle) + BLOCK_TRAILER_BYTES);
   }
 

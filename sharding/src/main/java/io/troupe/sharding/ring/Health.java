@@ -18,7 +18,8 @@ import java.util.List;
  * @param report where the racks and weights of the members prevent a good placement
  * @param refilled the nodes whose state was damaged, until they have all their shards again
  * @param here the problems of the state on this node's disk, and others that only it can see
- * @param ofNodes the problems that the reports of the nodes show, such as a lost disk
+ * @param ofNodes the problems that the reports of the nodes show, such as a lost disk, and what to
+ *     do about the shards that are not served
  */
 public record Health(
     List<NodeId> away,
@@ -75,10 +76,7 @@ public record Health(
     }
     problems.addAll(ofNodes);
     if (!unavailable.isEmpty()) {
-      problems.add(
-          "shards that have no majority and are not served: "
-              + unavailable
-              + ". Start their nodes again. If the disks are lost, run `troupe recover`");
+      problems.add("shards that have no majority and are not served: " + unavailable);
     }
     if (!degraded.isEmpty()) {
       problems.add("number of shards that are served but lack a replica: " + degraded.size());

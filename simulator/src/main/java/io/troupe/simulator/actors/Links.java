@@ -102,8 +102,15 @@ final class Links implements Surroundings {
   }
 
   @Override
-  public void setStatesAside(Path directory, String name) {
-    disk.emptyStates();
+  public void verifyStates(Path directory, byte[] prefix) throws IOException {
+    disk.verifyStates(prefix);
+  }
+
+  @Override
+  public void rebuildStates(
+      Path directory, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
+      throws IOException {
+    disk.rebuildStates(prefixes);
   }
 
   @Override

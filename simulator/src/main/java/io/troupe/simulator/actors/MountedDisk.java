@@ -49,10 +49,14 @@ final class MountedDisk extends Setup {
     return states;
   }
 
-  /** Gives the node an empty database for its states. No copy of the last one is kept. */
-  void emptyStates() {
+  void verifyStates(byte[] prefix) throws IOException {
+    disk.states().verify(prefix);
+  }
+
+  /** Gives the node a database with some of its states. No copy of the last one is kept. */
+  void rebuildStates(List<byte[]> prefixes) throws IOException {
     if (!isOver) {
-      disk.states().setAside();
+      disk.states().rebuild(prefixes);
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -161,10 +162,31 @@ final class SimulatedStates {
     onCase = counter;
   }
 
-  /** An empty database takes the place of this one. */
-  void setAside() {
+  /** See {@link StateDatabase#verify}. */
+  void verify(byte[] prefix) throws IOException {
+    if (failsReads) {
+      throw new IOException("the simulated disk fails");
+    } else if (oneDamagedIn > 0) {
+      throw new JournalException.Damaged("a simulated table is damaged");
+    }
+  }
+
+  /** A database with the entries under these prefixes takes the place of this one. */
+  void rebuild(List<byte[]> prefixes) throws IOException {
+    if (failsWrites) {
+      throw new IOException("the simulated disk fails");
+    }
+    for (byte[] prefix : prefixes) {
+      verify(prefix);
+    }
     onCase.accept(StoreCase.DAMAGED_DATABASE_REPLACED);
-    wipe();
+    durable.keySet().removeIf(key -> prefixes.stream().noneMatch(it -> hasPrefix(key, it)));
+    oneDamagedIn = 0;
+    restart();
+  }
+
+  private static boolean hasPrefix(byte[] key, byte[] prefix) {
+    return Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
   }
 
   private void requireReadable(byte[] key) {

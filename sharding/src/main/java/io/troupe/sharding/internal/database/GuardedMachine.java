@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * A shard's machine, bound to one {@link Opening} of the database. It tells the {@link
- * ShardDatabase} of each failure that it meets, and does nothing more once any shard has met one.
+ * ShardDatabase} of each failure that it meets, and does nothing more once the disk has failed.
  */
 final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   private final ShardDatabase database;
@@ -38,16 +38,16 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
 
   @Override
   public Reply apply(Command command, long index) {
-    return database.guarded(opening, () -> machine.apply(command, index));
+    return database.guarded(opening, shard, true, () -> machine.apply(command, index));
   }
 
   /** The only replica goes on with what it can read: only who asks for the rest is told. */
   @Override
   public Reply query(Query query) {
     try {
-      return database.guarded(opening, () -> machine.query(query));
+      return database.guarded(opening, shard, false, () -> machine.query(query));
     } catch (JournalException failed) {
-      boolean goesOn = database.isOnlyCopy() && opening.failure().isEmpty();
+      boolean goesOn = database.isOnlyCopy(shard) && opening.failure().isEmpty();
       throw goesOn ? new IllegalStateException(failed.getMessage(), failed) : failed;
     }
   }
@@ -64,7 +64,7 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
 
   @Override
   public long durableIndex() {
-    return database.guarded(opening, machine::durableIndex);
+    return database.guarded(opening, shard, true, machine::durableIndex);
   }
 
   @Override
@@ -76,6 +76,8 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   public void restore(InputStream snapshot) throws IOException {
     database.guarded(
         opening,
+        shard,
+        true,
         () -> {
           machine.restore(snapshot);
           return true;
@@ -84,7 +86,7 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
 
   @Override
   public FrozenState freeze() {
-    FrozenState frozen = database.guarded(opening, machine::freeze);
+    FrozenState frozen = database.guarded(opening, shard, true, machine::freeze);
     return new FrozenState() {
       @Override
       public InputStream newStream() throws IOException {
@@ -101,6 +103,8 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   private void run(Runnable call) {
     database.guarded(
         opening,
+        shard,
+        true,
         () -> {
           call.run();
           return true;
@@ -116,7 +120,7 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
     /** A leader that cannot send its state stops, so that another one can. */
     private <T> T guarded(ShardDatabase.Use<T, IOException> read) throws IOException {
       try {
-        return database.guarded(opening, read);
+        return database.guarded(opening, shard, false, read);
       } catch (JournalException.Unavailable failed) {
         onFailure.accept(failed);
         throw failed;

@@ -14,7 +14,6 @@ import io.troupe.sharding.internal.machine.Transfer;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.ring.RefillTurn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -25,25 +24,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one database that holds all shards of this node. When it fails, the replicas of all shards
- * stop, and the first that starts again opens it again.
+ * The one database that holds all shards of this node.
  *
  * <ul>
- *   <li>If the disk had failed, it is the same database, and each replica applies from its log what
- *       was not durable.
- *   <li>If it is damaged, it is set aside and an empty one takes its place. Each replica finds that
- *       it lacks its state, and gets its leader's. No step of that needs to be remembered: after a
- *       crash the replicas find the same again.
+ *   <li>When its disk fails, the replicas of all shards stop, and the first that starts again opens
+ *       it again. Each replica applies from its log what was not durable.
+ *   <li>Damage stops only the replica that meets it, and is left to the {@link Repair}.
  * </ul>
- *
- * <p>It is set aside only when it is this node's {@link RefillTurn}. The last node of a shard that
- * still has its database goes on with what it can read, and fills the others.
  *
  * <p>Thread-safe. It has no thread of its own: it blocks those who start a machine.
  */
@@ -62,7 +54,7 @@ public final class ShardDatabase implements AutoCloseable {
   private final Surroundings surroundings;
   private final Path directory;
   private final StoreSettings settings;
-  private final Supplier<RefillTurn> turn;
+  private final DamageRecord damage = new DamageRecord();
 
   /** The newest opening, which may have failed; none if the database was damaged at the start. */
   private volatile @Nullable Opening opening;
@@ -70,16 +62,11 @@ public final class ShardDatabase implements AutoCloseable {
   /** Whether other nodes have the shards, too. */
   private volatile boolean hasOtherReplicas;
 
-  /** The damage that was found in the database, until it is set aside. */
-  private volatile JournalException.@Nullable Damaged damage;
-
-  /** The reason why the damaged database stays in its place; null if there is none that does. */
-  private volatile @Nullable String whyKept;
-
+  private volatile boolean isRebuilding;
   private volatile List<Path> copies;
 
   /** The failure of the last attempt to open, until one succeeds. */
-  private @Nullable Exception notOpened;
+  private volatile @Nullable Exception notOpened;
 
   private long attemptNanos;
   private boolean isClosed;
@@ -88,34 +75,44 @@ public final class ShardDatabase implements AutoCloseable {
    * Opens the database.
    *
    * @param hasOtherReplicas as far as is known yet
-   * @param turn says whether a damaged database may be set aside now; must not block
    * @throws UncheckedIOException if the directory cannot be used
-   * @throws JournalException.Damaged if it is damaged, and will not be filled again
+   * @throws JournalException.Damaged if it is damaged, and nothing of it can be put into service
    */
   public ShardDatabase(
-      Surroundings surroundings,
-      Path directory,
-      StoreSettings settings,
-      boolean hasOtherReplicas,
-      Supplier<RefillTurn> turn) {
+      Surroundings surroundings, Path directory, StoreSettings settings, boolean hasOtherReplicas) {
     this.surroundings = surroundings;
     this.directory = directory;
     this.settings = settings;
-    this.turn = turn;
     this.hasOtherReplicas = hasOtherReplicas;
+    this.attemptNanos = surroundings.nanoTime();
     try {
       this.copies = DamagedCopies.in(directory);
       try {
         this.opening = open();
       } catch (JournalException.Damaged found) {
-        Optional<String> objection = whyNotRefilled();
+        Optional<String> objection = whyKept().or(this::whyAllIsLost);
         if (objection.isPresent()) {
           throw new JournalException.Damaged(found.getMessage() + ". " + objection.get(), found);
         }
-        note(found);
+        damage.note(found);
+        this.notOpened = found;
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A prefix that no shard has can be read unless the list of tables is damaged. */
+  private Optional<String> whyAllIsLost() {
+    try {
+      if (!hasOtherReplicas) {
+        surroundings.verifyStates(directory, new ShardKeys(Integer.MAX_VALUE).all());
+      }
+      return Optional.empty();
+    } catch (JournalException.Damaged | IOException unknown) {
+      return Optional.of(
+          "No other node has these shards, so it is kept as it is: restore this node's data"
+              + " directory from a backup");
     }
   }
 
@@ -134,20 +131,37 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   /** Returns whether there may be no other node that can answer in the place of this one. */
-  boolean isOnlyCopy() {
-    return !hasOtherReplicas || turn.get() == RefillTurn.AFTER_OTHERS;
+  boolean isOnlyCopy(int shard) {
+    return !hasOtherReplicas || damage.lastCopies().contains(shard);
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  DamageRecord damageRecord() {
+    return damage;
   }
 
   /**
    * Returns a new machine of a shard, which stops when the database fails.
    *
    * @throws JournalException.Unavailable if the database cannot be used now
-   * @throws JournalException.Damaged if it is damaged, and will not be filled again
+   * @throws JournalException.Damaged if it is damaged, and will not be repaired
    */
   public DiskStateMachine<Command, Query, Reply> machine(
       int shard, BiFunction<StateDatabase, Durability, ShardMachine> create) {
-    Opening now = usable();
-    ShardMachine machine = guarded(now, () -> create.apply(now.database(), now.durability(shard)));
+    if (damage.cannotRun(shard)) {
+      return new MachineWithoutState(shard, restart -> damage.restartLater(shard, restart));
+    }
+    Opening now;
+    try {
+      now = usable();
+    } catch (JournalException.Damaged found) {
+      throw onDamage(shard, found, /* isStopped= */ true);
+    }
+    ShardMachine machine =
+        guarded(now, shard, true, () -> create.apply(now.database(), now.durability(shard)));
     return new GuardedMachine(this, now, shard, machine);
   }
 
@@ -170,17 +184,34 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   /**
-   * Runs code that uses an opening, and ends that opening if the disk fails or there is damage.
+   * Runs code of a shard's machine.
    *
+   * @param isNeeded whether the machine cannot go on without this code
    * @throws JournalException.Unavailable if the machine must start again
-   * @throws JournalException.Damaged if the code meets damage that will not be mended
+   * @throws JournalException.Damaged if the code meets damage that will not be repaired
+   */
+  <T, E extends Exception> T guarded(Opening used, int shard, boolean isNeeded, Use<T, E> code)
+      throws E {
+    try {
+      return guarded(used, code);
+    } catch (JournalException.Damaged found) {
+      throw onDamage(shard, found, isNeeded);
+    }
+  }
+
+  /**
+   * Runs code that uses an opening. It ends that opening if the disk fails, and takes note of
+   * damage. Damage that is met after the opening has ended is left for the next opening to find.
    */
   <T, E extends Exception> T guarded(Opening used, Use<T, E> code) throws E {
     used.requireUsable();
     try {
       return code.get();
     } catch (JournalException.Damaged found) {
-      throw onDamage(used, JournalDamage.withoutFix(found));
+      used.requireUsable();
+      JournalException.Damaged plain = JournalDamage.withoutFix(found);
+      damage.note(plain);
+      throw plain;
     } catch (JournalException.Unavailable | UncheckedIOException failed) {
       if (used.fail(failed)) {
         LOG.error(
@@ -193,40 +224,14 @@ public final class ShardDatabase implements AutoCloseable {
     }
   }
 
-  /** Damage that is met after the disk has failed is left for the next opening to find. */
-  private JournalException onDamage(Opening used, JournalException.Damaged found) {
-    Optional<String> objection = whyNotRefilled();
-    if (objection.isPresent()) {
-      keep(found, objection.get());
-      return found;
-    }
-    synchronized (used) {
-      if (used.failure().isEmpty()) {
-        note(found);
-        if (turn.get() != RefillTurn.AFTER_OTHERS) {
-          used.fail(found);
-        }
-      }
-    }
-    return Opening.unavailable(found);
-  }
-
-  /** Ends the use of a damaged database that was kept for other nodes, if they are filled. */
-  public void endIfItsTurn() {
-    Optional<Opening> now = inUse(); // first: an opening after this one has no damage
-    JournalException.Damaged found = damage;
-    if (found != null && turn.get() == RefillTurn.NOW) {
-      now.ifPresent(used -> used.fail(found));
-    }
+  private JournalException onDamage(int shard, JournalException.Damaged found, boolean isStopped) {
+    damage.met(shard, found, isStopped);
+    return whyKept().isPresent() ? found : Opening.unavailable(found);
   }
 
   /** Returns why a damaged database must stay in its place, and the fix; empty if it need not. */
-  private Optional<String> whyNotRefilled() {
-    if (!hasOtherReplicas) {
-      return Optional.of(
-          "No other node has these shards, so it is kept as it is: restore this node's data"
-              + " directory from a backup");
-    } else if (!settings.refills()) {
+  Optional<String> whyKept() {
+    if (!settings.refills()) {
       return Optional.of(
           "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to"
               + " have it filled from the other replicas");
@@ -237,21 +242,62 @@ public final class ShardDatabase implements AutoCloseable {
     return Optional.empty();
   }
 
-  private void keep(JournalException.Damaged found, String why) {
-    if (whyKept == null) {
-      whyKept = found.getMessage() + ". " + why;
-      LOG.error("The shards' database is damaged: {}", whyKept);
+  /** Returns whether the last attempt to open the database has met damage. */
+  boolean isUnopenable() {
+    return notOpened instanceof JournalException.Damaged;
+  }
+
+  /** Closes the database, which restarts all replicas, and returns whether it opens again. */
+  synchronized boolean reopen() {
+    endOpening();
+    notOpened = null;
+    try {
+      usable();
+      return true;
+    } catch (JournalException failed) {
+      return false;
     }
   }
 
-  private void note(JournalException.Damaged found) {
-    if (damage == null) {
-      damage = found;
-      LOG.error(
-          "The shards' database is damaged: {}. This node is filled again from the others. Check"
-              + " the disk and the memory of this machine",
-          found.getMessage());
+  /** Sets the database aside, and puts a new one with these shards in its place. */
+  synchronized void rebuild(List<Integer> shards) throws IOException {
+    if (isClosed) {
+      throw new IOException("the node has ended");
     }
+    isRebuilding = true;
+    try {
+      endOpening();
+      surroundings.rebuildStates(
+          directory,
+          DamagedCopies.nextName(directory),
+          prefixes(shards),
+          settings.useNative(),
+          settings.writeBufferBytes());
+      copies = DamagedCopies.in(directory);
+      notOpened = null;
+      damage.clear();
+    } finally {
+      isRebuilding = false;
+    }
+  }
+
+  private void endOpening() {
+    Opening used = opening;
+    if (used != null) {
+      used.fail(new JournalException.Damaged("it is being repaired"));
+      close(used);
+    }
+  }
+
+  private static List<byte[]> prefixes(List<Integer> shards) {
+    return shards.stream().map(shard -> new ShardKeys(shard).all()).toList();
+  }
+
+  /** Returns whether this node knows of nothing that is wrong with its state of a shard. */
+  public boolean isWhole(int shard) {
+    return inUse().isPresent()
+        && (damage.sign().isEmpty()
+            || damage.damage().filter(found -> !found.shards().contains(shard)).isPresent());
   }
 
   /**
@@ -259,32 +305,25 @@ public final class ShardDatabase implements AutoCloseable {
    * be used, or a damaged one is kept.
    */
   public CompletionStage<Void> scrub(List<Integer> shards) {
-    List<byte[]> prefixes = shards.stream().map(shard -> new ShardKeys(shard).all()).toList();
     return inUse()
         .filter(now -> !isRefilled())
-        .map(now -> now.database().scrub(prefixes))
+        .map(now -> now.database().scrub(prefixes(shards)))
         .orElseGet(
             () -> CompletableFuture.failedStage(new IOException(String.join("; ", problems()))));
   }
 
   /** Returns whether damage was found, and not all replicas have a state again. */
   public boolean isRefilled() {
-    return damage != null || !copies.isEmpty();
+    return damage.sign().isPresent() || !copies.isEmpty();
   }
 
   /** Returns what is wrong with the database, for the operator. Does not block. */
   public List<String> problems() {
     List<String> problems = new ArrayList<>();
-    if (whyKept != null) {
-      problems.add("the state on this node is damaged: " + whyKept);
-    }
-    JournalException.Damaged found = damage;
-    if (found != null) {
-      problems.add(
-          "the state on this node is damaged: "
-              + found.getMessage()
-              + ". It stays in place while the others are away, or are being filled themselves");
-    }
+    damage
+        .sign()
+        .map(sign -> "the state on this node is damaged: " + sign + ". " + whatHappens())
+        .ifPresent(problems::add);
     Optional.ofNullable(opening)
         .flatMap(Opening::failure)
         .filter(cause -> !(cause instanceof JournalException.Damaged))
@@ -303,13 +342,27 @@ public final class ShardDatabase implements AutoCloseable {
     return problems;
   }
 
+  private String whatHappens() {
+    List<Integer> lastCopies = damage.lastCopies();
+    if (whyKept().isPresent() || lastCopies.isEmpty()) {
+      return whyKept().orElse("It is being repaired");
+    }
+    return hasOtherReplicas
+        ? "It stays in place until another node has confirmed a whole state of the shards "
+            + lastCopies
+            + ": start the nodes that are away"
+        : "No other node has these shards, so it stays in place: "
+            + lastCopies
+            + ". Restore a backup";
+  }
+
   /** All replicas of this node have a state in this opening: deletes the damaged copies. */
   public void deleteCopies(Opening checked) throws IOException {
     if (copies.isEmpty()) {
       return;
     }
     synchronized (this) {
-      if (inUse().equals(Optional.of(checked))) {
+      if (inUse().equals(Optional.of(checked)) && damage.sign().isEmpty()) {
         for (Path copy : copies) {
           Directories.deleteAll(copy);
         }
@@ -318,52 +371,39 @@ public final class ShardDatabase implements AutoCloseable {
     }
   }
 
-  private synchronized Opening usable() {
+  /** Does not wait for a rebuild, which takes as long as the shards are large. */
+  private Opening usable() {
+    if (isRebuilding) {
+      throw new JournalException.Unavailable("the shards' database is being repaired");
+    }
+    return openIfNeeded();
+  }
+
+  private synchronized Opening openIfNeeded() {
     Optional<Opening> now = inUse();
+    Exception failed = notOpened;
     if (isClosed) {
       throw new JournalException.Unavailable("the node has ended");
     } else if (now.isPresent()) {
       return now.get();
-    } else if (notOpened != null && surroundings.nanoTime() - attemptNanos < RETRY_NANOS) {
-      throw Opening.unavailable(notOpened);
-    }
-    try {
-      Opening next = reopen();
-      opening = next;
-      notOpened = null;
-      LOG.info("The shards' database in {} is open again", directory);
-      return next;
-    } catch (IOException | UncheckedIOException | JournalException.Unavailable failed) {
-      notOpened = failed;
-      attemptNanos = surroundings.nanoTime();
-      throw Opening.unavailable(failed);
-    }
-  }
-
-  private Opening reopen() throws IOException {
-    Optional.ofNullable(opening).ifPresent(this::close);
-    if (damage == null || turn.get() == RefillTurn.AFTER_OTHERS) {
+    } else if (failed == null || surroundings.nanoTime() - attemptNanos >= RETRY_NANOS) {
       try {
-        return open();
-      } catch (JournalException.Damaged found) {
-        Optional<String> objection = whyNotRefilled();
-        if (objection.isPresent()) {
-          keep(found, objection.get());
-          throw found;
-        }
-        note(found);
+        Optional.ofNullable(opening).ifPresent(this::close);
+        Opening next = open();
+        opening = next;
+        notOpened = null;
+        LOG.info("The shards' database in {} is open again", directory);
+        return next;
+      } catch (IOException
+          | UncheckedIOException
+          | JournalException.Unavailable
+          | JournalException.Damaged e) {
+        failed = e;
+        notOpened = e;
+        attemptNanos = surroundings.nanoTime();
       }
     }
-    if (turn.get() != RefillTurn.NOW) {
-      throw new JournalException.Unavailable("it is damaged, and waits for the other nodes");
-    }
-    try {
-      surroundings.setStatesAside(directory, DamagedCopies.nextName(directory));
-    } finally {
-      copies = DamagedCopies.in(directory);
-    }
-    damage = null;
-    return open();
+    throw failed instanceof JournalException.Damaged found ? found : Opening.unavailable(failed);
   }
 
   /** Waits for those who still use the opening; their later calls fail. */

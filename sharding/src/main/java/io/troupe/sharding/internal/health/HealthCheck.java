@@ -9,7 +9,9 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,11 +34,13 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
   Health health(boolean isRefilling, List<String> problemsHere) {
     Placement placement = now.placement();
     List<Integer> unavailable = new ArrayList<>();
+    Map<Remedy, List<Integer>> remedies = new EnumMap<>(Remedy.class);
     List<Integer> degraded = new ArrayList<>();
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
       GroupView group = now.group(Survey.shard(shard)).orElseThrow();
       if (!isServed(group)) {
         unavailable.add(shard);
+        remedies.computeIfAbsent(Remedy.of(group, isReachable), it -> new ArrayList<>()).add(shard);
       } else if (!group.holders().stream().allMatch(node -> isWell(group, node))) {
         degraded.add(shard);
       }
@@ -54,7 +58,10 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
             ? Stream.concat(reported, Stream.of(self)).distinct().sorted().toList()
             : reported.toList(),
         problemsHere,
-        nodes.stream().flatMap(node -> problemsOf(node, problemsHere).stream()).toList());
+        Stream.concat(
+                nodes.stream().flatMap(node -> problemsOf(node, problemsHere).stream()),
+                remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())))
+            .toList());
   }
 
   boolean isServed(GroupView group) {

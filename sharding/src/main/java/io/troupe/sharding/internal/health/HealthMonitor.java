@@ -19,13 +19,18 @@ import java.io.File;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -54,6 +59,7 @@ public final class HealthMonitor {
   /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
   private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
 
+  private static final int LEVEL_OF_WHOLE_SHARDS = 3;
   private static final int MAX_PROBLEMS = 16;
   private static final int MAX_PROBLEM_CHARS = 1000;
 
@@ -63,6 +69,7 @@ public final class HealthMonitor {
    * @param run the random id of this run of the node
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
+   * @param isWhole whether the state of a shard is sound nevertheless
    * @param whyClosed why the application cannot use the store yet, as before a restore
    */
   public record Setup(
@@ -70,6 +77,7 @@ public final class HealthMonitor {
       Supplier<Optional<Placement>> placement,
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
+      IntPredicate isWhole,
       Supplier<List<String>> whyClosed,
       ProblemSources problems) {}
 
@@ -223,11 +231,13 @@ public final class HealthMonitor {
   private NodeReport report(
       List<NodeReport.Stop> reserved, SortedMap<GroupId, ReplicaReport> replicas) {
     List<NodeId> nodes = setup.placement().get().map(Survey::nodesOf).orElse(List.of());
+    boolean isDamaged = setup.isDamaged().getAsBoolean();
     return new NodeReport(
         self,
         setup.run(),
         phase(),
-        setup.isDamaged().getAsBoolean(),
+        isDamaged,
+        isDamaged ? wholeShards() : List.of(),
         new NodeReport.Disk(directory.getUsableSpace(), directory.getTotalSpace()),
         nodes.stream().filter(node -> !host.isReachable(node)).toList(),
         entityTypes.stream().sorted().toList(),
@@ -238,6 +248,30 @@ public final class HealthMonitor {
             .toList(),
         survivors.shown(),
         replicas);
+  }
+
+  private List<Integer> wholeShards() {
+    int shards = setup.placement().get().map(now -> now.table().keys().shards()).orElse(0);
+    return host.compatibility().level() >= LEVEL_OF_WHOLE_SHARDS
+        ? IntStream.range(0, shards).filter(setup.isWhole()).boxed().toList()
+        : List.of();
+  }
+
+  /**
+   * Asks the other nodes now, and returns the shards of which one of them has a whole state.
+   *
+   * @param logStarts by shard, see {@link StateEvidence#isConfirmed}
+   */
+  public CompletionStage<Set<Integer>> confirmedStates(Map<Integer, Long> logStarts) {
+    return surveyor
+        .survey(setup.placement().get().orElseThrow(), Surveyor.TIMEOUT)
+        .thenApply(survey -> new StateEvidence(self, survey))
+        .thenApply(
+            evidence ->
+                logStarts.entrySet().stream()
+                    .filter(start -> evidence.isConfirmed(start.getKey(), start.getValue()))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet()));
   }
 
   private Phase phase() {
@@ -268,11 +302,10 @@ public final class HealthMonitor {
     return setup.placement().get().map(now -> check(now).nodes()).orElse(List.of());
   }
 
-  /** Returns whether a node has said that it is stopping. */
-  public boolean isLeaving(NodeId node) {
+  /** Returns whether a node has said that it is stopping, or that a state machine lags. */
+  public boolean isUnfitToLead(NodeId node) {
     View known = view;
-    return known != null
-        && known.now().report(node).filter(it -> it.phase() == Phase.STOPPING).isPresent();
+    return known != null && known.now().report(node).filter(NodeReport::isUnfitToLead).isPresent();
   }
 
   public HealthAnswer readiness() {

@@ -75,6 +75,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
         NodeRecord.newBuilder()
             .setPhase(NodeRecord.Phase.valueOf(report.phase().name()))
             .setIsDamaged(report.isDamaged())
+            .addAllWholeShards(report.wholeShards())
             .setFreeBytes(report.disk().freeBytes())
             .setTotalBytes(report.disk().totalBytes())
             .addAllEntityTypes(report.entityTypes())
@@ -165,6 +166,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
         origin.run(),
         NodeReport.Phase.valueOf(read.getPhase().name()),
         read.getIsDamaged(),
+        List.copyOf(read.getWholeShardsList()),
         new NodeReport.Disk(read.getFreeBytes(), read.getTotalBytes()),
         read.getUnreachableList().stream().map(NodeId::new).toList(),
         List.copyOf(read.getEntityTypesList()),

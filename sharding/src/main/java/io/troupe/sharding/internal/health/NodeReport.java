@@ -11,6 +11,7 @@ import java.util.SortedMap;
  *
  * @param run the random id of this run of the node
  * @param isDamaged whether the shards' database is damaged, is being refilled, or its disk fails
+ * @param wholeShards if the database is damaged: the shards that the damage does not touch
  * @param unreachable the nodes of the store that it does not hear
  * @param entityTypes those that may run on it
  * @param reserved the nodes that were told lately that they may stop, as far as it has heard
@@ -23,6 +24,7 @@ record NodeReport(
     long run,
     Phase phase,
     boolean isDamaged,
+    List<Integer> wholeShards,
     Disk disk,
     List<NodeId> unreachable,
     List<String> entityTypes,
@@ -36,6 +38,7 @@ record NodeReport(
         run,
         phase,
         isDamaged,
+        wholeShards,
         disk,
         unreachable,
         entityTypes,
@@ -43,6 +46,15 @@ record NodeReport(
         problems,
         survivors,
         others);
+  }
+
+  /** Returns whether the node knows of nothing that is wrong with its state of a shard. */
+  boolean isWhole(int shard) {
+    return !isDamaged || wholeShards.contains(shard);
+  }
+
+  boolean isUnfitToLead() {
+    return phase == Phase.STOPPING || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
   }
 
   enum Phase {

@@ -6,6 +6,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.database.Repair;
 import io.troupe.sharding.internal.database.ScanActor;
 import io.troupe.sharding.internal.database.ShardDatabase;
 import io.troupe.sharding.internal.machine.LargeItems;
@@ -15,9 +16,12 @@ import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.ring.Placement;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +52,17 @@ public final class Maintenance {
     this.placement = placement;
   }
 
-  /** Call it once. The lists are by shard. */
+  /**
+   * Call it once. The lists are by shard.
+   *
+   * @param askOthers see {@link RepairActor.Setup}
+   */
   public void start(
       ActorSystem<?> system,
       RingClient ring,
       List<Shard> shards,
-      List<LocalReplica<?, ?, ?>> replicas) {
+      List<LocalReplica<?, ?, ?>> replicas,
+      Function<Map<Integer, Long>, CompletionStage<Set<Integer>>> askOthers) {
     List<ReplicaLink> links = shards.stream().map(Shard::link).toList();
     scrub =
         new NodeScrub(
@@ -78,6 +87,13 @@ public final class Maintenance {
             new RefillActor.Setup(
                 database, ReplicaHost.get(system), shards, now -> onRefill(ring, now))),
         "troupe-refill",
+        ShardingDispatcher.IO);
+    ReplicaHost host = ReplicaHost.get(system);
+    Repair repair = new Repair(database, host.surroundings(), shards.size());
+    SystemActors.start(
+        system,
+        RepairActor.create(new RepairActor.Setup(repair, host, shards, askOthers)),
+        "troupe-repair",
         ShardingDispatcher.IO);
     if (shared.settings().scanBytesPerSecond() > 0) {
       SystemActors.start(

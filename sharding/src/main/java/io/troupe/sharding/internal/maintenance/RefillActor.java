@@ -79,7 +79,6 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   }
 
   private Behavior<Event> onTick() {
-    setup.database().endIfItsTurn();
     boolean isRefilled = lacking > 0 || setup.database().isRefilled();
     if (isRefilled || whole != null) {
       setup.onRefill().accept(isRefilled);
@@ -132,7 +131,7 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
     if (lacking == 0) {
       try {
         setup.database().deleteCopies(counted.opening());
-        whole = counted.opening();
+        whole = setup.database().isRefilled() ? null : counted.opening();
       } catch (IOException failed) {
         LOG.warn("A damaged copy of the shards could not be deleted yet: {}", failed.toString());
       }

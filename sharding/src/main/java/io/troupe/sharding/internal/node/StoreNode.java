@@ -28,7 +28,6 @@ import io.troupe.sharding.internal.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.placement.PlacementActor;
 import io.troupe.sharding.internal.replica.LocalReplica;
 import io.troupe.sharding.internal.ring.LocalNode;
-import io.troupe.sharding.internal.ring.RefillTurn;
 import io.troupe.sharding.internal.ring.RingClient;
 import io.troupe.sharding.internal.ring.RingFile;
 import io.troupe.sharding.ring.Health;
@@ -118,8 +117,7 @@ public final class StoreNode implements Extension {
             surroundings,
             replicaHost.directory("shards"),
             settings,
-            new RingFile(replicaHost).isReplicated(),
-            this::refillTurn);
+            new RingFile(replicaHost).isReplicated());
     problems.add("the database", database::problems);
     this.maintenance = new Maintenance(shared, database, largeItems, this::placement);
     problems.add("erasure", maintenance::problems);
@@ -133,6 +131,7 @@ public final class StoreNode implements Extension {
                 this::placement,
                 maintenance::isRefilling,
                 this::isDamaged,
+                database::isWhole,
                 restoreGate::problems,
                 problems));
     monitor.start(system);
@@ -293,10 +292,11 @@ public final class StoreNode implements Extension {
     replicas.forEach(replica -> monitor.watch(replica.group()));
     SystemActors.start(
         system,
-        LeaderSpreadActor.create(self.node(), groups.shards(), monitor::isLeaving, surroundings),
+        LeaderSpreadActor.create(
+            self.node(), groups.shards(), monitor::isUnfitToLead, surroundings),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
-    maintenance.start(system, ring, groups.shards(), groups.replicas());
+    maintenance.start(system, ring, groups.shards(), groups.replicas(), monitor::confirmedStates);
     Shards placed = new Shards(first.table().keys(), groups.shards());
     shards.complete(placed);
     restoreGate.await(groups.shards()).thenRun(() -> openShards.complete(placed));
@@ -313,11 +313,6 @@ public final class StoreNode implements Extension {
                 this::healthOf)),
         "troupe-placement",
         ShardingDispatcher.SELECTOR);
-  }
-
-  /** At level 1 no turn comes: an older leader would not fill this node, nor could it roll back. */
-  private RefillTurn refillTurn() {
-    return placement().map(now -> RefillTurn.of(self.node(), now)).orElse(RefillTurn.NOT_DECIDED);
   }
 
   /** Returns this node's part in backups, and its way to read all shards at one moment. */

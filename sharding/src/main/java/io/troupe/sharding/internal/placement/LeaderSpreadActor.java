@@ -56,7 +56,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       TimerScheduler<Event> timers,
       NodeId self,
       List<Shard> shards,
-      Predicate<NodeId> isLeaving,
+      Predicate<NodeId> isUnfit,
       Surroundings surroundings) {
     super(context);
     this.self = self;
@@ -68,7 +68,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       preferences.add(
           new LeaderPreference(
               self,
-              () -> Optional.of(shards.get(shard).preferredLeader()).filter(isLeaving.negate()),
+              () -> Optional.of(shards.get(shard).preferredLeader()).filter(isUnfit.negate()),
               SETTLE.toNanos(),
               /* intervalNanos= */ 0,
               surroundings.nanoTime()));
@@ -83,15 +83,15 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   /**
    * Returns the behavior.
    *
-   * @param isLeaving says whether a node is about to stop, and so must not get its shards back
+   * @param isUnfit says whether a node stops or hangs, and so must not get its shards back
    */
   public static Behavior<Event> create(
-      NodeId self, List<Shard> shards, Predicate<NodeId> isLeaving, Surroundings surroundings) {
+      NodeId self, List<Shard> shards, Predicate<NodeId> isUnfit, Surroundings surroundings) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new LeaderSpreadActor(context, timers, self, shards, isLeaving, surroundings)));
+                    new LeaderSpreadActor(context, timers, self, shards, isUnfit, surroundings)));
   }
 
   @Override

@@ -33,6 +33,7 @@ public final class Reports {
   static final class Node {
     long run = 1;
     Phase phase = Phase.READY;
+    List<Integer> wholeShards = List.of();
     boolean isDamaged;
     Disk disk = new Disk(50L << 30, 100L << 30);
     String unreachable = "";
@@ -127,6 +128,7 @@ public final class Reports {
         node.run,
         node.phase,
         node.isDamaged,
+        node.wholeShards,
         node.disk,
         ids(node.unreachable),
         node.types,

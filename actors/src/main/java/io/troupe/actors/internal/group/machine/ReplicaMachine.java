@@ -22,10 +22,15 @@ public final class ReplicaMachine {
   private final GroupContext context;
   private final ActorRef<MachineCommand> actor;
   private final MachineBacklog backlog;
+  private final boolean isOnDisk;
   private boolean isDestroyed;
 
   private ReplicaMachine(
-      GroupContext context, ActorRef<MachineCommand> actor, MachineBacklog backlog) {
+      GroupContext context,
+      ActorRef<MachineCommand> actor,
+      MachineBacklog backlog,
+      boolean isOnDisk) {
+    this.isOnDisk = isOnDisk;
     this.context = context;
     this.actor = actor;
     this.backlog = backlog;
@@ -44,7 +49,7 @@ public final class ReplicaMachine {
             group.isOnDisk() ? TroupeDispatcher.DISK_MACHINES : TroupeDispatcher.SELECTOR);
     replica.watchWith(
         actor, ReplicaCommand.Failed.stopped("the actor that runs the state machine"));
-    return new ReplicaMachine(context, actor, backlog);
+    return new ReplicaMachine(context, actor, backlog, group.isOnDisk());
   }
 
   /** Has committed frames applied; {@code waiting} holds the clients of some of them. */
@@ -62,6 +67,12 @@ public final class ReplicaMachine {
   /** Returns whether more work would be done soon. */
   public boolean keepsUp() {
     return context.isShortWait(backlog.ageNanos(context.now()));
+  }
+
+  /** Returns whether a state on disk has not done a piece of work within the disk stall timeout. */
+  public boolean hangs() {
+    return isOnDisk
+        && backlog.ageNanos(context.now()) >= context.settings().raft().diskStallTimeoutNanos();
   }
 
   public void takeSnapshot(LogPosition position) {

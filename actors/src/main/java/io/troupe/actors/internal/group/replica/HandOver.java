@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Hands leadership over in good order: first, whatever runs because this node leads finishes, while
@@ -24,6 +26,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * actor.
  */
 final class HandOver {
+  private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
+
   /** Election timeouts between two offers of leadership to the preferred leader. */
   private static final int TIMEOUTS_BETWEEN_OFFERS = 10;
 
@@ -46,6 +50,7 @@ final class HandOver {
   private final List<CompletableFuture<Done>> waiting = new ArrayList<>();
   private boolean isRunning;
   private long lastRound;
+  private long nextLeaveNanos = Long.MIN_VALUE;
   private long giveUpNanos = Long.MAX_VALUE;
 
   HandOver(
@@ -91,6 +96,18 @@ final class HandOver {
   void offerIfDue() {
     raft.successorOfSlowDisk(context.now()).ifPresent(this::offer);
     preference.takeOffer(context.now()).ifPresent(this::offer);
+  }
+
+  /** Hands over because the state machine hangs, at most once in each disk stall timeout. */
+  void leaveHangingMachine() {
+    if (!isRunning && context.now() >= nextLeaveNanos && raft.members().voters().size() > 1) {
+      nextLeaveNanos = context.now() + context.settings().raft().diskStallTimeoutNanos();
+      LOG.warn(
+          "group {}: its state on this node has hung for troupe.raft.disk-stall-timeout, so another"
+              + " replica is asked to lead. Check the disk",
+          context.group());
+      begin(Optional.empty(), false);
+    }
   }
 
   /** Hands over for good: the group has done without this replica. */

@@ -142,7 +142,9 @@ final class Replica {
       if (message.message() instanceof RaftMessage.RequestPreVote) {
         endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
       }
-      progress(new RaftInput.Received(message.from(), message.header(), message.message()));
+      if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().hangs())) {
+        progress(new RaftInput.Received(message.from(), message.header(), message.message()));
+      }
     } else if (command instanceof PeerMessage.Forwarded forwarded) {
       received.decode(forwarded).ifPresent(this::take);
     } else if (command instanceof PeerMessage.Reply reply) {
@@ -277,6 +279,9 @@ final class Replica {
     router.onTick(now);
     operatorLog.notBegun(raft.missingToBegin(), now);
     role.onTick();
+    if (role == leader && data.machine().hangs()) {
+      handOver.leaveHangingMachine();
+    }
     retryHeld();
   }
 

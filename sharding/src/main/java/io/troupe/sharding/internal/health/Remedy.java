@@ -1,0 +1,83 @@
+package io.troupe.sharding.internal.health;
+
+import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Majority;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The way to have a shard served again that gives up least. Pure. */
+enum Remedy {
+  WAIT(
+      "the running nodes have enough of the shards %s, which come back by themselves: wait, and see"
+          + " the logs. `troupe recover` is not needed"),
+  START_NODES(
+      "the shards %s need nodes that are away: start those. Only if their disks are lost for good,"
+          + " run `troupe recover`, which gives up the writes that only they had"),
+  RECOVER(
+      "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
+          + " writes that only those disks had"),
+  RESTORE(
+      "no node has a whole state of the shards %s: keep the nodes' directories shards/damaged-*,"
+          + " and restore a backup");
+
+  private final String words;
+
+  Remedy(String words) {
+    this.words = words;
+  }
+
+  /** Returns the remedy for a group that is not served. A replica that is silent may be whole. */
+  static Remedy of(GroupView group, Predicate<NodeId> isReachable) {
+    Predicate<NodeId> votes =
+        node ->
+            group
+                .replica(node)
+                .map(
+                    it ->
+                        it.condition() == Condition.COUNTS
+                            || it.condition() == Condition.LACKS_STATE)
+                .orElse(true);
+    Predicate<NodeId> mayHaveState =
+        node -> group.replica(node).map(it -> it.condition() == Condition.COUNTS).orElse(true);
+    Predicate<NodeId> isAway = isReachable.negate();
+    if (hasMajorities(group, isReachable.and(votes))
+        && group.holders().stream().anyMatch(isReachable.and(mayHaveState))
+        && !isOnlyStale(group)) {
+      return WAIT;
+    } else if (group.holders().stream().anyMatch(isAway)) {
+      return START_NODES;
+    }
+    return group.holders().stream().anyMatch(mayHaveState) && !isOnlyStale(group)
+        ? RECOVER
+        : RESTORE;
+  }
+
+  private static boolean hasMajorities(GroupView group, Predicate<NodeId> counts) {
+    return group.majorities().stream().allMatch(voters -> Majority.of(voters, counts));
+  }
+
+  /** Returns whether a replica that has lost its state knows of commits that no state has. */
+  private static boolean isOnlyStale(GroupView group) {
+    long newestState =
+        group.holders().stream()
+            .mapToLong(
+                node ->
+                    group
+                        .replica(node)
+                        .map(it -> it.condition() == Condition.COUNTS ? it.storedIndex() : 0)
+                        .orElse(0L))
+            .max()
+            .orElse(0);
+    return group.holders().stream().allMatch(node -> group.replica(node).isPresent())
+        && group.holders().stream()
+            .flatMap(node -> group.replica(node).stream())
+            .anyMatch(
+                it -> it.condition() == Condition.LACKS_STATE && it.storedIndex() > newestState);
+  }
+
+  /** Returns a line for the operator. */
+  String of(List<Integer> shards) {
+    return words.formatted(shards);
+  }
+}
