@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -78,6 +81,37 @@ class SlowMachineTest {
     }
   }
 
+  @Test
+  void a_leader_whose_state_on_disk_hangs_is_replaced_while_its_journal_works() {
+    try (TestCluster cluster =
+        new TestCluster(
+            directory, 3, "troupe { raft.disk-stall-timeout = 1s, client.request-timeout = 2s }")) {
+      Map<String, SlowOnDisk> machines = new ConcurrentHashMap<>();
+      for (String node : cluster.running()) {
+        cluster.stop(node);
+      }
+      for (String node : List.of("node-1", "node-2", "node-3")) {
+        machines.put(node, new SlowOnDisk("none"));
+        cluster.start(
+            node,
+            ReplicatedGroup.onDisk(
+                "ledger", () -> machines.get(node), Codec.utf8(), Codec.utf8(), Codec.utf8()));
+      }
+      String leader = cluster.awaitLeader();
+      String other = cluster.anyBut(leader);
+      try {
+        machines.get(leader).slowCall = "apply";
+
+        cluster.writeUntilCommitted(other, "a");
+
+        assertThat(cluster.status(other).leader().map(Object::toString))
+            .isNotEqualTo(Optional.of(leader));
+      } finally {
+        released.release(Short.MAX_VALUE);
+      }
+    }
+  }
+
   private Group<String, String, String> startOnDisk(TestNode node, String slowCall) {
     return Troupe.get(node.kit.system())
         .start(
@@ -128,7 +162,7 @@ class SlowMachineTest {
 
   /** Has no state. One kind of call lasts until the test ends it. */
   private final class SlowOnDisk implements DiskStateMachine<String, String, String> {
-    private final String slowCall;
+    private volatile String slowCall;
     private long applied;
 
     private SlowOnDisk(String slowCall) {

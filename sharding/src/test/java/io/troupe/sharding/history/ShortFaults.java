@@ -3,10 +3,13 @@ package io.troupe.sharding.history;
 import io.troupe.testkit.multijvm.Disruption;
 import io.troupe.testkit.multijvm.Disruption.Kind;
 import io.troupe.testkit.multijvm.JvmProcess;
+import io.troupe.testkit.multijvm.Link;
 import io.troupe.testkit.multijvm.RandomDisruptions;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many short faults, damaged tables among them. The next comes as soon as clients on every node
- * have written again, so it often meets nodes that are still recovering.
+ * Many short faults, some in pairs, and damaged tables among them. The next comes as soon as
+ * clients on every node have written again, so it often meets nodes that are still recovering.
  */
 final class ShortFaults {
   private static final int MIN_MILLIS = 300;
@@ -48,6 +51,10 @@ final class ShortFaults {
       suffer(nodes.jvms().stream().map(jvm -> Disruption.disk(Kind.FULL_DISK, jvm)).toList());
     } else if (choice < 24) {
       suffer(List.of(Disruption.disk(Kind.FULL_DISK, anyNode())));
+    } else if (choice < 32) {
+      healLinkByLink();
+    } else if (choice < 50) {
+      sufferPair();
     } else {
       Disruption drawn = disruptions.next();
       // Starting a JVM takes as long as several other faults, so every other kill is drawn again.
@@ -85,7 +92,39 @@ final class ShortFaults {
         Waiting.until("a table in " + victim, MEND_TIMEOUT, () -> FlippedBit.in(victim, random));
     nodes.remember("flipped " + lastFlip);
     counts.merge("FLIPPED_BIT", 1, Integer::sum);
+    if (random.nextBoolean()) {
+      suffer(List.of(disruptions.next())); // while the damage is found and repaired
+    } else {
+      pause();
+      notebooks.awaitWrites(nodes.jvms());
+    }
+  }
+
+  /** Two faults of any kinds at once, on different nodes. */
+  private void sufferPair() {
+    Disruption first = disruptions.next();
+    Disruption second = disruptions.next();
+    while (!Collections.disjoint(first.victims(), second.victims())) {
+      first = disruptions.next();
+      second = disruptions.next();
+    }
+    counts.merge("PAIR", 1, Integer::sum);
+    suffer(List.of(first, second));
+  }
+
+  /** Cuts all links, and mends them in a random order. */
+  private void healLinkByLink() {
+    List<Link> links = new ArrayList<>(nodes.network().links());
+    Collections.shuffle(links, random);
+    links.forEach(Link::cut);
+    nodes.remember("cut all links");
+    counts.merge("LINK_BY_LINK", 1, Integer::sum);
     pause();
+    for (Link link : links) {
+      link.heal();
+      Waiting.pause(Duration.ofMillis(random.nextInt(2 * MIN_MILLIS)).toNanos());
+    }
+    nodes.remember("mended");
     notebooks.awaitWrites(nodes.jvms());
   }
 

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 /** The way to have a shard served again that gives up least. Pure. */
 enum Remedy {
   WAIT(
-      "the running nodes have enough of the shards %s, which come back by themselves: wait, and see"
-          + " the logs. `troupe recover` is not needed"),
+      "the running nodes can serve the shards %s without a recovery: wait, and if this lasts, see"
+          + " their logs"),
   START_NODES(
       "the shards %s need nodes that are away: start those. Only if their disks are lost for good,"
           + " run `troupe recover`, which gives up the writes that only they had"),
@@ -41,7 +41,11 @@ enum Remedy {
     Predicate<NodeId> mayHaveState =
         node -> group.replica(node).map(it -> it.condition() == Condition.COUNTS).orElse(true);
     Predicate<NodeId> isAway = isReachable.negate();
-    if (hasMajorities(group, isReachable.and(votes))
+    Predicate<NodeId> isEmpty =
+        node -> group.replica(node).filter(it -> it.condition() == Condition.EMPTY).isPresent();
+    if (group.holders().stream().allMatch(isEmpty)) {
+      return WAIT; // the group has not begun
+    } else if (hasMajorities(group, isReachable.and(votes))
         && group.holders().stream().anyMatch(isReachable.and(mayHaveState))
         && !isOnlyStale(group)) {
       return WAIT;

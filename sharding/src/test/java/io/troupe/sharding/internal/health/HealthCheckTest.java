@@ -47,7 +47,7 @@ class HealthCheckTest {
             .with("c", c -> c.condition = Condition.EMPTY);
 
     assertThat(health(WELL, reports).ofNodes()).isEmpty();
-    assertThat(health(reports.survey(), reports).ofNodes()).hasSize(2);
+    assertThat(health(reports.survey(), reports).ofNodes()).hasSize(3);
     assertThat(health(reports.survey(), reports).unavailable()).containsExactly(0, 1);
     assertThat(health(reports.survey(), reports).canMove()).isFalse();
   }
