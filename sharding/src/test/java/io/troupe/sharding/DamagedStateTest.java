@@ -166,8 +166,13 @@ class DamagedStateTest {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
       accounts.assertServed(0);
       List<Path> states = ALL.stream().map(accounts::stateOf).toList();
+      long stale =
+          accounts.shards(0).stream()
+              .mapToLong(shard -> Nodes.get(shard.group().status()).lastIndex())
+              .max()
+              .orElseThrow();
       accounts.nodes.stop(0);
-      accounts.depositUntilCompacted(List.of(1, 2), 10 * StoredAccounts.ACCOUNTS);
+      accounts.depositUntilCompacted(List.of(1, 2), stale + 10 * StoredAccounts.ACCOUNTS);
       accounts.nodes.stop(1);
       accounts.nodes.stop(2);
       damageOnly(0, states.get(1));
