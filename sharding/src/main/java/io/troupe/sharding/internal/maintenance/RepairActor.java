@@ -126,7 +126,7 @@ final class RepairActor extends AbstractBehavior<RepairActor.Event> {
   private Behavior<Event> onConfirmed(Confirmed confirmed) {
     Set<Integer> replaceable = new TreeSet<>(confirmed.shards());
     logStarts.keySet().stream()
-        .filter(shard -> logStarts.get(shard) == 0 || !isHeld(shard))
+        .filter(shard -> logStarts.getOrDefault(shard, Long.MAX_VALUE) == 0 || !isHeld(shard))
         .forEach(replaceable::add);
     setup.repair().proceed(replaceable);
     timers.startSingleTimer(new Begin(), INTERVAL);
