@@ -17,13 +17,16 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
  * ShardedDaemonProcess daemons = ReplicatedDaemonProcess.get(system);
  * }</pre>
  *
- * <p>Each worker is an entity of {@link ReplicatedSharding}. It starts as soon as a node leads its
- * shard, and never handles messages on two nodes at once. A worker that stops by itself starts
- * again within {@code keep-alive-interval}.
+ * <p>Each worker is an entity of {@link ReplicatedSharding}, and never handles messages on two
+ * nodes at once. It starts on the node that leads its shard, once the previous worker has stopped,
+ * or that one's node has been restarted, or downed and removed. A worker that stops by itself
+ * starts again within {@code keep-alive-interval}.
  *
  * <p>A stream that a worker has started runs outside the actor. Give such a worker a stop message,
  * as {@code ProjectionBehavior} has one. It gets that message also when it is stopped by force
- * because its node was paused or cut off; until then, the stream may overlap with its successor.
+ * because its node was paused or cut off. The workers of a process that {@code
+ * troupe.sharding.entities.quick-takeover} names do not wait for their predecessors, whose streams
+ * may then overlap with theirs.
  *
  * <p>Call {@code init} once for each name, on every node that holds shards. Thread-safe.
  */

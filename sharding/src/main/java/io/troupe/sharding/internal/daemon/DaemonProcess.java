@@ -2,11 +2,14 @@ package io.troupe.sharding.internal.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.typesafe.config.Config;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.ActorRef;
@@ -34,7 +37,8 @@ public record DaemonProcess<T>(
 
   /** Starts the entity type, and the actor that keeps the workers of this node running. */
   public void start(ActorSystem<?> system) {
-    Entity<T, ShardingEnvelope<T>> entity = entity(system);
+    Turns turns = new Turns(system, name);
+    Entity<T, ShardingEnvelope<T>> entity = entity(system, turns);
     ActorRef region = Adapter.toClassic(Regions.get(system).init(entity));
     Regions.get(system).differences().checkDaemonProcess(name);
     SystemActors.start(
@@ -48,22 +52,39 @@ public record DaemonProcess<T>(
                 StoreNode.get(system))),
         "troupe-daemon-" + URLEncoder.encode(name, UTF_8),
         ShardingDispatcher.SELECTOR);
+    turns.register(system);
   }
 
-  private Entity<T, ShardingEnvelope<T>> entity(ActorSystem<?> system) {
+  private Entity<T, ShardingEnvelope<T>> entity(ActorSystem<?> system, Turns turns) {
+    Config entities = system.settings().config().getConfig("troupe.sharding.entities");
+    boolean isQuick = ConfigLists.strings(entities, "quick-takeover").contains(name);
+    Duration stopTimeout = entities.getDuration("stop-timeout");
+    String type = "sharded-daemon-process-" + name;
     Entity<T, ShardingEnvelope<T>> entity =
         Entity.of(
-                EntityTypeKey.create(messageClass, "sharded-daemon-process-" + name),
-                context -> worker(Integer.parseInt(context.getEntityId())))
+                EntityTypeKey.create(messageClass, type),
+                context -> {
+                  String id = context.getEntityId();
+                  return isQuick
+                      ? worker(id, () -> {})
+                      : WaitingWorker.create(
+                          new WaitingWorker.Setup<>(
+                              () -> turns.take(type + "|" + id),
+                              onForced -> worker(id, onForced),
+                              stopMessage,
+                              stopTimeout));
+                })
             .withSettings(sharding(system).withRememberEntities(false).withNoPassivationStrategy());
     entity = stopMessage.map(entity::withStopMessage).orElse(entity);
     entity = strategy.map(entity::withAllocationStrategy).orElse(entity);
     return OptionConverters.toJava(settings.role()).map(entity::withRole).orElse(entity);
   }
 
-  private Behavior<T> worker(int number) {
-    Behavior<T> worker = behavior.apply(number);
-    return stopMessage.map(stop -> StopMessageInterceptor.around(worker, stop)).orElse(worker);
+  private Behavior<T> worker(String id, Runnable onForced) {
+    Behavior<T> worker = behavior.apply(Integer.parseInt(id));
+    return stopMessage
+        .map(stop -> StopMessageInterceptor.around(worker, stop, onForced))
+        .orElse(worker);
   }
 
   private ClusterShardingSettings sharding(ActorSystem<?> system) {

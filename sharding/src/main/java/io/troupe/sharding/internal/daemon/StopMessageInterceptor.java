@@ -17,19 +17,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class StopMessageInterceptor<T> extends BehaviorInterceptor<T, T> {
   private final T stopMessage;
+  private final Runnable onForced;
   private boolean hasGotStopMessage;
 
   /** The worker's behavior; null once it has failed or stopped by itself. */
   private @Nullable Behavior<T> worker;
 
   @SuppressWarnings("unchecked") // to see all messages, also those that behaviors send themselves
-  private StopMessageInterceptor(T stopMessage) {
+  private StopMessageInterceptor(T stopMessage, Runnable onForced) {
     super((Class<T>) Object.class);
     this.stopMessage = stopMessage;
+    this.onForced = onForced;
   }
 
-  static <T> Behavior<T> around(Behavior<T> worker, T stopMessage) {
-    return Behaviors.intercept(() -> new StopMessageInterceptor<>(stopMessage), worker);
+  /**
+   * @param onForced runs if the worker is stopped before it has stopped by itself
+   */
+  static <T> Behavior<T> around(Behavior<T> worker, T stopMessage, Runnable onForced) {
+    return Behaviors.intercept(() -> new StopMessageInterceptor<>(stopMessage, onForced), worker);
   }
 
   @Override
@@ -47,6 +52,9 @@ final class StopMessageInterceptor<T> extends BehaviorInterceptor<T, T> {
   @Override
   public Behavior<T> aroundSignal(
       TypedActorContext<T> context, Signal signal, SignalTarget<T> target) {
+    if (signal instanceof PostStop && worker != null) {
+      onForced.run();
+    }
     if (signal instanceof PostStop && worker != null && !hasGotStopMessage) {
       Behavior<T> next = Behavior.interpretMessage(worker, context, stopMessage);
       if (!Behavior.isAlive(next)) {

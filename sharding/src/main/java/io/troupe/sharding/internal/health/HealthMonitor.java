@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -300,6 +301,17 @@ public final class HealthMonitor {
   /** Returns the nodes of the store, by the last reports; none before they are known. */
   public List<NodeHealth> nodes() {
     return setup.placement().get().map(now -> check(now).nodes()).orElse(List.of());
+  }
+
+  /** Asks a node for the random id of its run; empty if it does not answer. */
+  public CompletionStage<OptionalLong> runOf(NodeId node) {
+    if (!node.equals(self) && !(surveyor.asksOthers() && host.isReachable(node))) {
+      return CompletableFuture.completedStage(OptionalLong.empty());
+    }
+    return surveyor
+        .ask(
+            List.of(node), new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
+        .thenApply(reports -> reports.stream().mapToLong(NodeReport::run).findAny());
   }
 
   /** Returns whether a node has said that it is stopping, or that a state machine lags. */

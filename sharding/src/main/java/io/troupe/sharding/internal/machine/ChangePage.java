@@ -49,7 +49,7 @@ final class ChangePage {
       ByteString hash = ByteString.copyFrom(ShardKeys.hashIn(entry.key()));
       page.add(BackupRecord.newBuilder().setErased(Erased.newBuilder().setHash(hash)));
     }
-    if (change.hasEntity()) {
+    if (change.hasEntity() && !WorkerTypes.includes(change.getEntity().getType())) {
       addRemembered(change.getEntity());
     }
     String id = change.getPersistenceId();

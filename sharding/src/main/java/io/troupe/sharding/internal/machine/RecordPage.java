@@ -133,6 +133,9 @@ final class RecordPage {
 
   private void addRemembered(Entry entry) {
     String type = ShardKeys.sizedTextIn(entry.key());
+    if (WorkerTypes.includes(type)) {
+      return;
+    }
     RememberedEntity.Builder entity =
         RememberedEntity.newBuilder().setType(type).setEntityId(keys.entityIn(entry.key(), type));
     add(BackupRecord.newBuilder().setRemembered(entity));

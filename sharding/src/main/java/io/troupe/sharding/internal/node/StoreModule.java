@@ -45,6 +45,7 @@ public final class StoreModule implements NodeModule {
     config.getBoolean(RestoreGate.KEY);
     config.getBoolean(SECTION + "entities.refuse-hopeless-asks");
     checkUnderLease(config);
+    ConfigLists.strings(config, SECTION + "entities.quick-takeover");
     if (config.getInt(SECTION + "entities.max-held-messages") < 1) {
       warnings.add(
           tooSmall(config, "entities.max-held-messages", "messages that must wait are dropped"));

@@ -56,7 +56,8 @@ class StopMessageInterceptorTest {
                           return CompletableFuture.completedStage(Done.getInstance());
                         })));
     ActorRef<ProjectionBehavior.Command> worker =
-        KIT.spawn(StopMessageInterceptor.around(projection, ProjectionBehavior.stopMessage()));
+        KIT.spawn(
+            StopMessageInterceptor.around(projection, ProjectionBehavior.stopMessage(), () -> {}));
     heard.expectMessage("handled");
 
     KIT.stop(worker);
@@ -89,7 +90,8 @@ class StopMessageInterceptorTest {
   @Test
   void the_latest_behavior_gets_the_stop_message_once() {
     for (List<String> sent : List.of(List.of("work"), List.of("work", "stop"))) {
-      ActorRef<String> worker = KIT.spawn(StopMessageInterceptor.around(worker(0), "stop"));
+      ActorRef<String> worker =
+          KIT.spawn(StopMessageInterceptor.around(worker(0), "stop", () -> {}));
       sent.forEach(worker::tell);
       List<String> before = heard.receiveSeveralMessages(sent.size());
 
@@ -104,7 +106,8 @@ class StopMessageInterceptorTest {
   @Test
   void a_worker_that_ends_or_fails_by_itself_gets_no_stop_message() {
     for (String last : List.of("end", "fail")) {
-      KIT.spawn(StopMessageInterceptor.around(worker(0), "stop")).tell(last);
+      KIT.spawn(StopMessageInterceptor.around(worker(0), "stop", () -> heard.ref().tell("forced")))
+          .tell(last);
 
       heard.expectMessage("PostStop");
     }
