@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a check of the shards' database has found, and the decision that follows. Pure.
+ * The result of a check of the shards' database, and the decision that follows. Pure.
  *
  * @param altered the shards of which bytes in the files are missing or fail their checksums
  * @param unreadable the shards of which the disk did not give the bytes; that may pass

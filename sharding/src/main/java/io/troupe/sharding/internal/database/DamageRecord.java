@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is known of damage in the shards' database that is in place. Thread-safe; never blocks. */
+/** The known damage of the shards' database that is in place. Thread-safe; never blocks. */
 final class DamageRecord {
   private static final Logger LOG = LoggerFactory.getLogger(DamageRecord.class);
 
