@@ -19,7 +19,8 @@
       **/internal/**,**/commit/**,**/database/**,**/snapshot/**,**/store/**,**/upgrade/**,
       **/ChunkStream.java,**/Directories.java,**/FreeNames.java,**/ScratchFile.java,**/Varints.java,
       **/Envelopes.java,**/Leases.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,**/Settings.java,
-      **/GuardedReplay.java,**/Interception.java,**/Recoveries.java,**/Recovery.java
+      **/GuardedReplay.java,**/Interception.java,**/Recoveries.java,**/Recovery.java,
+      **/WritePlugin.java
     </javadoc.internalSources>
     <!-- Tests of what a disk forgets watch all files that their JVM changes. -->
     <tests.concurrent>false</tests.concurrent>

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.persistence.plugin.JavaReadJournal;
 import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.PersistentReprCodec;
 import io.troupe.persistence.store.Signals.Topic;
@@ -33,7 +34,8 @@ import scala.jdk.javaapi.FutureConverters;
  *
  * <p>Offsets of {@link #eventsByTag} are numbers that grow strictly over all tagged events of the
  * journal, perhaps with gaps. An application can store the offset of an event, and a query from
- * there on gives all later events, each once.
+ * there on gives all later events, each once. If an adapter splits an event, a query from the
+ * offset of any part but the last gives all its parts again.
  */
 public final class LeveldbReadJournal implements JavaReadJournal {
 
@@ -47,6 +49,7 @@ public final class LeveldbReadJournal implements JavaReadJournal {
 
   LeveldbReadJournal(ExtendedActorSystem system, Config config) {
     String journal = config.getString("journal-plugin");
+    String writer = writerOf(system.settings().config(), config, journal);
     try {
       this.lease = LeveldbJournal.acquire(system.settings().config(), journal);
       system.registerOnTermination(lease::release);
@@ -54,8 +57,16 @@ public final class LeveldbReadJournal implements JavaReadJournal {
       throw new UncheckedIOException(e);
     }
     this.codec = new PersistentReprCodec(system);
-    this.envelopes = new Envelopes(system, journal);
+    this.envelopes = new Envelopes(system, writer);
     this.reads = system.dispatchers().lookup(config.getString("read-dispatcher"));
+  }
+
+  /** A journal that the application has named keeps its adapters, whatever the default one has. */
+  private static String writerOf(Config system, Config config, String journal) {
+    boolean isNamed = !journal.equals("troupe.persistence.leveldb.journal");
+    return isNamed && !WritePlugin.isSet(config)
+        ? journal
+        : WritePlugin.of(system, config, IDENTIFIER, journal, "class", "dir");
   }
 
   /** Streams the ids that have or had events, by the order of their first events, and completes. */

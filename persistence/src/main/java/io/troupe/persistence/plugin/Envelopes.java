@@ -1,5 +1,6 @@
 package io.troupe.persistence.plugin;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
@@ -27,22 +28,30 @@ public final class Envelopes {
     this.adapters = Persistence.get(system).adaptersFor(journal);
   }
 
-  /** Returns an envelope for each event that the adapters make of the stored one. */
+  /**
+   * Returns an envelope for each event that the adapters make of the stored one. Only the last has
+   * the stored event's offset. The others have the number before it, so a query that resumes from
+   * one of them gives the stored event again, and no earlier one.
+   */
   public List<EventEnvelope> of(PersistentRepr event, long offset) {
     EventAdapter adapter = adapters.get(event.payload().getClass());
-    return CollectionConverters.asJava(
-            adapter.fromJournal(event.payload(), event.manifest()).events())
-        .stream()
-        .map(
-            payload ->
-                EventEnvelope.apply(
-                    Offset.sequence(offset),
-                    event.persistenceId(),
-                    event.sequenceNr(),
-                    payload,
-                    event.timestamp(),
-                    event.metadata()))
-        .toList();
+    List<Object> parts =
+        CollectionConverters.asJava(
+            adapter.fromJournal(event.payload(), event.manifest()).events());
+    List<EventEnvelope> envelopes = new ArrayList<>(parts.size());
+    int left = parts.size();
+    for (Object part : parts) {
+      left--;
+      envelopes.add(
+          EventEnvelope.apply(
+              Offset.sequence(left == 0 ? offset : offset - 1),
+              event.persistenceId(),
+              event.sequenceNr(),
+              part,
+              event.timestamp(),
+              event.metadata()));
+    }
+    return envelopes;
   }
 
   /**

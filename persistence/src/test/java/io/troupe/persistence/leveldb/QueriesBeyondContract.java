@@ -25,8 +25,10 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.journal.EventAdapter;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.Tagged;
+import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +118,39 @@ abstract class QueriesBeyondContract {
 
     assertThat(payloads(all(query().currentEventsByTag("adapted", Offset.noOffset()))))
         .containsExactly("a-1", "A-1", "a-2", "A-2");
+  }
+
+  @Test
+  void a_query_has_the_adapters_of_the_default_journal_and_resumes_inside_a_split_event() {
+    journal.close();
+    journal =
+        new JournalDriver(
+            ConfigFactory.parseString(
+                    """
+                    pekko.persistence.journal.plugin = bank
+                    bank {
+                      event-adapters.twice = "%s"
+                      event-adapter-bindings { "java.lang.String" = twice }
+                    }
+                    """
+                        .formatted(Twice.class.getName()))
+                .withFallback(journalAt("bank"))
+                .withFallback(Plugins.config(directory, useNative())));
+    journal.write("id", WRITER, 1, 2);
+
+    List<EventEnvelope> byId = all(query().currentEventsByPersistenceId("id", 0, ALL));
+    assertThat(payloads(byId)).containsExactly("a-1", "A-1", "a-2", "A-2");
+    assertThat(byId).map(it -> ((Sequence) it.offset()).value()).containsExactly(0L, 1L, 1L, 2L);
+    List<EventEnvelope> tagged = all(query().currentEventsByTag("adapted", Offset.noOffset()));
+    assertThat(payloads(all(query().currentEventsByTag("adapted", tagged.get(2).offset()))))
+        .containsExactly("a-2", "A-2");
+    assertThat(all(query().currentEventsByTag("adapted", tagged.get(3).offset()))).isEmpty();
+  }
+
+  private Config journalAt(String path) {
+    return ConfigFactory.load(Plugins.config(directory, useNative()))
+        .getConfig("troupe.persistence.leveldb.journal")
+        .atPath(path);
   }
 
   /** Tags what is written, and reads two events for each. */

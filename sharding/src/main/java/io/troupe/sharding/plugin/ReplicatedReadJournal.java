@@ -3,6 +3,7 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import io.troupe.persistence.plugin.JavaReadJournal;
 import io.troupe.persistence.plugin.Settings;
+import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.journal.Results;
 import io.troupe.sharding.internal.machine.EntityTypes;
 import io.troupe.sharding.internal.query.EventQueries;
@@ -35,7 +36,8 @@ import scala.Option;
  *
  * <p>Offsets, of {@link #eventsByTag} and {@link #eventsBySlices}, are numbers that grow strictly
  * over all events, with gaps. An application can store an offset; a query from it, at any node,
- * gives all later events, each once.
+ * gives all later events, each once. If an adapter splits an event, a query from the offset of any
+ * part but the last gives all its parts again.
  */
 public final class ReplicatedReadJournal
     implements JavaReadJournal,
@@ -53,7 +55,10 @@ public final class ReplicatedReadJournal
   ReplicatedReadJournal(ExtendedActorSystem system, Config config) {
     Settings.rejectUnknownKeys(config, IDENTIFIER, IDENTIFIER);
     this.persistence = Persistence.get(system);
-    this.events = new EventQueries(system, config.getDuration("refresh-interval"));
+    String journal =
+        WritePlugin.of(
+            system.settings().config(), config, IDENTIFIER, "troupe.sharding.journal", "class");
+    this.events = new EventQueries(system, config.getDuration("refresh-interval"), journal);
   }
 
   /** Streams the ids that have or had events, and completes. */

@@ -6,6 +6,7 @@ import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.backup.BackupSettings;
 import io.troupe.sharding.internal.backup.cut.CutSettings;
 import io.troupe.sharding.internal.cluster.LocalStore;
@@ -46,6 +47,12 @@ public final class StoreModule implements NodeModule {
     config.getBoolean(SECTION + "entities.refuse-hopeless-asks");
     checkUnderLease(config);
     ConfigLists.strings(config, SECTION + "entities.quick-takeover");
+    WritePlugin.of(
+        config,
+        config.getConfig(SECTION + "query"),
+        SECTION + "query",
+        SECTION + "journal",
+        "class");
     if (config.getInt(SECTION + "entities.max-held-messages") < 1) {
       warnings.add(
           tooSmall(config, "entities.max-held-messages", "messages that must wait are dropped"));

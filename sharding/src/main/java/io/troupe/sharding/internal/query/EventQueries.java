@@ -32,12 +32,13 @@ public final class EventQueries {
 
   /**
    * @param refreshInterval how often live queries ask for changes of shards on other nodes
+   * @param journal the plugin whose event adapters are applied
    */
-  public EventQueries(ActorSystem system, Duration refreshInterval) {
+  public EventQueries(ActorSystem system, Duration refreshInterval, String journal) {
     this.plugins = Plugins.get(system);
     this.shards = new ShardQueries(system, refreshInterval);
     this.codec = new EventCodec(system);
-    this.envelopes = new Envelopes(system, "troupe.sharding.journal");
+    this.envelopes = new Envelopes(system, journal);
   }
 
   public Source<String, NotUsed> currentIds() {
