@@ -3,6 +3,7 @@ package io.troupe.persistence.leveldb;
 import com.typesafe.config.Config;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.internal.pekko.JournalAdapters;
+import io.troupe.persistence.internal.pekko.Recipients;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.plugin.GuardedReplay;
@@ -24,6 +25,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
@@ -57,6 +61,9 @@ public final class LeveldbJournal extends AsyncWriteJournal {
 
   /** Whether the settings ask for something that only Pekko's own handling of writes does. */
   private final boolean leavesWritesToPekko;
+
+  /** A request of this journal to itself, which Pekko's class is to handle. */
+  private record ForPekko(Object message) implements NoSerializationVerificationNeeded {}
 
   /** A journal that stays open until this is closed, and until no actor uses it any more. */
   @FunctionalInterface
@@ -171,14 +178,34 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     }
     Optional<RecoveryMessages.Replay> request = RecoveryMessages.asReplay(message);
     if (request.isEmpty()) {
-      pekko.accept(message);
+      pekko.accept(message instanceof ForPekko own ? own.message() : message);
       return;
     }
+    onReplay(request.get(), pekko);
+  }
+
+  /** A replay with a limit of its own is one page, as adapters hide how many events were read. */
+  private void onReplay(RecoveryMessages.Replay request, Consumer<Object> pekko) {
+    Executor executor = task -> reads.execute(task);
     GuardedReplay replay =
-        new GuardedReplay(recoveries, request.get(), eventTimeout, System::nanoTime);
-    if (!replay.isAbandoned()) {
-      pekko.accept(RecoveryMessages.redirected(request.get(), context().system(), replay::send));
+        new GuardedReplay(recoveries, request, eventTimeout, System::nanoTime, executor);
+    if (replay.isAbandoned()) {
+      return;
     }
+    ActorSystem system = context().system();
+    if (request.max() != Long.MAX_VALUE || !Recipients.isPersistentActor(request.actor())) {
+      pekko.accept(RecoveryMessages.redirected(request, system, replay::send));
+      return;
+    }
+    ActorRef self = self();
+    PagedReplay pages =
+        new PagedReplay(
+            request,
+            replay,
+            () -> lease.value().deletedTo(request.persistenceId()),
+            (page, consumer) ->
+                self.tell(new ForPekko(RecoveryMessages.redirected(page, system, consumer)), self));
+    executor.execute(pages::start);
   }
 
   @Override

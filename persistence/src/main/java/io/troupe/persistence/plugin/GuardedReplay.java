@@ -1,15 +1,21 @@
 package io.troupe.persistence.plugin;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.internal.pekko.Recipients;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.apache.pekko.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends an actor the messages of one replay, for as long as the incarnation that has asked waits
- * for them. See {@link Recovery}. Thread-safe.
+ * for them; see {@link Recovery}. A persistent actor gets them at its own pace; see {@link
+ * ReplayQueue}. Thread-safe.
  */
 @InternalApi
 public final class GuardedReplay {
@@ -21,6 +27,9 @@ public final class GuardedReplay {
   /** After so long without an event, the actor may have given its recovery up. */
   private final long maxSilenceNanos;
 
+  /** Null for a recipient that does not report which events it has taken. */
+  private final @Nullable ReplayQueue queue;
+
   private volatile long lastSentNanos;
 
   /**
@@ -29,18 +38,25 @@ public final class GuardedReplay {
    *
    * @param eventTimeout the journal's {@code recovery-event-timeout}
    * @param clock as {@link System#nanoTime}
+   * @param executor sends to a mailbox that may block, in which an actor would wait for itself
    */
   public GuardedReplay(
       Recoveries recoveries,
       RecoveryMessages.Replay request,
       Duration eventTimeout,
-      LongSupplier clock) {
+      LongSupplier clock,
+      Executor executor) {
     this.recoveries = recoveries;
     this.request = request;
     this.clock = clock;
     this.maxSilenceNanos = eventTimeout.toNanos() / 10 * 9;
     this.lastSentNanos = clock.getAsLong();
     this.begun = recoveries.beginReplay(request.actor(), request.persistenceId(), request.from());
+    Executor sender = Recipients.mayBlockSenders(request.actor()) ? executor : Runnable::run;
+    this.queue =
+        Recipients.isPersistentActor(request.actor())
+            ? new ReplayQueue(this::sendNow, sender)
+            : null;
     if (begun.isMisled()) {
       fail("overlaps with an earlier one of the same actor");
     }
@@ -58,6 +74,22 @@ public final class GuardedReplay {
 
   /** Sends an event, or the success or failure that ends the replay. */
   public void send(Object message) {
+    if (queue == null) {
+      sendNow(message);
+    } else {
+      queue.add(message);
+    }
+  }
+
+  /**
+   * Call this after each page of events. Completes, on any thread, when the next page may be read;
+   * never, if the actor takes no more events.
+   */
+  public CompletionStage<?> whenRoom() {
+    return queue == null ? CompletableFuture.completedStage(true) : queue.whenRoom();
+  }
+
+  private void sendNow(Object message) {
     if (!RecoveryMessages.isReplayFailure(message) && isLate()) {
       fail("waited for the journal for longer than recovery-event-timeout allows");
     } else if (RecoveryMessages.isReplayedEvent(message)) {

@@ -137,6 +137,11 @@ public final class EventStore implements Leases.Shared {
     return stream(persistenceId).highestNr();
   }
 
+  /** Returns the sequence number up to which events are deleted; 0 if none is. */
+  public long deletedTo(String persistenceId) {
+    return stream(persistenceId).deletedTo();
+  }
+
   /**
    * Deletes events up to and including a sequence number. No reader sees them any more when this
    * returns. Their space is freed in the background.

@@ -27,6 +27,10 @@ import org.junit.jupiter.api.Test;
 /** An actor gives a recovery up and is restarted, and then the rest of that replay comes. */
 class AbandonedReplayTest extends OnJournal {
   private static final int EVENTS = 600;
+
+  /** An abandoned replay ends with its page, which holds this event and the middle one. */
+  private static final int LATER_IN_PAGE = 500;
+
   private static final AtomicInteger IN_THE_MIDDLE = new AtomicInteger();
   private static final CompletableFuture<Boolean> SECOND_HAS_BEGUN = new CompletableFuture<>();
   private static final CompletableFuture<Boolean> FIRST_HAS_ENDED = new CompletableFuture<>();
@@ -56,7 +60,7 @@ class AbandonedReplayTest extends OnJournal {
           SECOND_HAS_BEGUN.complete(true);
           get(FIRST_HAS_ENDED);
         }
-      } else if (event.equals(EVENTS)) {
+      } else if (event.equals(LATER_IN_PAGE)) {
         FIRST_HAS_ENDED.complete(true);
       }
       return EventSeq.single(event);

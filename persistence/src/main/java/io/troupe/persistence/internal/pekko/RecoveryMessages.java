@@ -71,6 +71,21 @@ public final class RecoveryMessages {
     return message instanceof JournalProtocol.ReplayedMessage;
   }
 
+  /** Returns the same replayed event, which calls back once, when its actor begins to handle it. */
+  public static Object watched(Object replayed, Runnable onTaken) {
+    return replayed(new WatchedEvent(eventOf(replayed), onTaken));
+  }
+
+  /** Returns the event in a message for which {@link #isReplayedEvent} holds. */
+  public static PersistentRepr eventOf(Object replayed) {
+    return ((JournalProtocol.ReplayedMessage) replayed).persistent();
+  }
+
+  /** Returns the highest sequence number in the message that ends a replay with success. */
+  public static long highestOf(Object ended) {
+    return ((JournalProtocol.RecoverySuccess) ended).highestSequenceNr();
+  }
+
   public static boolean isReplayFailure(Object message) {
     return message instanceof JournalProtocol.ReplayMessagesFailure;
   }

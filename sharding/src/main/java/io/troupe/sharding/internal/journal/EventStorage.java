@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -186,7 +187,12 @@ public final class EventStorage {
   public void recover(
       RecoveryMessages.Replay request, JournalAdapters adapters, Duration eventTimeout) {
     GuardedReplay replay =
-        new GuardedReplay(plugins.recoveries(), request, eventTimeout, plugins.store().clock());
+        new GuardedReplay(
+            plugins.recoveries(),
+            request,
+            eventTimeout,
+            plugins.store().clock(),
+            plugins.executor());
     if (replay.isAbandoned()) {
       return;
     }
@@ -202,7 +208,14 @@ public final class EventStorage {
         .thenCompose(
             highest -> {
               long to = Math.min(request.to(), highest);
-              return replay(id, request.from(), to, request.max(), send, replay::isAbandoned)
+              return replay(
+                      id,
+                      request.from(),
+                      to,
+                      request.max(),
+                      send,
+                      replay::isAbandoned,
+                      replay::whenRoom)
                   .thenApply(done -> RecoveryMessages.replayEnded(highest));
             })
         .exceptionally(failure -> RecoveryMessages.replayFailed(Results.causeOf(failure)))
@@ -217,6 +230,20 @@ public final class EventStorage {
       long max,
       Consumer<PersistentRepr> consumer,
       BooleanSupplier isAbandoned) {
+    return replay(id, from, to, max, consumer, isAbandoned, () -> DONE);
+  }
+
+  /**
+   * @param room is asked after each page, and completes when the next one may be read
+   */
+  private CompletionStage<Done> replay(
+      String id,
+      long from,
+      long to,
+      long max,
+      Consumer<PersistentRepr> consumer,
+      BooleanSupplier isAbandoned,
+      Supplier<CompletionStage<?>> room) {
     if (max <= 0 || from > to || to <= 0) {
       return DONE;
     }
@@ -245,7 +272,9 @@ public final class EventStorage {
               }
               int count = page.getItemsCount();
               long next = page.getItems(count - 1).getNumber() + 1;
-              return replay(id, next, to, max - count, consumer, isAbandoned);
+              return room.get()
+                  .thenCompose(
+                      made -> replay(id, next, to, max - count, consumer, isAbandoned, room));
             });
   }
 }

@@ -21,7 +21,8 @@ import scala.Option;
  * stay in the queue that the actor's own {@link Props} chose, so its order, priorities and bound
  * hold, and to the actor a closed gate looks like a busy dispatcher. Timers, {@code Terminated} and
  * stop messages wait like all others. System messages do not: the actor can be created, restarted
- * and stopped.
+ * and stopped. The store's own messages bypass that queue if it could lose them; see {@link
+ * LosslessQueue}.
  *
  * <p>A mailbox type in the configuration could not do this, as it would replace the user's, with
  * its requirements and its {@code stash-capacity}. Mailboxes and actor cells are internal to Pekko.
@@ -91,10 +92,11 @@ public final class GatedMailbox {
   @SuppressWarnings({"NullAway", "FutureReturnValueIgnored"})
   private static void install(ActorCell actor, Gate gate) {
     Mailbox first = actor.mailbox();
+    MessageQueue lossless = LosslessQueue.around(first.messageQueue(), actor.parent());
     MessageQueue queue =
         first.messageQueue() instanceof DequeBasedMessageQueueSemantics
-            ? new GatedDeque(actor, first.messageQueue(), gate)
-            : new GatedQueue(actor, first.messageQueue(), gate);
+            ? new GatedDeque(actor, lossless, gate)
+            : new GatedQueue(actor, lossless, gate);
     Mailbox gated = actor.dispatcher().createMailbox(actor, (owner, system) -> queue);
     gated.setActor(actor);
     for (SystemMessage next = first.systemDrain(null); next != null; ) {

@@ -1,0 +1,51 @@
+package io.troupe.persistence.internal.pekko;
+
+import java.util.Optional;
+import org.apache.pekko.actor.Actor;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.LocalActorRef;
+import org.apache.pekko.actor.RepointableActorRef;
+import org.apache.pekko.dispatch.BoundedMessageQueueSemantics;
+import org.apache.pekko.persistence.Eventsourced;
+import org.jspecify.annotations.Nullable;
+
+/** What a journal must know of the actor that asks for a replay. Cells are internal to Pekko. */
+public final class Recipients {
+  /** By name, as this module does not depend on typed actors. */
+  private static final String TYPED_ACTOR =
+      "org.apache.pekko.actor.typed.internal.adapter.ActorAdapter";
+
+  private Recipients() {}
+
+  /**
+   * Returns whether this is a persistent actor of this JVM, and not a tool or a test's probe that
+   * speaks the journal's protocol. Among typed actors, only event-sourced ones ask for a replay.
+   */
+  public static boolean isPersistentActor(ActorRef ref) {
+    return cellOf(ref).filter(cell -> isPersistent(cell.actor())).isPresent();
+  }
+
+  /** A cell has no actor while it restarts, and after it has stopped. */
+  private static boolean isPersistent(@Nullable Actor actor) {
+    return actor == null
+        || actor instanceof Eventsourced
+        || actor.getClass().getName().equals(TYPED_ACTOR);
+  }
+
+  /** Returns whether a sender may have to wait for room in the actor's mailbox. */
+  public static boolean mayBlockSenders(ActorRef ref) {
+    return cellOf(ref)
+        .filter(cell -> cell.mailbox().messageQueue() instanceof BoundedMessageQueueSemantics)
+        .isPresent();
+  }
+
+  private static Optional<ActorCell> cellOf(ActorRef ref) {
+    if (ref instanceof LocalActorRef local) {
+      return Optional.of(local.underlying());
+    }
+    return ref instanceof RepointableActorRef top && top.lookup() instanceof ActorCell cell
+        ? Optional.of(cell)
+        : Optional.empty();
+  }
+}
