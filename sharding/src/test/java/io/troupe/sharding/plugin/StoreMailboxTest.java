@@ -34,8 +34,15 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.dispatch.Envelope;
+import org.apache.pekko.dispatch.MailboxType;
+import org.apache.pekko.dispatch.MessageQueue;
+import org.apache.pekko.dispatch.UnboundedMailbox;
 import org.apache.pekko.dispatch.UnboundedPriorityMailbox;
 import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.apache.pekko.persistence.DeleteMessagesSuccess;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -50,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import scala.Option;
 
 /** The store's messages reach persistent actors whose mailboxes drop, block or reorder. */
 class StoreMailboxTest {
@@ -62,7 +70,7 @@ class StoreMailboxTest {
   private final String name = "type" + NAMES.incrementAndGet();
   private final TestProbe<Object> seen = kit.createTestProbe();
   private final CompletableFuture<Long> stored = new CompletableFuture<>();
-  private final TestProbe<Object> seenNothing = kit.createTestProbe();
+  private final TestProbe<Object> other = kit.createTestProbe();
 
   /** Persists the numbers up to {@code events}, and tells the state. */
   private record Write(int events) {}
@@ -71,6 +79,33 @@ class StoreMailboxTest {
   public static final class Unstable extends UnboundedPriorityMailbox {
     public Unstable(ActorSystem.Settings settings, Config config) {
       super((one, other) -> 0);
+    }
+  }
+
+  /** Drops the second replayed event, as a mailbox does that is full just then. */
+  public static final class Lossy implements MailboxType {
+    public Lossy(ActorSystem.Settings settings, Config config) {}
+
+    @Override
+    public MessageQueue create(
+        Option<org.apache.pekko.actor.ActorRef> owner, Option<ActorSystem> system) {
+      return new UnboundedMailbox.MessageQueue() {
+        @Override
+        public void enqueue(org.apache.pekko.actor.ActorRef receiver, Envelope envelope) {
+          if (!(envelope.message() instanceof JournalProtocol.ReplayedMessage replayed
+              && replayed.persistent().sequenceNr() == 2)) {
+            add(envelope);
+          }
+        }
+      };
+    }
+  }
+
+  /** Drops all events but the last of a history. */
+  public static final class OnlyLast implements ReadEventAdapter {
+    @Override
+    public EventSeq fromJournal(Object event, String manifest) {
+      return event.equals(EVENTS) ? EventSeq.single(event) : EventSeq.empty();
     }
   }
 
@@ -89,7 +124,7 @@ class StoreMailboxTest {
         ActorTestKit.create(
             ConfigFactory.parseString(
                     """
-                    pekko.actor.testkit.typed.single-expect-default = 12s
+                    pekko.actor.testkit.typed.single-expect-default = 20s
                     pekko.actor.provider = cluster
                     troupe.sharding.founding-nodes = [node-1]
                     pekko.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
@@ -116,11 +151,19 @@ class StoreMailboxTest {
                     }
                     counted = ${troupe.sharding.journal} ${counting} { shares-data = on }
                     counted-embedded = ${embedded} ${counting}
+                    lossy.mailbox-type = "%s"
+                    impatient = ${embedded} { recovery-event-timeout = 300ms }
+                    only-last = ${embedded} {
+                      event-adapters.last = "%s"
+                      event-adapter-bindings { "java.lang.Integer" = last }
+                    }
                     """
                         .formatted(
                             Unstable.class.getName(),
                             directory.resolve("embedded"),
-                            Counting.class.getName()))
+                            Counting.class.getName(),
+                            Lossy.class.getName(),
+                            OnlyLast.class.getName()))
                 .withFallback(OneNode.config(directory))
                 .withFallback(ConfigFactory.load())
                 .resolve());
@@ -235,7 +278,7 @@ class StoreMailboxTest {
           event -> {
             mostAhead.accumulateAndGet(READ.get() - handled.incrementAndGet(), Math::max);
             if (handled.get() == 1) {
-              seenNothing.expectNoMessage(Duration.ofMillis(100));
+              other.expectNoMessage(Duration.ofMillis(100));
             }
           };
 
@@ -245,6 +288,51 @@ class StoreMailboxTest {
       assertThat(handled).hasValue(5 * EVENTS);
       assertThat(mostAhead).as(journal).hasValueLessThan(2_100);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({REPLICATED + ", 9000", REPLICATED + ", 10000", "embedded, 9000", "embedded, 10000"})
+  void a_recovery_fails_if_events_are_deleted_before_they_are_read(String journal, long to) {
+    writeHistory(journal, 5);
+    AtomicInteger handled = new AtomicInteger();
+    Consumer<Integer> deleting =
+        event -> {
+          if (handled.incrementAndGet() == 1) {
+            Persistence.get(kit.system())
+                .journalFor(journal, ConfigFactory.empty())
+                .tell(
+                    new JournalProtocol.DeleteMessagesTo(
+                        name + "|a", to, Adapter.toClassic(other.ref())),
+                    Adapter.toClassic(other.ref()));
+            other.expectMessageClass(DeleteMessagesSuccess.class);
+          }
+        };
+
+    ActorRef<Object> actor = kit.spawn(eventSourced(journal, deleting));
+    actor.tell(new Write(0));
+
+    seen.expectTerminated(actor);
+    assertThat(handled).hasPositiveValue();
+  }
+
+  @Test
+  void a_recovery_fails_if_the_mailbox_of_an_actor_that_is_no_entity_drops_an_event() {
+    writeHistory("embedded", 1);
+
+    ActorRef<Object> actor =
+        kit.spawn(eventSourced("impatient", event -> {}), MailboxSelector.fromConfig("lossy"));
+    actor.tell(new Write(0));
+
+    seen.expectTerminated(actor);
+  }
+
+  @Test
+  void a_recovery_goes_on_after_pages_whose_events_an_adapter_drops() {
+    writeHistory("embedded", 1);
+
+    kit.spawn(eventSourced("only-last", event -> {})).tell(new Write(0));
+
+    seen.expectMessage((long) EVENTS);
   }
 
   @ParameterizedTest
@@ -293,7 +381,7 @@ class StoreMailboxTest {
       }
       Behavior<Object> next = target.apply(context, message);
       if (!stored.isDone()) {
-        seenNothing.expectNoMessage(Duration.ofMillis(10));
+        other.expectNoMessage(Duration.ofMillis(10));
       }
       return next;
     }
@@ -339,7 +427,7 @@ class StoreMailboxTest {
                                 context
                                     .getShard()
                                     .tell(new ClusterSharding.Passivate<>(actor.getSelf()));
-                                seenNothing.expectNoMessage(Duration.ofMillis(100));
+                                other.expectNoMessage(Duration.ofMillis(100));
                               }
                               return Behaviors.same();
                             })))

@@ -67,6 +67,11 @@ public final class EventCodec {
     return parse(record).getOffset();
   }
 
+  /** Returns the sequence number of the event that was stored before this one. */
+  long previous(ByteString record) {
+    return parse(record).getPrevious();
+  }
+
   /** Returns when an event was written, in milliseconds since 1970. */
   public long timestamp(ByteString record) {
     return parse(record).getEvent().getTimestamp();

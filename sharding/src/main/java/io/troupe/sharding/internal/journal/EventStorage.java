@@ -10,8 +10,6 @@ import io.troupe.persistence.plugin.Recovery;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
-import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.ReadEvents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -208,14 +205,9 @@ public final class EventStorage {
         .thenCompose(
             highest -> {
               long to = Math.min(request.to(), highest);
-              return replay(
-                      id,
-                      request.from(),
-                      to,
-                      request.max(),
-                      send,
-                      replay::isAbandoned,
-                      replay::whenRoom)
+              return new EventReplay(
+                      plugins, codec, id, send, replay::isAbandoned, replay::whenRoom)
+                  .read(request.from(), to, request.max(), to == highest)
                   .thenApply(done -> RecoveryMessages.replayEnded(highest));
             })
         .exceptionally(failure -> RecoveryMessages.replayFailed(Results.causeOf(failure)))
@@ -230,51 +222,7 @@ public final class EventStorage {
       long max,
       Consumer<PersistentRepr> consumer,
       BooleanSupplier isAbandoned) {
-    return replay(id, from, to, max, consumer, isAbandoned, () -> DONE);
-  }
-
-  /**
-   * @param room is asked after each page, and completes when the next one may be read
-   */
-  private CompletionStage<Done> replay(
-      String id,
-      long from,
-      long to,
-      long max,
-      Consumer<PersistentRepr> consumer,
-      BooleanSupplier isAbandoned,
-      Supplier<CompletionStage<?>> room) {
-    if (max <= 0 || from > to || to <= 0) {
-      return DONE;
-    }
-    ReadEvents.Builder which =
-        ReadEvents.newBuilder()
-            .setPersistenceId(id)
-            .setFrom(from)
-            .setTo(to)
-            .setHost(plugins.store().host());
-    return plugins
-        .read(
-            id,
-            Query.newBuilder().setEvents(which),
-            isAbandoned,
-            page -> {
-              page.getItemsList().stream()
-                  .limit(max)
-                  .takeWhile(item -> !isAbandoned.getAsBoolean())
-                  .forEach(item -> consumer.accept(codec.decode(id, item.getBytes())));
-              return page;
-            })
-        .thenCompose(
-            page -> {
-              if (page.getIsEnd()) {
-                return DONE;
-              }
-              int count = page.getItemsCount();
-              long next = page.getItems(count - 1).getNumber() + 1;
-              return room.get()
-                  .thenCompose(
-                      made -> replay(id, next, to, max - count, consumer, isAbandoned, room));
-            });
+    return new EventReplay(plugins, codec, id, consumer, isAbandoned, () -> DONE)
+        .read(from, to, max, /* endsWithEvent= */ false);
   }
 }
