@@ -10,7 +10,7 @@ import org.apache.pekko.dispatch.BoundedMessageQueueSemantics;
 import org.apache.pekko.persistence.Eventsourced;
 import org.jspecify.annotations.Nullable;
 
-/** What a journal must know of the actor that asks for a replay. Cells are internal to Pekko. */
+/** Looks at the actor that asks for a replay, through its cell, which is internal to Pekko. */
 public final class Recipients {
   /** By name, as this module does not depend on typed actors. */
   private static final String TYPED_ACTOR =

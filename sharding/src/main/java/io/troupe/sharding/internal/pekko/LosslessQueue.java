@@ -44,7 +44,7 @@ final class LosslessQueue implements MessageQueue, DequeBasedMessageQueueSemanti
   private final Deque<Envelope> first = new ConcurrentLinkedDeque<>();
   private final Queue<Envelope> stops = new ConcurrentLinkedQueue<>();
 
-  /** How many of the user's messages come before the stop message. Only the actor uses it. */
+  /** The number of messages that come before the stop message. Only the actor uses it. */
   private int beforeStop = UNCOUNTED;
 
   private LosslessQueue(MessageQueue users, ActorRef host) {
