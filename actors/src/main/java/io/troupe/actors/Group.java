@@ -130,6 +130,9 @@ public interface Group<C, Q, R> {
    * members {@code from}; otherwise it is refused. Use this to add or remove a member: this node
    * may not have heard of the last change, and a list made from its status would undo that change.
    *
+   * <p>If both lists are the same, nothing is changed: the result confirms that the leader has
+   * them.
+   *
    * <p>Below compatibility level 3 the leader is first asked for the members, and then to change
    * them, so that a change by someone else in between is not noticed.
    *

@@ -72,9 +72,13 @@ class MembersTest {
                 () -> TestCluster.get(cluster.group(asked).changeMembers(old, old.subList(0, 2))))
             .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
             .hasMessageContaining("node-1,node-2,node-3,node-4");
+        assertThatThrownBy(() -> TestCluster.get(cluster.group(asked).changeMembers(old, old)))
+            .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
       }
 
       List<NodeId> present = nodes("node-4", "node-3", "node-2", "node-1");
+      assertThat(TestCluster.get(cluster.group(follower).changeMembers(present, present)).next())
+          .containsExactlyInAnyOrderElementsOf(present);
       assertThat(TestCluster.get(cluster.group(follower).changeMembers(present, old)).next())
           .isEqualTo(old);
     }

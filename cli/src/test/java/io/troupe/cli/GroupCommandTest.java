@@ -59,6 +59,34 @@ class GroupCommandTest {
   }
 
   @Test
+  void a_follower_that_has_not_heard_of_a_member_does_not_call_its_removal_done() {
+    a.on("/groups/kv", 200, view("a", "c", 4, "'a','b','c'"))
+        .on("/groups/kv/members", 409, "{'detail':'the members are a,b,c,d,e'}");
+
+    Ran ran = Ran.at(a.address(), "group remove kv --node d --node e".split(" "));
+
+    assertThat(ran.failed(1)).contains("the members are a,b,c,d,e");
+    assertThat(changes()).containsExactly("PUT /troupe/groups/kv/members?from=a,b,c");
+  }
+
+  @Test
+  void there_is_nothing_to_do_if_the_leader_confirms_the_members() {
+    a.on("/groups/kv", 200, view("a", "c", 4, "'a','b','c'")).on("/groups/kv/members", 200, "{}");
+
+    assertThat(Ran.at(a.address(), "group add kv --node b".split(" ")).done())
+        .contains("nothing to do");
+  }
+
+  @Test
+  void a_follower_of_an_older_release_cannot_ask_its_leader_and_the_command_says_so() {
+    a.on("/groups/kv", 200, view("a", "c", 4, "'a','b','c'"))
+        .on("/groups/kv/members", 400, "{'detail':'Give exactly one of'}");
+
+    assertThat(Ran.at(a.address(), "group add kv --node b".split(" ")).done())
+        .contains("as far as a knows");
+  }
+
+  @Test
   void nothing_is_changed_or_called_done_if_no_named_node_knows_the_members() {
     a.on("/groups/kv", 200, EMPTY);
 

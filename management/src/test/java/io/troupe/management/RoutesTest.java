@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -72,6 +73,18 @@ class RoutesTest {
     assertThat(canStop.json().get("reasons")).isNotEmpty();
     assertThat(node.post("/troupe/nodes/other/admit", "").json().get("shards").asInt())
         .isEqualTo(2);
+  }
+
+  @Test
+  void members_that_the_leader_does_not_have_are_neither_changed_nor_confirmed() {
+    String members = "/troupe/groups/ring/members?";
+
+    for (String query : List.of("voters=" + self() + "&from=gone", "from=gone")) {
+      ManagedNode.send(node.port(), "PUT", members + query, "")
+          .assertRefused(409, "starts from [gone], but the members are " + self());
+    }
+    assertThat(ManagedNode.send(node.port(), "PUT", members + "from=" + self(), "").status())
+        .isEqualTo(200);
   }
 
   @Test
@@ -174,6 +187,7 @@ class RoutesTest {
           PUT;  /troupe/groups/ring/members;              '';  400; exactly one of
           PUT;  /troupe/groups/ring/members?voters=a,b;   '';  409; even=yes
           PUT;  /troupe/groups/ring/members?renewed=a,b;  '';  400; one node
+          PUT;  /troupe/groups/ring/members?renewed=a&from=a; ''; 400; ?from
           POST; /troupe/recover; '';                           400; Send a JSON object
           POST; /troupe/recover; {"survivors": [;              400; Send a JSON object
           POST; /troupe/recover; {"survivors": "a"};           400; a list of texts

@@ -1,5 +1,6 @@
 package io.troupe.cli.group;
 
+import io.troupe.cli.client.Answer;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.GroupView;
 import io.troupe.cli.client.NodeClient;
@@ -10,7 +11,7 @@ import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import io.troupe.cli.console.Screen;
 import io.troupe.cli.console.Table;
-import io.troupe.cli.console.Text;
+import io.troupe.persistence.Printable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,7 +257,8 @@ public final class GroupCommand {
       GroupView group = currentViewOf(each);
       List<String> target = change.apply(group.next()).stream().sorted().toList();
       if (target.equals(group.next())) {
-        say(group.group() + ": nothing to do, the members are " + members(group));
+        String doubt = isConfirmed(group) ? "" : ", as far as " + group.node() + " knows";
+        say(group.group() + ": nothing to do, the members are " + members(group) + doubt);
         continue;
       }
       say(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
@@ -275,6 +277,25 @@ public final class GroupCommand {
       awaitSettled(group, target::equals);
     }
     return ExitCode.OK;
+  }
+
+  /**
+   * Fails if the leader has other members: a follower may not have heard of the last change.
+   *
+   * @return false if the follower runs a release that cannot ask its leader
+   */
+  private boolean isConfirmed(GroupView group) throws CommandFailure {
+    if (group.isLeader()) {
+      return true;
+    }
+    Request check =
+        request(group, "members?from=" + Request.encoded(String.join(",", group.next())));
+    Answer answer = api().answerTo(check);
+    if (answer.status() == 400) {
+      return false;
+    }
+    answer.orFail(check);
+    return true;
   }
 
   /** A change names all members, and the leader refuses one that is made from an old list. */
@@ -343,7 +364,11 @@ public final class GroupCommand {
   }
 
   private void put(GroupView group, String change) throws CommandFailure {
-    api().send(Request.put("/groups/" + Request.encoded(group.group()) + "/" + change));
+    api().send(request(group, change));
+  }
+
+  private static Request request(GroupView group, String change) {
+    return Request.put("/groups/" + Request.encoded(group.group()) + "/" + change);
   }
 
   private NodeClient api() throws CommandFailure {
@@ -354,6 +379,6 @@ public final class GroupCommand {
   }
 
   private void say(String line) {
-    spec.commandLine().getOut().println(Text.printable(line));
+    spec.commandLine().getOut().println(Printable.of(line));
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -59,24 +60,28 @@ public final class GroupRoutes {
 
   /**
    * Has the members changed: {@code voters=a,b,c} names all of them, {@code from=a,b} those that
-   * the leader must have now, {@code even=yes} allows that they are an even number, {@code
-   * renewed=c} names one that has lost its disk, {@code alone=a} this node, if it shall go on
-   * without the others. 200 when the group is certain to carry it out, 404, 409 with the reason if
-   * nothing is changed, or 504 if that is unknown.
+   * the leader must have now (alone, it only checks that), {@code even=yes} allows that they are an
+   * even number, {@code renewed=c} names one that has lost its disk, {@code alone=a} this node, if
+   * it shall go on without the others. 200 when the group is certain to carry it out, 404, 409 with
+   * the reason if nothing is changed, or 504 if that is unknown.
    */
   private CompletionStage<HttpResponse> change(String name, Call call) {
     Optional<String> voters = call.parameter("voters");
     Optional<String> renewed = call.parameter("renewed");
     Optional<String> alone = call.parameter("alone");
-    if (Stream.of(voters, renewed, alone).filter(Optional::isPresent).count() != 1) {
+    Optional<List<NodeId>> from = call.parameter("from").map(GroupRoutes::nodes);
+    long given = Stream.of(voters, renewed, alone).filter(Optional::isPresent).count();
+    if (given == 0 && from.isPresent()) {
+      List<NodeId> same = from.get().stream().distinct().toList();
+      return answer(name, group -> group.changeMembers(same, same));
+    } else if (given != 1) {
       return Problem.badRequest(
               "Give exactly one of ?voters=node-1,node-2,node-3 or ?renewed=node-3 or"
                   + " ?alone=node-1.")
           .toStage();
     }
-    Optional<List<NodeId>> from = call.parameter("from").map(GroupRoutes::nodes);
     if (from.isPresent() && voters.isEmpty()) {
-      return Problem.badRequest("Give ?from only together with ?voters.").toStage();
+      return Problem.badRequest("Give ?from alone, or together with ?voters.").toStage();
     }
     List<NodeId> named = nodes(voters.or(() -> renewed).or(() -> alone).get());
     int size = named.size();
@@ -96,18 +101,22 @@ public final class GroupRoutes {
               + ": check that it is running, and that this is its node-id.";
       return notChanged(why).toStage();
     }
+    return answer(
+        name,
+        group -> {
+          if (alone.isPresent()) {
+            return goOnAlone(group, named.get(0));
+          } else if (from.isPresent()) {
+            return group.changeMembers(from.get().stream().distinct().toList(), named);
+          }
+          return renewed.isPresent() ? group.renewMember(named.get(0)) : group.changeMembers(named);
+        });
+  }
+
+  private CompletionStage<HttpResponse> answer(
+      String name, Function<Group<?, ?, ?>, CompletionStage<Members>> change) {
     return find(name)
-        .map(
-            group -> {
-              if (alone.isPresent()) {
-                return goOnAlone(group, named.get(0));
-              } else if (from.isPresent()) {
-                return group.changeMembers(from.get().stream().distinct().toList(), named);
-              }
-              return renewed.isPresent()
-                  ? group.renewMember(named.get(0))
-                  : group.changeMembers(named);
-            })
+        .map(change)
         .map(changed -> changed.handle(GroupRoutes::response))
         .orElseGet(() -> unknown(name));
   }

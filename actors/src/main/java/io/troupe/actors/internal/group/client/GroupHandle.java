@@ -234,7 +234,8 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   public CompletionStage<Members> changeMembers(Collection<NodeId> from, Collection<NodeId> to) {
     List<NodeId> before = Members.of(from).voters();
     List<NodeId> voters = Members.of(to).voters();
-    if (compatibility.level() >= LEVEL_OF_FROM) {
+    boolean isNoChange = before.equals(voters);
+    if (!isNoChange && compatibility.level() >= LEVEL_OF_FROM) {
       return change(voters, Optional.empty(), before);
     }
     return membersOfLeader()
@@ -245,7 +246,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
                     "group %s: the change starts from %s, but the members are %s; repeat it with those"
                         .formatted(id(), before, members));
               }
-              return changeMembers(voters);
+              return isNoChange ? CompletableFuture.completedStage(members) : changeMembers(voters);
             });
   }
 
