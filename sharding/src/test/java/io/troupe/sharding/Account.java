@@ -41,6 +41,10 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Deposi
     return new Account(PersistenceId.of(TYPE.name(), context.getEntityId()));
   }
 
+  static Behavior<Command> storedAs(String persistenceId) {
+    return new Account(PersistenceId.ofUniqueId(persistenceId));
+  }
+
   @Override
   public Long emptyState() {
     return 0L;

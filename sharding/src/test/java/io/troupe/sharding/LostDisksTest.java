@@ -5,16 +5,21 @@ import static io.troupe.sharding.Nodes.get;
 import static io.troupe.sharding.StoredAccounts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Placement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +119,68 @@ class LostDisksTest {
     nodes.stop(1);
     nodes.stop(2);
     assertServed(0);
+  }
+
+  /** The shard that has the events remembers the term in which the entity's own shard ran it. */
+  @Test
+  void an_entity_whose_events_are_in_another_shard_runs_on_a_survivor_that_has_missed_terms()
+      throws IOException {
+    nodes = new Nodes(directory, 4, "troupe.sharding { shards = 5, replicas = 3 }");
+    IntStream.range(0, 4).forEach(node -> ids.add(admin(node).self()));
+    StoreNode.Shards shards = get(StoreNode.get(nodes.system(0)).shards());
+    Placement placement = StoreNode.get(nodes.system(0)).placement().orElseThrow();
+    int own = shards.of("Account|a").number();
+    List<Integer> holders = placement.nodesOf(own).stream().map(ids::indexOf).toList();
+    int other = IntStream.range(0, 4).filter(it -> !holders.contains(it)).findAny().orElseThrow();
+    int behind = holders.get(0);
+    String persistenceId =
+        IntStream.range(0, 1000)
+            .mapToObj(number -> "plain-" + number)
+            .filter(id -> placement.nodesOf(shards.of(id).number()).contains(ids.get(other)))
+            .findFirst()
+            .orElseThrow();
+    Entity<Account.Command, ?> entity =
+        Entity.of(Account.TYPE, context -> Account.storedAs(persistenceId));
+    IntStream.range(0, 4).forEach(node -> ReplicatedSharding.get(nodes.system(node)).init(entity));
+    assertThat(Nodes.ask(nodes.account(other, "a"), to -> new Account.Deposit(1, to))).isEqualTo(1);
+    IntStream.range(0, 4)
+        .forEach(node -> await("it is ready", () -> admin(node).readiness().isYes()));
+
+    nodes.stop(behind);
+    raiseTerm(own, holders.subList(1, 3));
+    assertThat(Nodes.ask(nodes.account(other, "a"), to -> new Account.Deposit(1, to))).isEqualTo(2);
+    lose(holders.get(1));
+    lose(holders.get(2));
+    nodes.restart(behind);
+    ReplicatedSharding.get(nodes.system(behind)).init(entity);
+    List<NodeId> survivors = List.of(ids.get(other), ids.get(behind));
+    for (int node : List.of(other, behind)) {
+      awaitUnreachable(node, 2);
+    }
+    for (int node : List.of(other, behind)) {
+      await("it recovers", () -> get(admin(node).recover(survivors)) instanceof AdminResult.Done);
+    }
+
+    assertThat(Nodes.ask(nodes.account(other, "a"), to -> new Account.Deposit(1, to))).isEqualTo(3);
+  }
+
+  /** Has two replicas of a shard pass the lead to and fro. */
+  private void raiseTerm(int shard, List<Integer> two) {
+    List<Group<?, ?, ?>> groups = new ArrayList<>();
+    two.forEach(
+        node ->
+            groups.add(get(StoreNode.get(nodes.system(node)).shards()).all().get(shard).group()));
+    long wanted = get(groups.get(0).status()).term() + 5;
+    await(
+        "the term has risen",
+        () -> {
+          if (get(groups.get(0).status()).term() >= wanted) {
+            return true;
+          }
+          groups.get(0).transferLeadership(Optional.of(ids.get(two.get(1))));
+          groups.get(1).transferLeadership(Optional.of(ids.get(two.get(0))));
+          return false;
+        });
   }
 
   private ShardingAdmin admin(int node) {
