@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -47,6 +48,24 @@ class ArchitectureTest {
             .results()
             .map(MatchResult::group)
             .toList();
+  }
+
+  /**
+   * These start a thread of the JDK that never ends, and for which {@code mvn exec:java} waits. Use
+   * the scheduler of the ActorSystem.
+   */
+  @Test
+  void no_library_starts_the_delay_thread_of_the_jdk() {
+    Set<String> starting = Set.of("orTimeout", "completeOnTimeout", "delayedExecutor");
+
+    assertThat(
+            TROUPE.stream()
+                .filter(type -> !type.getName().matches("io\\.troupe\\.(app|cli|demo)\\..*"))
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(call -> call.getTargetOwner().isAssignableTo(CompletableFuture.class))
+                .filter(call -> starting.contains(call.getName()))
+                .map(call -> call.getOrigin().getFullName()))
+        .isEmpty();
   }
 
   /** Records show what they have by methods, so an Optional is right there. */

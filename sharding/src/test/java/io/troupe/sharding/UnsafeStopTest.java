@@ -45,4 +45,17 @@ class UnsafeStopTest {
           .anyMatch(line -> line.contains(ids.get(1) + " stops although that is not safe"));
     }
   }
+
+  @Test
+  void nodes_that_all_stop_do_not_warn(@TempDir Path directory) {
+    try (LoggedWarnings log = new LoggedWarnings("bank")) {
+      try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 3")) {
+        List<ShardingAdmin> admins =
+            IntStream.range(0, 3).mapToObj(node -> ShardingAdmin.get(nodes.system(node))).toList();
+        await("all are ready", () -> admins.stream().allMatch(it -> it.readiness().isYes()));
+      }
+
+      assertThat(log.lines()).noneMatch(line -> line.contains("stops although"));
+    }
+  }
 }

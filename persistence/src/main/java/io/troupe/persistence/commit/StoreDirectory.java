@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -179,20 +180,39 @@ public final class StoreDirectory implements AutoCloseable {
   @Override
   public void close() {
     try {
-      CompletableFuture.runAsync(this::closeFiles, StoreDirectory::runInThread)
-          .orTimeout(SECONDS_TO_CLOSE, TimeUnit.SECONDS)
-          .join();
-    } catch (CompletionException e) {
+      await(CompletableFuture.runAsync(this::closeFiles, StoreDirectory::runInThread));
+    } catch (ExecutionException e) {
       if (e.getCause() instanceof UncheckedIOException failed) {
         throw failed;
-      } else if (!(e.getCause() instanceof TimeoutException)) {
-        throw e;
       }
+      throw new CompletionException(e.getCause());
+    } catch (TimeoutException e) {
       LOG.error(
           "LevelDB hangs, so journal {} stays locked until LevelDB continues, or this process ends."
               + " Nothing is lost. The end of {} may say why",
           directory.path(),
           databasePath().resolve("LOG"));
+    }
+  }
+
+  /** Waits also if the thread is interrupted: the caller may open the directory again. */
+  private static void await(CompletableFuture<Void> closing)
+      throws ExecutionException, TimeoutException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_TO_CLOSE);
+    boolean wasInterrupted = false;
+    try {
+      while (true) {
+        try {
+          closing.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+          return;
+        } catch (InterruptedException e) {
+          wasInterrupted = true;
+        }
+      }
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -99,10 +101,13 @@ public final class ManagementPort {
     if (Thread.currentThread().equals(opener)) {
       return;
     }
-    close()
-        .copy()
-        .completeOnTimeout(Done.getInstance(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .join();
+    try {
+      close().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("Troupe's management port may still be bound", e);
+    }
     LOG.info(
         "The application serves Pekko Management's routes itself, so pekko.http.server bounds their"
             + " connections, not troupe.management");

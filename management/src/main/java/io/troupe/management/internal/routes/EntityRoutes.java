@@ -1,5 +1,6 @@
 package io.troupe.management.internal.routes;
 
+import io.troupe.management.internal.server.Timeouts;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Problem;
@@ -7,13 +8,13 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import io.troupe.sharding.spi.EntityReader.StoredPage;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -64,10 +65,7 @@ public final class EntityRoutes {
 
   private CompletionStage<HttpResponse> place(Call call) {
     EntityReader reader = reader(call);
-    return reader
-        .lastSequenceNr()
-        .toCompletableFuture()
-        .orTimeout(PLACE_WAIT_SECONDS, TimeUnit.SECONDS)
+    return Timeouts.within(system, Duration.ofSeconds(PLACE_WAIT_SECONDS), reader.lastSequenceNr())
         .handle(
             (last, noAnswer) ->
                 Json.ok(

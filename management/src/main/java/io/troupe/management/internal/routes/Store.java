@@ -1,14 +1,15 @@
 package io.troupe.management.internal.routes;
 
+import io.troupe.management.internal.server.Timeouts;
 import io.troupe.management.spi.Problem;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.StorePresence;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -140,9 +141,8 @@ public final class Store {
       lookup =
           new Lookup(
               result,
-              result
-                  .handle((found, failure) -> true)
-                  .completeOnTimeout(false, WAIT_MILLIS, TimeUnit.MILLISECONDS));
+              Timeouts.within(system, Duration.ofMillis(WAIT_MILLIS), result)
+                  .handle((found, failure) -> true));
     }
     return lookup;
   }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -49,7 +48,7 @@ public final class BoundedServer {
   public static final String DISPATCHER = "troupe.management.dispatcher";
 
   private static final int BACKLOG = 1024;
-  private static final long STOP_POLL_MILLIS = 20;
+  private static final Duration STOP_POLL = Duration.ofMillis(20);
 
   /** Replaces the application's settings, which are meant for its own server. */
   private static final String SETTINGS =
@@ -228,8 +227,8 @@ public final class BoundedServer {
     /** Waits once more after the last handler, whose response is then written. */
     private CompletionStage<Done> closeConnections(long deadline) {
       boolean isLast = !connections.isAnyBusy() || System.nanoTime() - deadline >= 0;
-      return new CompletableFuture<Done>()
-          .completeOnTimeout(Done.getInstance(), STOP_POLL_MILLIS, TimeUnit.MILLISECONDS)
+      return Timeouts.within(system, STOP_POLL, new CompletableFuture<Done>())
+          .exceptionally(timeIsUp -> Done.getInstance())
           .thenCompose(
               done -> {
                 if (!isLast) {

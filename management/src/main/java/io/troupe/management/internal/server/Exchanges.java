@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -102,12 +101,12 @@ public final class Exchanges {
   }
 
   private CompletionStage<HttpResponse> inTime(CompletionStage<HttpResponse> answer) {
-    CompletableFuture<HttpResponse> own = answer.toCompletableFuture().copy();
+    CompletableFuture<HttpResponse> own = answer.toCompletableFuture();
     if (own.isDone()) {
       return own;
     }
     long millis = limits.requestTimeout().toMillis();
-    return own.orTimeout(millis, TimeUnit.MILLISECONDS)
+    return Timeouts.within(system, limits.requestTimeout(), own)
         .exceptionallyCompose(
             failure ->
                 failure instanceof TimeoutException

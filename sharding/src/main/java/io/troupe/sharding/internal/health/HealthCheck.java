@@ -83,7 +83,9 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
     }
     Optional<Trouble> trouble = now.trouble(group, node);
     if (trouble.isPresent()) {
-      return trouble.filter(it -> it.isCertain() || hadTrouble(group.id(), node));
+      return trouble
+          .filter(it -> it.isCertain() || hadTrouble(group.id(), node))
+          .map(it -> wasLeftEmpty(group.id(), node) ? it : it.ofNewReplica());
     }
     long due = earlier.committedIndex(group.id());
     return group
@@ -94,6 +96,15 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
 
   private static boolean needs(GroupView group, NodeId node) {
     return group.staysOn(node) || (group.holders().contains(node) && group.isVoter(node));
+  }
+
+  /** Returns whether the replica was empty seconds ago, when its group had entries already. */
+  private boolean wasLeftEmpty(GroupId id, NodeId node) {
+    return earlier.committedIndex(id) > 0
+        && earlier
+            .group(id)
+            .flatMap(group -> earlier.trouble(group, node))
+            .equals(Optional.of(Trouble.EMPTY));
   }
 
   private boolean hadTrouble(GroupId id, NodeId node) {

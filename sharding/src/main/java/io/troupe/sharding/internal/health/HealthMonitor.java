@@ -393,7 +393,7 @@ public final class HealthMonitor {
         .placement()
         .get()
         .filter(now -> now.nodes().size() > 1)
-        .map(now -> surveyor.survey(now, last, LAST_SURVEY).thenAccept(this::warnOfHarm))
+        .map(now -> surveyor.survey(now, last, LAST_SURVEY).thenCompose(this::warnOfHarm))
         .orElse(CompletableFuture.completedStage(null))
         .handle((done, failed) -> Done.getInstance());
   }
@@ -422,9 +422,28 @@ public final class HealthMonitor {
         && !report.entityTypes().isEmpty();
   }
 
-  private void warnOfHarm(Survey now) {
+  /** Nodes that all stop do no harm. They do not begin at the same instant, so this looks twice. */
+  private CompletionStage<Void> warnOfHarm(Survey now) {
     List<String> harm = StopCheck.harm(self, now, host::isReachable);
-    if (!harm.isEmpty()) {
+    if (harm.isEmpty() || goingOn(now).isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return timeouts
+        .after(LAST_SURVEY)
+        .thenCompose(later -> surveyor.survey(now.placement(), LAST_SURVEY))
+        .thenAccept(later -> warnUnlessAllStop(harm, now, later));
+  }
+
+  /** Returns the other nodes that run, and have not said that they stop. */
+  private List<NodeId> goingOn(Survey survey) {
+    return Survey.nodesOf(survey.placement()).stream()
+        .filter(node -> !node.equals(self) && host.isReachable(node))
+        .filter(node -> survey.report(node).filter(it -> it.phase() == Phase.STOPPING).isEmpty())
+        .toList();
+  }
+
+  private void warnUnlessAllStop(List<String> harm, Survey first, Survey second) {
+    if (goingOn(first).stream().anyMatch(goingOn(second)::contains)) {
       LOG.warn(
           "node {} stops although that is not safe: {}. Unless all nodes are to stop, start it"
               + " again, and next time wait for `troupe can-stop {} --wait`",

@@ -127,7 +127,8 @@ final class StopCheck {
     if (ofNode.isPresent() || !group.isVoter(other)) {
       return ofNode;
     }
-    Optional<Trouble> trouble = group.trouble(other);
+    Optional<Trouble> trouble =
+        group.trouble(other).map(it -> group.committedIndex() > 0 ? it : it.ofNewReplica());
     if (trouble.isEmpty()
         && group.leader().isPresent()
         && !group.hasCaughtUp(other, atCall.committedIndex(group.id()))) {
@@ -225,6 +226,10 @@ final class StopCheck {
     return now.report(other)
         .filter(report -> report.phase() == NodeReport.Phase.STOPPING)
         .map(report -> "node " + other + " is stopping, too")
-        .or(() -> now.trouble(group, other).filter(Trouble::costsVote).map(it -> it.of(other)));
+        .or(
+            () ->
+                now.trouble(group, other)
+                    .filter(Trouble::costsVote)
+                    .map(it -> it.ofNewReplica().of(other)));
   }
 }

@@ -12,6 +12,8 @@ enum Trouble {
   EMPTY(
       "has empty replicas, which do not count. If its disk was lost, run `troupe replace %1$s`;"
           + " stop no other node"),
+  /** {@link #EMPTY} as it is told while nothing says that a disk was lost. */
+  NEW("has empty replicas, which do not count yet: wait, and stop no other node"),
   LOST_LOG(
       "has lost its disk, and does not count in majorities: run `troupe replace %1$s`; stop no"
           + " other node"),
@@ -33,6 +35,11 @@ enum Trouble {
   /** Returns whether a majority is out of the question that needs this replica. */
   boolean costsVote() {
     return this != SILENT && this != BEHIND;
+  }
+
+  /** Returns this without the advice for a lost disk, as all replicas are empty at first. */
+  Trouble ofNewReplica() {
+    return this == EMPTY ? NEW : this;
   }
 
   /** Returns a line for the operator. */

@@ -53,6 +53,29 @@ class HealthCheckTest {
   }
 
   @Test
+  void a_slow_first_start_is_not_taken_for_a_lost_disk() {
+    Survey starting = new Reports().with("c", c -> c.hasReplicas = false).survey();
+    Reports started = new Reports().with("c", c -> c.condition = Condition.EMPTY);
+    Reports unelected = new Reports();
+    for (Reports.Node node : unelected.nodes.values()) {
+      node.condition = Condition.EMPTY;
+      node.index = 0;
+    }
+
+    for (List<String> lines :
+        List.of(
+            health(starting, started).ofNodes(),
+            health(unelected.survey(), unelected).ofNodes(),
+            new StopCheck(id("a"), unelected.survey(), unelected.survey()).obstacles(),
+            StopCheck.harm(id("a"), started.survey(), node -> true))) {
+      assertThat(lines)
+          .anyMatch(it -> it.contains("empty"))
+          .noneMatch(it -> it.contains("replace"));
+    }
+    assertThat(health(started.survey(), started).ofNodes().get(0)).contains("`troupe replace c`");
+  }
+
+  @Test
   void a_replica_is_behind_if_it_lacks_what_was_committed_seconds_ago() {
     Reports reports = new Reports().with("a", a -> a.index += 50);
     assertThat(health(WELL, reports).ofNodes()).isEmpty();

@@ -1,0 +1,43 @@
+package io.troupe.management.internal.server;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.Scheduler;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/**
+ * Limits waits by the scheduler of the ActorSystem. The JDK's {@code orTimeout} would start a
+ * thread that outlives the system.
+ */
+public final class Timeouts {
+  private Timeouts() {}
+
+  /**
+   * Completes as {@code stage} does, or fails with a {@link TimeoutException} when the time is up
+   * or the system has ended.
+   */
+  public static <T> CompletableFuture<T> within(
+      ActorSystem<?> system, Duration limit, CompletionStage<T> stage) {
+    CompletableFuture<T> result = stage.toCompletableFuture().copy();
+    Scheduler.TaskRunOnClose expire = () -> result.completeExceptionally(new TimeoutException());
+    try {
+      Cancellable timer =
+          system
+              .scheduler()
+              .scheduleOnce(
+                  limit,
+                  expire,
+                  system
+                      .dispatchers()
+                      .lookup(DispatcherSelector.fromConfig(BoundedServer.DISPATCHER)));
+      var unused = result.whenComplete((value, failure) -> timer.cancel());
+    } catch (IllegalStateException systemHasEnded) {
+      expire.run();
+    }
+    return result;
+  }
+}
