@@ -1,18 +1,24 @@
 package io.troupe.persistence;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Says why the journal did not do what a persistent actor asked. The actor gets it as the cause of
- * its failure.
+ * its failure. The message is one line: control characters, as in an id, are escaped.
  */
 public abstract sealed class JournalException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private JournalException(String message) {
-    super(message);
+    super(shown(message));
   }
 
   private JournalException(String message, Throwable cause) {
-    super(message, cause);
+    super(shown(message), cause);
+  }
+
+  private static @Nullable String shown(@Nullable String message) {
+    return message == null ? null : Printable.of(message);
   }
 
   /** The queue of writes is full. Nothing of this write was stored. */

@@ -1,5 +1,6 @@
 package io.troupe.cli.console;
 
+import io.troupe.persistence.Printable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -48,14 +49,14 @@ public final class CommandLines {
   private static int explain(Exception failure, CommandLine command) {
     PrintWriter err = command.getErr();
     if (failure instanceof CommandFailure expected) {
-      err.println("troupe: " + Text.printable(String.valueOf(expected.getMessage())));
+      err.println("troupe: " + Printable.of(String.valueOf(expected.getMessage())));
       return expected.exitCode();
     }
     // The exit code 1, which picocli would choose, promises that nothing was changed.
     StringWriter trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));
     err.println("troupe: this is a bug of the command; please report it");
-    trace.toString().lines().forEach(line -> err.println(Text.printable(line.replace('\t', ' '))));
+    trace.toString().lines().forEach(line -> err.println(Printable.of(line.replace('\t', ' '))));
     return ExitCode.FAILED;
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.cli.console;
 
+import io.troupe.persistence.Printable;
 import java.io.Console;
 import picocli.CommandLine.Option;
 
@@ -22,7 +23,7 @@ public final class Confirmation {
     if (console == null || !Launcher.hasTerminal()) {
       throw CommandFailure.usage(loss + " Nothing is changed; add --yes to go on");
     }
-    String answer = console.readLine("%s Type yes to go on: ", Text.printable(loss));
+    String answer = console.readLine("%s Type yes to go on: ", Printable.of(loss));
     if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
       throw new CommandFailure(ExitCode.NO, "not confirmed; nothing is changed");
     }

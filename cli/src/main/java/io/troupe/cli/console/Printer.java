@@ -1,10 +1,11 @@
 package io.troupe.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.persistence.Printable;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The standard output of a command. All text that passes it is made {@link Text#printable}. */
+/** The standard output of a command. All text that passes it is made {@link Printable}. */
 public final class Printer implements AutoCloseable {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
 
@@ -18,11 +19,11 @@ public final class Printer implements AutoCloseable {
   }
 
   public void line(String text) {
-    screen.say(Text.printable(text));
+    screen.say(Printable.of(text));
   }
 
   public void warning(String text) {
-    screen.say(ink.warm(Text.printable(text)));
+    screen.say(ink.warm(Printable.of(text)));
   }
 
   public void table(Table table) {
@@ -43,7 +44,7 @@ public final class Printer implements AutoCloseable {
 
   /** Shows the step under way, in place of the previous one. */
   public void progress(String text) {
-    String shown = Text.printable(text);
+    String shown = Printable.of(text);
     screen.begin(() -> shown);
   }
 
@@ -57,7 +58,7 @@ public final class Printer implements AutoCloseable {
 
   /** Ends the progress with a line that stays. */
   public void done(String text) {
-    screen.end("done: " + Text.printable(text));
+    screen.end("done: " + Printable.of(text));
   }
 
   /** Ends the progress without a line. */

@@ -1,17 +1,18 @@
 package io.troupe.cli.console;
 
+import io.troupe.persistence.Printable;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * A table of results. Its title and cells are made {@link Text#printable}.
+ * A table of results. Its title and cells are made {@link Printable}.
  *
  * @param rows each with as many cells as there are heads
  */
 public record Table(String title, List<String> heads, List<List<Cell>> rows) {
   public Table {
-    title = Text.printable(title);
+    title = Printable.of(title);
     heads = List.copyOf(heads);
     rows = rows.stream().map(List::copyOf).toList();
   }
@@ -67,7 +68,7 @@ public record Table(String title, List<String> heads, List<List<Cell>> rows) {
     public static final int NO_NODE = -1;
 
     public Word {
-      text = Text.printable(text);
+      text = Printable.of(text);
     }
 
     private String toText(Ink ink) {

@@ -7,7 +7,7 @@ import io.troupe.cli.client.StatusView;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
-import io.troupe.cli.console.Text;
+import io.troupe.persistence.Printable;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -82,7 +82,7 @@ public class StatusCommand implements Callable<Integer> {
         if (shown == null || !client.isTemporary(e)) {
           throw e;
         } else if (!now.equals(shown)) {
-          spec.commandLine().getErr().println("troupe: " + Text.printable(now) + "; asking again");
+          spec.commandLine().getErr().println("troupe: " + Printable.of(now) + "; asking again");
         }
         shown = now;
       }

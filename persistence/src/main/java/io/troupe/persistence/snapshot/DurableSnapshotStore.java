@@ -3,6 +3,7 @@ package io.troupe.persistence.snapshot;
 import com.typesafe.config.Config;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DurableFile;
+import io.troupe.persistence.Printable;
 import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.Settings;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
           String.format(
               "all %s snapshots of persistence id %s are damaged, the newest: %s; "
                   + "restore one from a backup, or delete them if all events are still there",
-              candidates.size(), persistenceId, newest.getMessage()),
+              candidates.size(), Printable.of(persistenceId), newest.getMessage()),
           newest);
     }
     return Optional.empty();

@@ -1,6 +1,7 @@
 package io.troupe.persistence.snapshot;
 
 import io.troupe.persistence.DurableFile;
+import io.troupe.persistence.Printable;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Serialized;
 import java.io.DataInputStream;
@@ -89,7 +90,8 @@ final class SnapshotCodec {
       throws IOException {
     if (!expected.equals(found)) {
       throw new IOException(
-          "snapshot " + file + ": " + field + ": expected " + expected + ", found " + found);
+          Printable.of(
+              "snapshot " + file + ": " + field + ": expected " + expected + ", found " + found));
     }
   }
 }

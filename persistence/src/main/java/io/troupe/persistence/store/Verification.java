@@ -1,6 +1,7 @@
 package io.troupe.persistence.store;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.Printable;
 import io.troupe.persistence.ProgressListener;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Database;
@@ -168,7 +169,7 @@ final class Verification {
 
   private void problem(String what) {
     if (problems.size() < MAX_PROBLEMS) {
-      problems.add(what);
+      problems.add(Printable.of(what));
     } else {
       moreProblems++;
     }

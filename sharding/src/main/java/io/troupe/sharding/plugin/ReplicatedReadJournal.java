@@ -1,6 +1,7 @@
 package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.Printable;
 import io.troupe.persistence.plugin.JavaReadJournal;
 import io.troupe.persistence.plugin.Settings;
 import io.troupe.persistence.plugin.WritePlugin;
@@ -120,7 +121,10 @@ public final class ReplicatedReadJournal
             .load(persistenceId, sequenceNr)
             .thenApply(
                 found ->
-                    inSlice(type, found.orElseThrow(() -> new NoSuchElementException(missing)))));
+                    inSlice(
+                        type,
+                        found.orElseThrow(
+                            () -> new NoSuchElementException(Printable.of(missing))))));
   }
 
   /**

@@ -31,6 +31,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessageFailure;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageRejected;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
 import org.apache.pekko.persistence.Persistence;
@@ -155,6 +156,21 @@ class RefusalsTest extends OnJournal {
           .hasMessageStartingWith("the tag");
     }
     assertThat(journal.write(id, WRITER, 3, 3).of(WriteMessageSuccess.class)).hasSize(1);
+  }
+
+  @Test
+  void a_line_break_in_an_id_or_a_tag_begins_no_line_of_an_error() {
+    String odd = id + "\nERROR forged";
+    journal.write(odd, WRITER, 1, 1);
+    get(states("").upsertObject(odd, 1, "a", ""));
+
+    assertThat(
+            List.of(
+                journal.write(odd, WRITER, 5, 5).of(WriteMessageFailure.class).get(0).cause(),
+                failureOf(states("").upsertObject(odd, 5, "a", "")),
+                failureOf(states("").upsertObject(id, 1, "a", "a\nERROR forged" + LONE_SURROGATE)),
+                failureOf(queries().loadEnvelope(odd, 7))))
+        .allSatisfy(it -> assertThat(it.getMessage()).hasLineCount(1).contains("\\nERROR forged"));
   }
 
   @Test

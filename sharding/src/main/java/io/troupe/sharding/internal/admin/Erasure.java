@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.admin;
 
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
@@ -133,7 +134,7 @@ final class Erasure {
         .thenApply(
             reply -> {
               if (reply.hasRefused()) {
-                throw new IllegalStateException(reply.getRefused().getMessage());
+                throw new IllegalStateException(Printable.of(reply.getRefused().getMessage()));
               }
               return reply;
             });

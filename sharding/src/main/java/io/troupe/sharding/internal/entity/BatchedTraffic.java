@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.Cycle;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -127,7 +128,7 @@ final class BatchedTraffic {
               + " exceed {}maximum-frame-size. Raise that, or name the region in"
               + " large-message-destinations",
           message instanceof ToHost sent ? sent.message().content().getClass() : message.getClass(),
-          message.origin().type(),
+          Printable.of(message.origin().type()),
           part.size(),
           ARTERY);
       return Optional.of("they are too large");

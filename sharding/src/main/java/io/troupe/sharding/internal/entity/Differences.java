@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,7 @@ public final class Differences {
       report(ROLE, Difference.ROLE);
       throw new TroupeConfigurationException(
           "the role %s of entity type %s (withRole, or %s) %s"
-              .formatted(role.get(), type, ROLE, Difference.ROLE.text));
+              .formatted(role.get(), Printable.of(type), ROLE, Difference.ROLE.text));
     }
     return hasRole;
   }
@@ -208,9 +209,9 @@ public final class Differences {
       Map<String, String> context = MDC.getCopyOfContextMap();
       MDC.put("pekkoAddress", system.address().toString());
       if (level == Level.WARN) {
-        LOG.warn("{} {}", key, difference.text);
+        LOG.warn("{} {}", Printable.of(key), difference.text);
       } else {
-        LOG.info("{} {}", key, difference.text);
+        LOG.info("{} {}", Printable.of(key), difference.text);
       }
       MDC.setContextMap(context == null ? Map.of() : context);
     }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.persistence.Printable;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Serialized;
 import io.troupe.protocols.NodeId;
@@ -139,9 +140,9 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
           "a message of "
               + travelling.getClass()
               + " to entity "
-              + message.entityId()
+              + Printable.of(message.entityId())
               + " of type "
-              + envelope.getType()
+              + Printable.of(envelope.getType())
               + " cannot be sent to another node, because it cannot be serialized: bind its class"
               + " to a serializer in pekko.actor.serialization-bindings ("
               + e

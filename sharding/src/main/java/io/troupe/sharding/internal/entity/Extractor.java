@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.journal.Names;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
 import java.util.Objects;
@@ -171,9 +172,13 @@ public final class Extractor {
   }
 
   private <T> Optional<T> drop(Object message, String why, ActorContext region) {
+    String shown = Printable.of(why);
     LOG.error(
-        "a message of {} to an entity of type {} is dropped: {}", message.getClass(), type, why);
-    Dropped dropped = new Dropped(message, why, region.sender(), region.self());
+        "a message of {} to an entity of type {} is dropped: {}",
+        message.getClass(),
+        Printable.of(type),
+        shown);
+    Dropped dropped = new Dropped(message, shown, region.sender(), region.self());
     region.system().deadLetters().tell(dropped, region.self());
     return Optional.empty();
   }

@@ -4,6 +4,7 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.Measurements;
@@ -429,7 +430,7 @@ final class RegionActor extends AbstractBehavior<Object> {
       LOG.warn(
           "this node ends while {} messages to entities of type {} wait for a leader",
           backlog.size(),
-          setup.type());
+          Printable.of(setup.type()));
     }
     return this;
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -155,7 +156,10 @@ final class RegionTransport {
 
   private void drop(RegionMessage message, String why) {
     String type = message.origin().type();
-    LOG.warn("a message from another node to an entity of type {} is dropped: {}", type, why);
+    LOG.warn(
+        "a message from another node to an entity of type {} is dropped: {}",
+        Printable.of(type),
+        why);
     measurements.ofAnyType(type).dropped();
   }
 

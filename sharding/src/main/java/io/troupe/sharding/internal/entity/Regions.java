@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
@@ -206,7 +207,7 @@ public final class Regions implements Extension {
           ("Pekko's Cluster Sharding has started the entity type %s already, so each entity would"
                   + " run twice: start the type or daemon process only with Troupe, or give one of"
                   + " them another name")
-              .formatted(type.name()));
+              .formatted(Printable.of(type.name())));
     }
     boolean hasRole =
         differences.checkRole(
@@ -336,7 +337,7 @@ public final class Regions implements Extension {
   private static IllegalStateException notStarted(String type) {
     return new IllegalStateException(
         "entities of type "
-            + type
+            + Printable.of(type)
             + " are not started on this node: call init first, or start or startProxy");
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.journal;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.client.HostTerm;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.ActorPath;
@@ -36,7 +37,7 @@ final class IdsFromPaths {
           "The persistence id {} contains the name of the entity's region, which in Cluster"
               + " Sharding is that of the type alone. Such an entity does not find events that were"
               + " copied from there: if it has any, make the id of the type's name",
-          persistenceId);
+          Printable.of(persistenceId));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.journal;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.client.Shard;
 
 /** Checks the texts by which data is found: persistence ids, tags and entity types. */
@@ -37,6 +38,6 @@ public final class Names {
   static IllegalArgumentException refused(String kind, String text, String why) {
     String shown =
         text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text;
-    return new IllegalArgumentException("the " + kind + " \"" + shown + "\" " + why);
+    return new IllegalArgumentException("the " + kind + " \"" + Printable.of(shown) + "\" " + why);
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.Printable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -88,7 +89,7 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
         PromiseActorRef.apply(
             provider(),
             timeout,
-            entity,
+            this,
             "unknown",
             refPrefix(),
             org.apache.pekko.actor.ActorRef.noSender(),
@@ -179,6 +180,6 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
 
   @Override
   public String toString() {
-    return entity.toString();
+    return Printable.of(entity.toString());
   }
 }

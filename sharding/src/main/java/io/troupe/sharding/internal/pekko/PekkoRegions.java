@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.Printable;
 import java.lang.reflect.Field;
 import java.util.Map;
 import org.apache.pekko.actor.ActorRef;
@@ -52,7 +53,7 @@ public final class PekkoRegions {
       LOG.warn(
           "with this version of Pekko, ClusterSharding.shardRegion and"
               + " pekko.cluster.sharding.healthcheck do not find entity type {}: {}",
-          type,
+          Printable.of(type),
           e.toString());
     }
   }

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.paxos.register;
 
 import io.troupe.actors.internal.paxos.ProtocolRole;
 import io.troupe.actors.internal.wire.RegisterItem;
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.paxos.PaxosRole;
 import io.troupe.protocols.paxos.register.RegisterInput;
 import io.troupe.protocols.paxos.register.RegisterOutput;
@@ -54,11 +55,14 @@ abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput>
 
   @Override
   public void onPhaseChanged(RegisterOutput.PhaseChanged output) {
+    if (!LOG.isDebugEnabled()) {
+      return;
+    }
     LOG.debug(
         "node {} register {} key {} ballot {}: {}, {}",
         context.self(),
         context.id(),
-        output.key(),
+        Printable.of(output.key().toString()),
         output.ballot(),
         output.phase(),
         output.why());

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.pekko.EntityLimit;
@@ -184,7 +185,8 @@ final class EntityActors {
   Ending terminated(String entityId) {
     Active entity = entities.remove(entityId);
     if (entity == null) {
-      throw new IllegalStateException("entity " + entityId + " has terminated but was not active");
+      throw new IllegalStateException(
+          "entity " + Printable.of(entityId) + " has terminated but was not active");
     }
     limit.terminated(entityId);
     if (entity.buffer == null) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.hosting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.Measurements;
@@ -353,7 +354,7 @@ final class HostActor implements ConfirmationRounds.Host {
         "{} entities of type {} in shard {} are stopped at once, because {}. Messages that they"
             + " have not finished get no answer",
         entities.ids().size(),
-        setup.type().name(),
+        Printable.of(setup.type().name()),
         term.shard(),
         reason);
     return Behaviors.stopped();

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.actors.Leadership;
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.client.HostTerm;
 import io.troupe.sharding.internal.client.Shard;
@@ -234,7 +235,7 @@ public final class Hosts {
     ExecutionContext dispatcher = context.getExecutionContext();
     return new EntityLease(
         new EntityLease.Setup(
-            "entities of type " + type.name() + " in shard " + shard.number(),
+            "entities of type " + Printable.of(type.name()) + " in shard " + shard.number(),
             settings.leases(),
             store.clock(),
             () -> shard.group().claimLease(term),

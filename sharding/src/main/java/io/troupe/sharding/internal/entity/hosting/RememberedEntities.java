@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -59,8 +60,8 @@ final class RememberedEntities {
                 LOG.warn(
                     "entity {} of type {} was passivated but is still remembered. It starts again"
                         + " when its shard gets another leader",
-                    entityId,
-                    type,
+                    Printable.of(entityId),
+                    Printable.of(type),
                     failure);
               }
             });

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.AskRefusedException;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -34,14 +35,14 @@ public final class Asks implements LimitedEntityRef.Limit {
   private final Map<Integer, AskLimit> limits = new ConcurrentHashMap<>();
 
   public Asks(String type, boolean mayRefuse, StoreNode store) {
-    this.type = type;
+    this.type = Printable.of(type);
     this.mayRefuse = mayRefuse;
     this.clock = store.clock();
     this.store = store;
     this.measured = store.measurements().ofType(type);
     this.refusal =
         "the ask was not sent: entities of type "
-            + type
+            + this.type
             + " are overloaded, and would answer it after its timeout. Ask again later";
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.common.Measurements;
 import java.time.Duration;
 import java.util.Map;
@@ -64,7 +65,11 @@ public final class DroppedMessages {
   public void report() {
     counts.forEach(
         (reason, count) ->
-            LOG.warn("{} messages to entities of type {} are dropped: {}", count, type, reason));
+            LOG.warn(
+                "{} messages to entities of type {} are dropped: {}",
+                count,
+                Printable.of(type),
+                reason));
     counts.clear();
   }
 }
