@@ -17,6 +17,9 @@ final class BatchSender {
   /** A path on which nothing was acknowledged for so many ticks is not trusted any more. */
   static final int MAX_SILENT_TICKS = 20;
 
+  /** Batches are given up when no path has brought an acknowledgement for so many ticks. */
+  private static final int MAX_UNACKNOWLEDGED_TICKS = 600;
+
   private final Supplier<Optional<Connection>> connections;
   private final Consumer<RegionBatch> artery;
   private final int batchBytes;
@@ -28,11 +31,12 @@ final class BatchSender {
   private long sent;
   private long acknowledged;
   private int silentTicks;
+  private int unacknowledgedTicks;
 
   /**
-   * Batches go through Artery until this number is acknowledged. What is on its way there and
-   * cannot be repeated has then arrived: forgotten batches, and single messages from before level
-   * 2.
+   * Batches go through Artery until this number is acknowledged, or Artery is silent. What is on
+   * its way there and cannot be repeated has then arrived: forgotten batches, and single messages
+   * from before level 2.
    */
   private long directAfter = 1;
 
@@ -72,33 +76,49 @@ final class BatchSender {
       acknowledged = number;
       unacknowledged.removeUpTo(number);
       silentTicks = 0;
+      unacknowledgedTicks = 0;
     }
   }
 
-  /** Notices a connection that has ended or delivers nothing. Artery gets no second try. */
+  /** Notices a path that has ended or delivers nothing, and tries the other. */
   void tick() {
     choosePath();
-    if (isIdle() || ++silentTicks < MAX_SILENT_TICKS) {
+    if (isIdle()) {
       return;
     }
+    unacknowledgedTicks++;
+    if (++silentTicks < MAX_SILENT_TICKS) {
+      return;
+    }
+    boolean wasOnArtery = path == null;
     if (path == null) {
-      unacknowledged.removeUpTo(sent);
-      directAfter = sent;
-      silentTicks = 0;
+      directAfter = 0;
+      choosePath();
     } else {
       path.close();
       fallBack();
     }
+    // A full queue would refuse the new message that alone can show that Artery works again.
+    if (unacknowledgedTicks >= MAX_UNACKNOWLEDGED_TICKS
+        || (wasOnArtery && path == null && isFull())) {
+      unacknowledged.removeUpTo(sent);
+      directAfter = sent;
+      silentTicks = 0;
+      unacknowledgedTicks = 0;
+    }
   }
 
   private void choosePath() {
-    Connection best = acknowledged >= directAfter ? connections.get().orElse(null) : null;
+    // Asking begins to connect, so that the connection is there when Artery turns out to be silent.
+    Optional<Connection> present = connections.get();
+    Connection best = acknowledged >= directAfter ? present.orElse(null) : null;
     if (best == null) {
       if (path != null) {
         fallBack();
       }
     } else if (!best.equals(path)) {
       path = best;
+      silentTicks = 0;
       for (RegionBatch batch : unacknowledged.all()) {
         if (!best.send(batch.toByteArray())) {
           fallBack();

@@ -21,9 +21,7 @@ import troupe.shaded.protobuf.ByteString;
 public final class Link {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-  /**
-   * Batches are acknowledged within this time, unless one in the other direction does it sooner.
-   */
+  /** Batches are acknowledged within this time. */
   public static final Duration TICK = Duration.ofMillis(50);
 
   /** The bytes that a message adds to a batch, beside its own. */
@@ -124,7 +122,6 @@ public final class Link {
   }
 
   private RegionBatch.Builder newBatch() {
-    owesAcknowledgement = false;
     return RegionBatch.newBuilder()
         .setNode(setup.self().value())
         .setIncarnation(peer.ownIncarnation())
@@ -173,11 +170,18 @@ public final class Link {
     }
   }
 
-  /** A bare acknowledgement takes Artery: nothing would show that its connection had failed. */
+  /**
+   * A bare acknowledgement takes both paths, as nothing would show that one of them has failed. It
+   * goes even if a batch has carried the same number: that batch may be on the failed path, and the
+   * other node would then give up its good one.
+   */
   private synchronized void tick() {
     isTickDue = false;
     if (owesAcknowledgement) {
-      artery.accept(new Batch(newBatch().build()));
+      owesAcknowledgement = false;
+      RegionBatch bare = newBatch().build();
+      artery.accept(new Batch(bare));
+      peer.connection().ifPresent(direct -> direct.send(bare.toByteArray()));
     }
     sender.tick();
     if (!sender.isIdle()) {

@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -31,25 +33,39 @@ class LinkTest {
   private final List<RegionBatch> dropped = new ArrayList<>();
   private final List<Link> ends = List.of(link(0), link(1));
   private @Nullable Wire wire;
+  private @Nullable Wire wireBack;
+  private boolean isArteryCut;
+  private int closedWires;
   private int sent;
   private int batchesOnArtery;
 
-  /** A connection from end 0 to end 1. What is on it may still arrive after it has ended. */
+  /** A connection to one end. What is on it may still arrive after it has ended. */
   private final class Wire implements PeerLink.Connection {
     private final Queue<Runnable> frames = new ArrayDeque<>();
+    private final int to;
     private boolean losesAll;
+
+    private Wire(int to) {
+      this.to = to;
+      paths.add(frames);
+    }
 
     @Override
     public boolean send(byte[] frame) {
       if (!losesAll) {
-        frames.add(() -> ends.get(1).receive(parse(frame)));
+        frames.add(() -> ends.get(to).receive(parse(frame)));
       }
-      return equals(wire);
+      return equals(to == 1 ? wire : wireBack);
     }
 
     @Override
     public void close() {
-      wire = null;
+      closedWires++;
+      if (to == 1) {
+        wire = null;
+      } else {
+        wireBack = null;
+      }
     }
   }
 
@@ -77,7 +93,7 @@ class LinkTest {
 
     @Override
     public Optional<Connection> connection() {
-      return Optional.ofNullable(self == 0 ? wire : null);
+      return Optional.ofNullable(self == 0 ? wire : wireBack);
     }
   }
 
@@ -99,7 +115,9 @@ class LinkTest {
         new Peer(self),
         batch -> {
           batchesOnArtery += 1 - self;
-          artery.add(() -> ends.get(1 - self).receive(((Batch) batch).content()));
+          if (!isArteryCut) {
+            artery.add(() -> ends.get(1 - self).receive(((Batch) batch).content()));
+          }
         });
   }
 
@@ -112,8 +130,7 @@ class LinkTest {
   }
 
   private Wire connect() {
-    Wire made = new Wire();
-    paths.add(made.frames);
+    Wire made = new Wire(1);
     wire = made;
     return made;
   }
@@ -132,10 +149,14 @@ class LinkTest {
     while (!tasks.isEmpty()
         || !ticks.isEmpty()
         || paths.stream().anyMatch(path -> !path.isEmpty())) {
-      run(tasks, Integer.MAX_VALUE);
-      paths.forEach(path -> run(path, Integer.MAX_VALUE));
-      run(ticks, Integer.MAX_VALUE);
+      passTick();
     }
+  }
+
+  private void passTick() {
+    run(tasks, Integer.MAX_VALUE);
+    paths.forEach(path -> run(path, Integer.MAX_VALUE));
+    run(ticks, Integer.MAX_VALUE);
   }
 
   private void assertAllArrivedInOrder(String description) {
@@ -195,6 +216,62 @@ class LinkTest {
 
     assertAllArrivedInOrder("through Artery");
     assertThat(wire).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void the_direct_connections_alone_carry_all(boolean didArteryWork, boolean isBothWays) {
+    connect();
+    wireBack = new Wire(0);
+    if (didArteryWork) {
+      send();
+      settle();
+    }
+    isArteryCut = true;
+
+    int ticksInAll = 10 * BatchSender.MAX_SILENT_TICKS;
+    for (int tick = 0; tick < ticksInAll; tick++) {
+      send();
+      if (isBothWays) {
+        ends.get(1).send(ByteString.copyFromUtf8("-1"));
+      }
+      passTick();
+    }
+    settle();
+
+    assertThat(got).filteredOn(it -> it < 0).hasSize(isBothWays ? ticksInAll : 0);
+    got.removeIf(it -> it < 0);
+    assertAllArrivedInOrder("without Artery");
+    assertThat(closedWires).isZero();
+  }
+
+  @Test
+  void without_artery_a_broken_connection_is_followed_by_the_next() {
+    send();
+    settle();
+    wireBack = new Wire(0);
+    isArteryCut = true;
+    connect().losesAll = true;
+
+    send();
+    IntStream.range(0, 5 * BatchSender.MAX_SILENT_TICKS).forEach(any -> passTick());
+    connect();
+
+    assertAllArrivedInOrder("over the second connection");
+  }
+
+  @Test
+  void what_no_path_has_delivered_for_long_is_given_up() {
+    isArteryCut = true;
+    send();
+    settle();
+
+    isArteryCut = false;
+    connect();
+    send();
+    settle();
+
+    assertThat(got).containsExactly(1);
   }
 
   @Test
