@@ -131,7 +131,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   }
 
   private void write(EntityMessage message, RegionEnvelope.Builder envelope) {
-    Object travelling = Objects.requireNonNullElse(message.envelope(), message.content());
+    Object travelling = message.message();
     Serialized content;
     try {
       content = codec().serialize(travelling);

@@ -35,7 +35,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries messages between the regions of different nodes: as {@link BatchedTraffic}, or one by one
- * through Artery before level 2 and for types with large messages. Thread-safe.
+ * through Artery before level 2, for types with large messages, and if Artery has instruments.
+ * Those add metadata such as a tracing context to each message, and agents tie them to Artery's own
+ * stages. Replies to single messages take Artery too. Thread-safe.
  */
 final class RegionTransport {
   private static final Logger LOG = LoggerFactory.getLogger(RegionTransport.class);
@@ -56,6 +58,7 @@ final class RegionTransport {
   private record Region(ActorRef<Object> actor, boolean isLarge) {}
 
   private static final int BATCHES_LEVEL = 2;
+  private static final String INSTRUMENTS = "pekko.remote.artery.advanced.instruments";
 
   private record Destination(String address, boolean isLarge) {}
 
@@ -64,6 +67,7 @@ final class RegionTransport {
   private final Compatibility compatibility;
   private final Measurements measurements;
   private final boolean isUntrusted;
+  private final boolean isInstrumented;
   private final BatchedTraffic batches;
   private final Map<Destination, Consumer<Object>> destinations = new ConcurrentHashMap<>();
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
@@ -75,6 +79,7 @@ final class RegionTransport {
     this.compatibility = host.compatibility();
     this.measurements = measurements;
     this.isUntrusted = RemoteActors.isUntrusted(system.classicSystem());
+    this.isInstrumented = !system.settings().config().getStringList(INSTRUMENTS).isEmpty();
     this.batches = new BatchedTraffic(system, self, measurements, this::toRegion);
     SystemActors.startStateless(
         system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
@@ -103,7 +108,7 @@ final class RegionTransport {
     }
     Region region = regions.get(message.origin().type());
     boolean isLarge = region != null && region.isLarge();
-    if (!isLarge && compatibility.level() >= BATCHES_LEVEL) {
+    if (!isLarge && !isInstrumented && compatibility.level() >= BATCHES_LEVEL) {
       return batches.send(node, message);
     }
     senderTo(new Destination(peer.address(), isLarge)).accept(message);

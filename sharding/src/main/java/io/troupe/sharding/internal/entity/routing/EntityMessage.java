@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.WrappedMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +22,17 @@ public record EntityMessage(
     long sinceNanos,
     @Nullable ActorRef sender,
     @Nullable Object envelope,
-    boolean isUnderLease) {
+    boolean isUnderLease)
+    implements WrappedMessage {
   /** Makes a message without a sender and an envelope. */
   public EntityMessage(String entityId, Object content, long number, long sinceNanos) {
     this(entityId, content, number, sinceNanos, null, null, false);
+  }
+
+  /** Returns what travels between nodes. This is how Artery's instruments find it. */
+  @Override
+  public Object message() {
+    return envelope == null ? content : envelope;
   }
 
   EntityMessage withContent(Object opened) {

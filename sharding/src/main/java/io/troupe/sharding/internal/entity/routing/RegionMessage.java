@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
+import org.apache.pekko.actor.WrappedMessage;
 
 /** The messages between a {@link Route} and the region that hosts its shard's entities. */
 public sealed interface RegionMessage {
@@ -34,7 +35,8 @@ public sealed interface RegionMessage {
       implements RegionMessage {}
 
   /** A message that only this host may deliver. */
-  record ToHost(Origin origin, long host, EntityMessage message) implements RegionMessage {
+  record ToHost(Origin origin, long host, EntityMessage message)
+      implements RegionMessage, WrappedMessage {
     public Returned returned() {
       return new Returned(origin, message);
     }
@@ -46,5 +48,5 @@ public sealed interface RegionMessage {
   }
 
   /** A message that was not delivered, as its host has left. */
-  record Returned(Origin origin, EntityMessage message) implements RegionMessage {}
+  record Returned(Origin origin, EntityMessage message) implements RegionMessage, WrappedMessage {}
 }
