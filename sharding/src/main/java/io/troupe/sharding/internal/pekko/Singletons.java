@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -10,16 +11,22 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterSharding$;
+import scala.Function0;
 import scala.Option;
+import scala.collection.Iterable;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Finds out whether a member runs actors that Pekko starts elsewhere once it is removed. Pekko
  * lists no singletons, but each singleton manager adds tasks to one phase of the coordinated
- * shutdown, and these are counted. If they cannot be, a manager is assumed.
+ * shutdown. The tasks whose code belongs to Pekko's cluster modules are counted, and so not those
+ * of the application. Unless exactly Pekko Cluster's own task is found, a manager is assumed.
  */
 public final class Singletons {
   /** Pekko Cluster itself has one task in the phase. */
   private static final int TASKS_WITHOUT_SINGLETON = 1;
+
+  private static final String PEKKO_CLUSTER = "org.apache.pekko.cluster.";
 
   private Singletons() {}
 
@@ -42,16 +49,34 @@ public final class Singletons {
 
   private static boolean hasSingletonManager(ActorSystem system) {
     try {
-      Method getter = CoordinatedShutdown.class.getDeclaredMethod("tasks");
-      getter.setAccessible(true);
-      Object tasks = getter.invoke(CoordinatedShutdown.get(system));
+      Object tasks = call(CoordinatedShutdown.get(system), "tasks");
       Method get = tasks.getClass().getMethod("get", String.class);
       Object phase =
           ((Option<?>) get.invoke(tasks, CoordinatedShutdown.PhaseClusterExiting())).get();
-      return (int) phase.getClass().getMethod("size").invoke(phase) > TASKS_WITHOUT_SINGLETON;
+      int ofPekko = 0;
+      for (Object task : CollectionConverters.asJava((Iterable<?>) call(phase, "tasks"))) {
+        ofPekko += functionOf(task).getClass().getName().startsWith(PEKKO_CLUSTER) ? 1 : 0;
+      }
+      return ofPekko != TASKS_WITHOUT_SINGLETON;
     } catch (ReflectiveOperationException | RuntimeException otherVersion) {
       return true;
     }
+  }
+
+  private static Object call(Object target, String name) throws ReflectiveOperationException {
+    Method method = target.getClass().getDeclaredMethod(name);
+    method.setAccessible(true);
+    return method.invoke(target);
+  }
+
+  private static Object functionOf(Object task) throws ReflectiveOperationException {
+    for (Field field : task.getClass().getDeclaredFields()) {
+      if (field.getType().equals(Function0.class)) {
+        field.setAccessible(true);
+        return field.get(task);
+      }
+    }
+    throw new NoSuchFieldException("the function of " + task.getClass());
   }
 
   /** Each member has the role of its data center. An older one that is leaving may hand over. */
