@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import scala.Option;
 
 /** Pekko Cluster beside a store on three nodes, which die without leaving it. */
 @Tag("soak")
@@ -86,6 +87,47 @@ class PekkoClusterTest {
     awaitOneCluster();
 
     assertThat(deposit(2)).isEqualTo(2);
+  }
+
+  @Test
+  void a_member_that_quarantines_the_others_ends_alone() {
+    found();
+
+    quarantine(2, 0);
+    quarantine(2, 1);
+
+    Nodes.get(systems.remove(2).getWhenTerminated());
+    awaitOneCluster();
+    assertThat(deposit(0)).isEqualTo(2);
+  }
+
+  @Test
+  void a_member_that_one_other_has_quarantined_ends_as_the_store_can_do_without_it() {
+    found();
+
+    quarantine(1, 0);
+
+    Nodes.get(systems.remove(0).getWhenTerminated());
+    awaitOneCluster();
+    assertThat(deposit(1)).isEqualTo(2);
+  }
+
+  @Test
+  void without_artery_a_node_stays_and_entities_answer_over_the_direct_connections() {
+    settings = "pekko.remote.artery.advanced.test-mode = on";
+    found();
+
+    cutOff(0);
+
+    long balance = 1;
+    for (int round = 0; round < 4; round++) {
+      for (int node : systems.keySet()) {
+        assertThat(deposit(node)).isEqualTo(++balance);
+      }
+      probe().expectNoMessage(LONGER_THAN_TIMEOUTS);
+    }
+    assertThat(cluster(1).state().getUnreachable()).isNotEmpty();
+    assertThat(upMembers(1)).hasSize(3);
   }
 
   @Test
@@ -157,7 +199,7 @@ class PekkoClusterTest {
     await(
         () ->
             systems.values().stream()
-                .allMatch(system -> ReplicaHost.get(system).compatibility().level() >= 2));
+                .allMatch(system -> ReplicaHost.get(system).compatibility().level() >= 3));
   }
 
   private void start(int node, int port) {
@@ -202,14 +244,21 @@ class PekkoClusterTest {
     Nodes.get(system.getWhenTerminated());
   }
 
+  private RemoteActorRefProvider provider(int node) {
+    return (RemoteActorRefProvider)
+        ((ExtendedActorSystem) systems.get(node).classicSystem()).provider();
+  }
+
+  private void quarantine(int by, int node) {
+    long uid = cluster(node).selfUniqueAddress().longUid();
+    provider(by).quarantine(address(node), Option.apply(uid), "a test");
+  }
+
   @SuppressWarnings("deprecation") // Artery takes the command of classic remoting
   private void cutOff(int node) {
-    RemoteActorRefProvider provider =
-        (RemoteActorRefProvider)
-            ((ExtendedActorSystem) systems.get(node).classicSystem()).provider();
     for (int other : List.of((node + 1) % 3, (node + 2) % 3)) {
       var unused =
-          provider
+          provider(node)
               .transport()
               .managementCommand(
                   new org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle(

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Recipe;
+import io.troupe.simulator.downing.DowningSimulation;
 import io.troupe.simulator.raft.RaftScenario;
 import io.troupe.simulator.raft.RaftSimulation;
 
@@ -52,6 +53,11 @@ public final class MutantRun {
   public static String violationOfLocalFaults(long seed) {
     RaftScenario scenario = RaftScenario.draw(seed);
     return scenario.hasLocalFaults() ? violationOf(() -> RaftSimulation.run(scenario)) : "";
+  }
+
+  /** Returns what a run of the downing provider's decisions finds, or an empty string. */
+  public static String violationOfDowning(long seed) {
+    return violationOf(() -> DowningSimulation.run(seed));
   }
 
   private static String violationOf(Runnable run) {

@@ -146,6 +146,23 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfStops", firstSeed, 30, "L9");
   }
 
+  static Stream<Arguments> inDowning() {
+    return Stream.of(
+        // The time without a majority counts.
+        arguments(new OmittedCall("Downing", "decideWith", "countAnew"), 1, "E2"),
+        // A node in quarantine ends although the store needs it; a removed singleton runs on.
+        arguments(
+            new OmittedCall("Quarantines", "reasonToEnd", "hearsQuorumOfOthers", "true"), 1, "E1"),
+        arguments(new OmittedCall("Quarantines", "reasonToEnd", "mayBeRemoved"), 733, "E3"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inDowning")
+  void a_bug_in_downing_is_found(OmittedCall bug, int firstSeed, String invariant)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfDowning", firstSeed, 1_000, invariant);
+  }
+
   static Stream<Arguments> inBackups() {
     return Stream.of(
         // No write is held; a deletion does not reach the increment.

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -19,30 +21,41 @@ import java.util.stream.Collectors;
  * silent, and only a node that hears a quorum reports. Two quorums share a node, so a node that is
  * reported does not report, and the quorum stays. Hearing is mutual, so the reported node knows
  * that it may be downed, and downs itself first if it may run a singleton. Otherwise it waits.
+ *
+ * <p>Towards downing another member, a node counts only the rounds since it last lacked a quorum.
+ * Towards downing itself it counts all, as the others may have had one. {@link Quarantines} has the
+ * other reasons for which a member ends. Not thread-safe.
  */
-final class Downing {
+public final class Downing {
   /** The number of rounds for which a report counts. */
-  static final int REPORT_ROUNDS = 3;
+  public static final int REPORT_ROUNDS = 3;
 
-  /** Another member, which is neither down nor exiting. */
-  record Member(long uid, String address, boolean isUnreachable) {}
+  private static final int LEVEL_OF_REPORTS = 2;
+  private static final int LEVEL_OF_QUARANTINES = 3;
+
+  /**
+   * Another member, which is neither down nor exiting.
+   *
+   * @param isUnreachable for any member, as far as the gossip tells
+   * @param isAnswering whether it answers the heartbeats of this member
+   */
+  public record Member(long uid, String address, boolean isUnreachable, boolean isAnswering) {}
 
   /**
    * The result of a round.
    *
    * @param down the members to down, with the reasons
    * @param downSelf the reason, if this member is to down itself
-   * @param report the silent nodes, if this node hears a quorum; to be sent to the others
+   * @param report for the others, if this node hears a quorum
    */
-  record Decision(
-      Map<Member, String> down, Optional<String> downSelf, Optional<Set<NodeId>> report) {}
-
-  private record Report(Set<NodeId> silent, long round) {}
+  public record Decision(
+      Map<Member, String> down, Optional<String> downSelf, Optional<Report> report) {}
 
   private final int downAfterRounds;
   private final BooleanSupplier maySingletonRun;
-  private final BooleanSupplier doReplicasCount;
-  private final BooleanSupplier maySendReports;
+  private final Supplier<Set<NodeId>> notCounting;
+  private final IntSupplier level;
+  private final Quarantines quarantines;
 
   /** The nodes that members were when they were heard, by uid. */
   private final Map<Long, NodeId> nodesOfMembers = new HashMap<>();
@@ -50,35 +63,49 @@ final class Downing {
   private final Map<Long, Long> lastReachable = new HashMap<>();
   private final Map<NodeId, Long> lastHeard = new HashMap<>();
   private final Map<NodeId, Report> reports = new HashMap<>();
+  private final Map<NodeId, Long> lastReported = new HashMap<>();
   private boolean hasHadReport;
   private long lastReport;
+  private long lastWithoutQuorum;
   private long round;
 
   /**
    * @param maySingletonRun tells whether this member may run an actor that must not run twice
-   * @param doReplicasCount tells whether the groups can rely on all replicas of this node. If not,
-   *     it reports no node, so that it is not taken for a part of a quorum
-   * @param maySendReports if not, a member without the store cannot tell that it is cut off, and so
-   *     only former addresses are downed. Asked only while the store is known
+   * @param notCounting gives the nodes with replicas on which their groups cannot rely. Such a node
+   *     reports no other, so that it is not taken for a part of a quorum
+   * @param level of compatibility. Without reports, a member without the store cannot tell that it
+   *     is cut off, and so only former addresses are downed. Asked only while the store is known
    */
-  Downing(
+  public Downing(
       int downAfterRounds,
       BooleanSupplier maySingletonRun,
-      BooleanSupplier doReplicasCount,
-      BooleanSupplier maySendReports) {
-    this.maySendReports = maySendReports;
-    this.doReplicasCount = doReplicasCount;
+      Supplier<Set<NodeId>> notCounting,
+      IntSupplier level) {
+    this.level = level;
+    this.notCounting = notCounting;
     this.downAfterRounds = downAfterRounds;
     this.maySingletonRun = maySingletonRun;
+    this.quarantines = new Quarantines(downAfterRounds, maySingletonRun, notCounting);
   }
 
   /** Takes the {@link Decision#report} of another node. */
-  void onReport(NodeId from, Set<NodeId> silent) {
+  public void onReport(NodeId from, Report report) {
     hasHadReport = true;
     lastReport = round;
     if (lastHeard.containsKey(from)) {
-      reports.put(from, new Report(Set.copyOf(silent), round));
+      reports.put(from, report);
+      lastReported.put(from, round);
     }
+  }
+
+  /** Notes that the ActorSystem with this uid has quarantined this one. */
+  public void onQuarantinedBy(long uid) {
+    quarantines.add(uid, /* isByOther= */ true);
+  }
+
+  /** Notes that this ActorSystem has quarantined the one with this uid. */
+  public void onQuarantineOf(long uid) {
+    quarantines.add(uid, /* isByOther= */ false);
   }
 
   /**
@@ -86,36 +113,83 @@ final class Downing {
    *
    * @param store empty on a member that does not know the store
    */
-  Decision decide(List<Member> members, Optional<StoreView> store) {
+  public Decision decide(List<Member> members, Optional<StoreView> store) {
     round++;
     observe(members);
-    store.ifPresent(view -> observe(members, view));
+    return store.isPresent() ? decideWith(store.get(), members) : decideWithoutStore(members);
+  }
+
+  private Decision decideWith(StoreView store, List<Member> members) {
+    observe(members, store);
+    boolean mayReport = level.getAsInt() >= LEVEL_OF_REPORTS && store.isQuorum(store::hears);
+    if (!mayReport || !doesCountItself(store)) {
+      countAnew();
+    }
+    Optional<Report> report = mayReport ? Optional.of(report(store)) : Optional.empty();
+    report.ifPresent(own -> onReport(store.self(), own));
     Map<Member, String> down = new LinkedHashMap<>();
-    Optional<Set<NodeId>> report = store.filter(this::mayReport).map(view -> nodesToReport());
-    if (store.isPresent()) {
-      report.ifPresent(silent -> onReport(store.get().self(), silent));
-      for (Member member : members) {
-        reasonToDown(member, members, store.get()).ifPresent(why -> down.put(member, why));
+    for (Member member : members) {
+      if (quarantines.mayDown(member)) {
+        reasonToDown(member, members, store).ifPresent(why -> down.put(member, why));
       }
     }
-    boolean mayBeDowned =
-        members.stream().anyMatch(Member::isUnreachable)
-            && store
-                .map(view -> view.mayBeQuorum(silentNodes()::contains))
-                .orElseGet(() -> hasHadReport && isLongAgo(lastReport));
     Optional<String> downSelf =
-        mayBeDowned && maySingletonRun.getAsBoolean()
-            ? Optional.of(
-                "it is cut off from the majority of the store, which may start its singletons"
-                    + " elsewhere")
-            : Optional.empty();
+        quarantines
+            .reasonToEnd(store, members, nodesOfMembers, reports)
+            .or(
+                () ->
+                    reasonToEndSingletons(
+                        members, store.mayBeQuorum(silentNodes(this::isLongAgo)::contains)));
     return new Decision(down, downSelf, report);
+  }
+
+  private Decision decideWithoutStore(List<Member> members) {
+    countAnew();
+    boolean getsReports = hasHadReport && round - lastReport <= REPORT_ROUNDS;
+    boolean mayBeDowned =
+        (hasHadReport && isLongAgo(lastReport)) || (!getsReports && quarantines.isQuarantined());
+    Optional<String> downSelf =
+        quarantines
+            .reasonToEndWithoutStore(members.size(), hasHadReport && !getsReports)
+            .or(() -> reasonToEndSingletons(members, mayBeDowned));
+    return new Decision(Map.of(), downSelf, Optional.empty());
+  }
+
+  private Optional<String> reasonToEndSingletons(List<Member> members, boolean mayBeDowned) {
+    return mayBeDowned
+            && members.stream().anyMatch(Member::isUnreachable)
+            && maySingletonRun.getAsBoolean()
+        ? Optional.of(
+            "it is cut off from the majority of the store, which may start its singletons"
+                + " elsewhere")
+        : Optional.empty();
+  }
+
+  /** The answer takes some work, and matters only while a node is not heard. */
+  private boolean doesCountItself(StoreView store) {
+    return store.nodes().stream().allMatch(store::hears)
+        || !notCounting.get().contains(store.self());
+  }
+
+  private void countAnew() {
+    lastWithoutQuorum = round;
+  }
+
+  private Report report(StoreView store) {
+    Set<NodeId> silent = silentNodes(this::isLongAgoWithQuorum);
+    return level.getAsInt() < LEVEL_OF_QUARANTINES
+        ? new Report(silent, Set.of(), Optional.empty())
+        : new Report(
+            silent,
+            quarantines.quarantinedBy(nodesOfMembers),
+            quarantines.chooseToEnd(store, reports));
   }
 
   private void observe(List<Member> members) {
     Set<Long> uids = members.stream().map(Member::uid).collect(Collectors.toSet());
     nodesOfMembers.keySet().retainAll(uids);
     lastReachable.keySet().retainAll(uids);
+    quarantines.retain(uids);
     for (Member member : members) {
       if (!member.isUnreachable() || !lastReachable.containsKey(member.uid())) {
         lastReachable.put(member.uid(), round);
@@ -131,7 +205,8 @@ final class Downing {
         lastHeard.put(node, round);
       }
     }
-    reports.values().removeIf(report -> round - report.round() > REPORT_ROUNDS);
+    lastReported.values().removeIf(reported -> round - reported > REPORT_ROUNDS);
+    reports.keySet().retainAll(lastReported.keySet());
     Map<String, NodeId> byAddress = new HashMap<>();
     store.peers().forEach((node, address) -> byAddress.put(address, node));
     for (Member member : members) {
@@ -157,8 +232,7 @@ final class Downing {
     }
     // A member that this node has never heard may be any of those that it does not hear now.
     boolean isNeedless =
-        isLongAgo(lastReachable.getOrDefault(member.uid(), round))
-            && mayReport(store)
+        isLongAgoWithQuorum(lastReachable.getOrDefault(member.uid(), round))
             && store.nodes().stream()
                 .filter(other -> node == null ? !store.hears(other) : other.equals(node))
                 .allMatch(other -> store.isQuorum(from -> hasReported(from, other)));
@@ -168,25 +242,20 @@ final class Downing {
         : Optional.empty();
   }
 
-  private boolean mayReport(StoreView store) {
-    return maySendReports.getAsBoolean() && store.isQuorum(store::hears);
-  }
-
   private boolean hasReported(NodeId from, NodeId silent) {
     Report report = reports.get(from);
     return report != null && report.silent().contains(silent);
   }
 
-  private Set<NodeId> nodesToReport() {
-    Set<NodeId> silent = silentNodes();
-    return silent.isEmpty() || doReplicasCount.getAsBoolean() ? silent : Set.of();
+  private Set<NodeId> silentNodes(LongPredicate isLongAgo) {
+    return lastHeard.entrySet().stream()
+        .filter(heard -> isLongAgo.test(heard.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
-  private Set<NodeId> silentNodes() {
-    return lastHeard.entrySet().stream()
-        .filter(heard -> isLongAgo(heard.getValue()))
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toCollection(TreeSet::new));
+  private boolean isLongAgoWithQuorum(long earlierRound) {
+    return isLongAgo(Math.max(earlierRound, lastWithoutQuorum));
   }
 
   private boolean isLongAgo(long earlierRound) {

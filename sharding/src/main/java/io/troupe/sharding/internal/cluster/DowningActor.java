@@ -19,6 +19,7 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,8 +45,8 @@ public final class DowningActor extends AbstractActorWithTimers {
         new Downing(
             (int) downAfter.dividedBy(ROUND),
             () -> Singletons.mayRunOn(cluster),
-            store::doReplicasCount,
-            store::maySendReports);
+            store::notCounting,
+            store::level);
   }
 
   public static Props props(Duration downAfter) {
@@ -58,6 +59,7 @@ public final class DowningActor extends AbstractActorWithTimers {
         .getSystem()
         .getEventStream()
         .subscribe(getSelf(), ThisActorSystemQuarantinedEvent.class);
+    getContext().getSystem().getEventStream().subscribe(getSelf(), QuarantinedEvent.class);
     getTimers().startTimerWithFixedDelay("round", new Round(), ROUND);
   }
 
@@ -66,7 +68,10 @@ public final class DowningActor extends AbstractActorWithTimers {
     return receiveBuilder()
         .match(Round.class, round -> onRound())
         .match(byte[].class, this::onReport)
-        .match(ThisActorSystemQuarantinedEvent.class, this::onQuarantined)
+        .match(
+            ThisActorSystemQuarantinedEvent.class,
+            event -> downing.onQuarantinedBy(event.remoteAddress().uid()))
+        .match(QuarantinedEvent.class, event -> downing.onQuarantineOf(event.uniqueAddress().uid()))
         .build();
   }
 
@@ -77,7 +82,7 @@ public final class DowningActor extends AbstractActorWithTimers {
     List<Downing.Member> members = otherMembers();
     Optional<StoreView> view = store.view();
     Downing.Decision decision = downing.decide(members, view);
-    decision.report().ifPresent(silent -> send(silent, view.orElseThrow(), members));
+    decision.report().ifPresent(report -> send(report, view.orElseThrow(), members));
     decision
         .down()
         .forEach(
@@ -99,31 +104,49 @@ public final class DowningActor extends AbstractActorWithTimers {
                 new Downing.Member(
                     member.uniqueAddress().longUid(),
                     member.address().toString(),
-                    unreachable.contains(member)))
+                    unreachable.contains(member),
+                    isAnswering(member, unreachable.contains(member))))
         .toList();
+  }
+
+  /** Each member watches only some others. For the rest, the gossip has to do. */
+  private boolean isAnswering(Member member, boolean isUnreachable) {
+    return cluster.failureDetector().isMonitoring(member.address())
+        ? cluster.failureDetector().isAvailable(member.address())
+        : !isUnreachable;
   }
 
   /**
    * Peers get a report also from a node that is no member yet: it may be unable to join until the
    * silent one is removed. Members without a store learn from the voters that they are not cut off.
    */
-  private void send(Set<NodeId> silent, StoreView view, List<Downing.Member> members) {
-    Set<String> addresses = new HashSet<>(silent.isEmpty() ? Set.of() : view.peers().values());
+  private void send(Report report, StoreView view, List<Downing.Member> members) {
+    Set<String> addresses = new HashSet<>(view.peers().values());
     if (view.placement().ringVoters().contains(view.self())) {
       members.forEach(member -> addresses.add(member.address()));
     }
-    byte[] report = encode(view.self(), silent);
+    byte[] bytes = encode(view.self(), report);
     String path = getSelf().path().toStringWithoutAddress();
     addresses.forEach(
-        to -> RemoteActors.tell(getContext().getSystem(), to + path, report, getSelf()));
+        to -> RemoteActors.tell(getContext().getSystem(), to + path, bytes, getSelf()));
   }
 
-  static byte[] encode(NodeId from, Set<NodeId> silent) {
+  static byte[] encode(NodeId from, Report report) {
     return SilenceReport.newBuilder()
         .setNode(from.value())
-        .addAllSilent(silent.stream().map(NodeId::value).sorted().toList())
+        .addAllSilent(names(report.silent()))
+        .addAllQuarantinedBy(names(report.quarantinedBy()))
+        .setToEnd(report.toEnd().map(NodeId::value).orElse(""))
         .build()
         .toByteArray();
+  }
+
+  private static List<String> names(Set<NodeId> nodes) {
+    return nodes.stream().map(NodeId::value).sorted().toList();
+  }
+
+  private static Set<NodeId> nodes(List<String> names) {
+    return names.stream().map(NodeId::new).collect(Collectors.toSet());
   }
 
   private void onReport(byte[] bytes) {
@@ -131,16 +154,12 @@ public final class DowningActor extends AbstractActorWithTimers {
       SilenceReport report = SilenceReport.parseFrom(bytes);
       downing.onReport(
           new NodeId(report.getNode()),
-          report.getSilentList().stream().map(NodeId::new).collect(Collectors.toSet()));
+          new Report(
+              nodes(report.getSilentList()),
+              nodes(report.getQuarantinedByList()),
+              Optional.of(report.getToEnd()).filter(name -> !name.isEmpty()).map(NodeId::new)));
     } catch (IOException | IllegalArgumentException malformed) {
       LOG.debug("Ignoring a malformed report of {}", getSender(), malformed);
-    }
-  }
-
-  /** Only a restart ends a quarantine. A node that was removed meanwhile finds out this way. */
-  private void onQuarantined(ThisActorSystemQuarantinedEvent event) {
-    if (otherMembers().stream().anyMatch(member -> member.uid() == event.remoteAddress().uid())) {
-      downSelf("the member " + event.remoteAddress().address() + " has removed or quarantined it");
     }
   }
 

@@ -1,10 +1,11 @@
 package io.troupe.sharding.internal.cluster;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ring.Placement;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
@@ -29,11 +30,9 @@ public final class LocalStore implements Extension {
         }
       };
 
-  private static final int LEVEL_OF_REPORTS = 2;
-
   private volatile @Nullable ReplicaHost host;
   private volatile Supplier<Optional<Placement>> placement = Optional::empty;
-  private volatile BooleanSupplier doReplicasCount = () -> false;
+  private volatile Supplier<Set<NodeId>> notCounting = Set::of;
 
   private LocalStore() {}
 
@@ -49,15 +48,15 @@ public final class LocalStore implements Extension {
   /**
    * Called when the store starts. Neither supplier may block.
    *
-   * @param doReplicasCount tells whether the groups can rely on all replicas of this node
+   * @param notCounting gives the nodes with replicas on which their groups cannot rely
    */
-  public void setStore(Supplier<Optional<Placement>> placement, BooleanSupplier doReplicasCount) {
-    this.doReplicasCount = doReplicasCount;
+  public void setStore(Supplier<Optional<Placement>> placement, Supplier<Set<NodeId>> notCounting) {
+    this.notCounting = notCounting;
     this.placement = placement;
   }
 
-  boolean doReplicasCount() {
-    return doReplicasCount.getAsBoolean();
+  Set<NodeId> notCounting() {
+    return notCounting.get();
   }
 
   /** Returns the store; empty until it has started and knows where the shards are. */
@@ -73,7 +72,7 @@ public final class LocalStore implements Extension {
   }
 
   /** Call it only while there is a {@link #view}. */
-  boolean maySendReports() {
-    return Objects.requireNonNull(host).compatibility().level() >= LEVEL_OF_REPORTS;
+  int level() {
+    return Objects.requireNonNull(host).compatibility().level();
   }
 }

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  *
  * @param peers the Pekko addresses of the other nodes that hear this one, and are heard by it
  */
-record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
-  StoreView {
+public record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
+  public StoreView {
     peers = Map.copyOf(peers);
   }
 
@@ -25,7 +25,7 @@ record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
   }
 
   /** Returns the nodes that have replicas or are to get some, sorted. */
-  Set<NodeId> nodes() {
+  public Set<NodeId> nodes() {
     Set<NodeId> nodes = new TreeSet<>(placement.nodes());
     nodes.addAll(placement.ringVoters());
     placement.moves().values().forEach(nodes::addAll);
@@ -36,7 +36,7 @@ record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
    * Returns whether some nodes are a quorum: a majority of the ring group and of every shard, both
    * before and after its move. The store needs no others. Any two quorums share a node.
    */
-  boolean isQuorum(Predicate<NodeId> nodes) {
+  public boolean isQuorum(Predicate<NodeId> nodes) {
     return Majority.of(placement.ringVoters(), nodes)
         && shards()
             .allMatch(
@@ -44,7 +44,7 @@ record StoreView(NodeId self, Placement placement, Map<NodeId, String> peers) {
   }
 
   /** Returns whether some nodes may take themselves for a quorum, as a move may have ended. */
-  boolean mayBeQuorum(Predicate<NodeId> nodes) {
+  public boolean mayBeQuorum(Predicate<NodeId> nodes) {
     return Majority.of(placement.ringVoters(), nodes)
         && shards()
             .allMatch(

@@ -35,6 +35,7 @@ import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -43,6 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -142,13 +144,15 @@ public final class StoreNode implements Extension {
     LocalNode.whenFoundersAreKnown(system, self, this::startRing);
   }
 
-  private boolean doReplicasCount() {
+  private Set<NodeId> nodesNotCounting() {
     return monitor.nodes().stream()
-        .noneMatch(node -> node.node().equals(self()) && node.notCounting() > 0);
+        .filter(node -> node.notCounting() > 0)
+        .map(node -> node.node())
+        .collect(Collectors.toSet());
   }
 
   private void followCluster() {
-    LocalStore.get(Adapter.toClassic(system)).setStore(this::placement, this::doReplicasCount);
+    LocalStore.get(Adapter.toClassic(system)).setStore(this::placement, this::nodesNotCounting);
     problems.add("Pekko Cluster", OutsideNodes.problems(Adapter.toClassic(system), clock()));
     if (self.temporaryFounder().isEmpty()) {
       ProviderRisk.of(system.settings().config())

@@ -1,0 +1,219 @@
+package io.troupe.simulator.downing;
+
+import static io.troupe.simulator.downing.DowningWorld.DOWN_AFTER;
+import static io.troupe.simulator.downing.Letters.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.ring.Placement;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole clusters, in chosen cases and under random faults. Each run checks E1 to E3. */
+class DowningSimulationTest {
+  private static final int LONG = 5 * DOWN_AFTER;
+  private static final Placement THREE = Letters.placement("abc", List.of("abc", "abc"), Map.of());
+
+  /** Being downed, having a singleton, and the six of {@code Quarantines}. */
+  private static final int REASONS_TO_END = 8;
+
+  private static DowningWorld world(String members, String singletonHosts) {
+    return new DowningWorld(THREE, new DowningWorld.Setup(members, singletonHosts, 3, true));
+  }
+
+  private static DowningWorld three(boolean hasDirectPort) {
+    return new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 3, hasDirectPort));
+  }
+
+  private static void assertEnded(DowningWorld world, String ended) {
+    assertThat(world.nodes()).filteredOn(world::hasEnded).containsExactlyElementsOf(nodes(ended));
+    assertThat(world.downed).isSubsetOf(nodes(ended));
+  }
+
+  /** The store is on a, b and c; x and y have no Troupe. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # case                                     | singleton | killed | cut | from | downed | itself
+          one node dies                              | a  | c  | '' | ''   | c  | ''
+          the host of the singleton dies             | a  | a  | '' | ''   | a  | ''
+          two of three die                           | '' | bc | '' | ''   | '' | ''
+          two of three die, one with the singleton   | b  | bc | '' | ''   | '' | ''
+          the survivor of three may run a singleton  | a  | bc | '' | ''   | '' | a
+          a node is cut off                          | a  | '' | c  | abxy | c  | ''
+          the host of the singleton is cut off       | a  | '' | a  | bcxy | a  | a
+          most members are on the side of one node   | '' | '' | cxy | ab  | cxy | ''
+          one link between nodes is cut              | a  | '' | a  | c    | '' | ''
+          all nodes are cut from each other          | '' | '' | abc | abc | '' | ''
+          a member without Troupe dies               | y  | x  | '' | ''   | x  | ''
+          one with a singleton is cut off            | x  | '' | x  | abcy | x  | x
+          one has no link to a node                  | '' | '' | x  | a    | x  | ''
+          """)
+  void only_what_the_store_can_do_without_is_downed(
+      String name,
+      String singleton,
+      String killed,
+      String cut,
+      String from,
+      String downed,
+      String itself) {
+    DowningWorld world = world("abcxy", singleton);
+
+    world.kill(killed).cut(cut, from).run(LONG);
+
+    assertThat(world.downed).as(name).containsExactlyElementsOf(nodes(downed));
+    assertThat(world.downedItself).containsOnlyKeys(nodes(itself));
+  }
+
+  @Test
+  void without_reports_a_member_is_not_downed_as_it_would_keep_its_singleton() {
+    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abcx", "x", 1, true));
+
+    assertThat(world.cut("x", "abc").run(LONG).downed).isEmpty();
+  }
+
+  @Test
+  void a_short_cut_downs_nobody() {
+    DowningWorld world = world("abc", "a");
+
+    assertEnded(world.cut("a", "bc").run(DOWN_AFTER - 1).mend("a", "bc").run(LONG), "");
+  }
+
+  @Test
+  void a_partition_that_heals_link_by_link_ends_nobody() {
+    DowningWorld world = world("abcx", "").cut("abcx", "abcx").run(LONG);
+
+    world.mend("a", "b").run(DOWN_AFTER - 1).mend("abcx", "abcx").run(LONG);
+
+    assertEnded(world, "");
+  }
+
+  @Test
+  void a_node_that_stays_away_is_downed_when_the_majority_has_been_back_for_down_after() {
+    DowningWorld world = world("abc", "").cut("abc", "abc").run(LONG).mend("a", "b");
+
+    assertThat(world.run(DOWN_AFTER - 1).downed).isEmpty();
+    assertThat(world.run(2).downed).isEqualTo(Set.copyOf(nodes("c")));
+  }
+
+  @Test
+  void the_majority_of_the_ring_spares_a_side_that_has_the_majority_of_a_shard() {
+    DowningWorld world =
+        new DowningWorld(
+            Letters.placement("abcde", List.of("abc", "cde"), Map.of()),
+            new DowningWorld.Setup("abcde", "c", 3, true));
+
+    assertEnded(world.cut("ab", "cde").run(LONG), "");
+  }
+
+  @Test
+  void the_time_in_which_the_replicas_of_another_node_do_not_count_does_not_count() {
+    DowningWorld world = world("abc", "").wipe("b");
+
+    assertThat(world.cut("c", "ab").run(LONG).downed).isEmpty();
+    assertThat(world.fill("b").run(DOWN_AFTER - 1).downed).isEmpty();
+    assertThat(world.run(2).downed).isEqualTo(Set.copyOf(nodes("c")));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # case                                    | singletons | by | of   | ended
+          a node quarantines all                    | ''  | c | abxy | c
+          the same, and all may run singletons      | abc | c | abxy | c
+          a member without Troupe quarantines all   | ''  | x | abcy | x
+          a node quarantines another                | ''  | c | a    | a
+          a node quarantines one without Troupe     | ''  | c | x    | x
+          a node quarantines one without replicas   | ''  | c | g    | g
+          """)
+  void a_quarantine_ends_one_member(
+      String name, String singletons, String by, String of, String ended) {
+    for (boolean hasDirectPort : List.of(false, true)) {
+      DowningWorld world =
+          new DowningWorld(THREE, new DowningWorld.Setup("abcgxy", singletons, 3, hasDirectPort));
+
+      assertEnded(world.quarantine(by, of).run(LONG), ended);
+    }
+  }
+
+  @Test
+  void a_node_that_quarantines_two_replicas_of_its_shard_ends_in_their_place() {
+    DowningWorld world =
+        new DowningWorld(
+            Letters.placement("abcde", List.of("abc", "cde"), Map.of()),
+            new DowningWorld.Setup("abcde", "", 3, true));
+
+    assertEnded(world.quarantine("c", "ab").run(LONG), "c");
+  }
+
+  @Test
+  void a_quarantined_node_stays_until_the_store_can_do_without_it() {
+    DowningWorld world = three(true).kill("b").quarantine("c", "a");
+
+    assertEnded(world.run(LONG), "b");
+    assertEnded(world.wipe("b").restart("b").run(LONG), "");
+    assertThat(world.fill("b").run(LONG).downedItself).containsOnlyKeys(nodes("a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_removed_node_ends_when_it_is_back(boolean hasDirectPort) {
+    DowningWorld world = three(hasDirectPort).cut("c", "ab").run(LONG);
+
+    assertEnded(world.mend("c", "ab").run(1), "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_removed_node_ends_although_only_one_other_remembers_it(boolean hasDirectPort) {
+    DowningWorld world = three(hasDirectPort).cut("c", "ab").run(LONG).kill("b").restart("b");
+
+    assertEnded(world.mend("c", "ab").run(LONG), "c");
+  }
+
+  @Test
+  void a_removed_node_ends_if_only_its_restart_can_bring_a_majority() {
+    DowningWorld world = three(false).cut("c", "ab").run(LONG).kill("b");
+
+    assertEnded(world.mend("c", "ab").run(LONG), "bc");
+  }
+
+  @Test
+  void a_singleton_that_was_removed_in_a_pause_ends_although_the_store_needs_its_node() {
+    DowningWorld world = world("abc", "a").pause("a").run(LONG).kill("c");
+
+    assertEnded(world.resume("a").run(1), "ac");
+  }
+
+  @Test
+  void under_several_faults_at_once_a_member_ends_only_when_it_must() {
+    assertThat(run(1, 50)).isNotEmpty();
+  }
+
+  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
+  @Test
+  @Tag("soak")
+  void the_same_holds_in_many_runs_with_every_reason_to_end() {
+    int from = Integer.getInteger("simulation.from", 1);
+
+    assertThat(run(from, Integer.getInteger("simulation.seeds", 3_000))).hasSize(REASONS_TO_END);
+  }
+
+  private static Set<String> run(int from, int count) {
+    Set<String> reasons = new TreeSet<>();
+    for (int seed = from; seed < from + count; seed++) {
+      reasons.addAll(DowningSimulation.run(seed));
+    }
+    return reasons;
+  }
+}
