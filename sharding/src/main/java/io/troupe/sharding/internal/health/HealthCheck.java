@@ -40,7 +40,7 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
       GroupView group = now.group(Survey.shard(shard)).orElseThrow();
       if (!isServed(group)) {
         unavailable.add(shard);
-        remedies.computeIfAbsent(Remedy.of(group, isReachable), it -> new ArrayList<>()).add(shard);
+        remedies.computeIfAbsent(remedy(group.id()), it -> new ArrayList<>()).add(shard);
       } else if (!group.holders().stream().allMatch(node -> isWell(group, node))) {
         degraded.add(shard);
       }
@@ -62,6 +62,17 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
                 nodes.stream().flatMap(node -> problemsOf(node, problemsHere).stream()),
                 remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())))
             .toList());
+  }
+
+  /** Until an election, a whole replica may seem stale: it does not know what is committed. */
+  private Remedy remedy(GroupId shard) {
+    Remedy remedy = remedyIn(now, shard);
+    return remedy == Remedy.RESTORE && remedyIn(earlier, shard) != remedy ? Remedy.UNCLEAR : remedy;
+  }
+
+  private Remedy remedyIn(Survey survey, GroupId shard) {
+    return Remedy.of(
+        survey.group(shard).orElseThrow(), survey.group(Survey.RING).orElseThrow(), isReachable);
   }
 
   boolean isServed(GroupView group) {

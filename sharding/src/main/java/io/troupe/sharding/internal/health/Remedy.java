@@ -1,13 +1,18 @@
 package io.troupe.sharding.internal.health;
 
+import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The way to have a shard served again that gives up least. Pure. */
 enum Remedy {
+  UNCLEAR(
+      "it is not clear yet what the shards %s need: wait, and if this lasts, see the logs of their"
+          + " nodes"),
   WAIT(
       "the running nodes can serve the shards %s without a recovery: wait, and if this lasts, see"
           + " their logs"),
@@ -18,8 +23,8 @@ enum Remedy {
       "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
           + " writes that only those disks had"),
   RESTORE(
-      "no node has a whole state of the shards %s: keep the nodes' directories shards/damaged-*,"
-          + " and restore a backup");
+      "no node has a whole state of the shards %s that it can read: check the disks. If that does"
+          + " not help, keep the nodes' directories shards/damaged-*, and restore a backup");
 
   private final String words;
 
@@ -27,24 +32,27 @@ enum Remedy {
     this.words = words;
   }
 
-  /** Returns the remedy for a group that is not served. A replica that is silent may be whole. */
-  static Remedy of(GroupView group, Predicate<NodeId> isReachable) {
-    Predicate<NodeId> votes =
+  /**
+   * Returns the remedy for a group that is not served. A replica that is silent may be whole,
+   * unless its node has an empty replica of the ring group: such a node has lost its disk, and
+   * starts no shard while the ring group has no majority.
+   */
+  static Remedy of(GroupView group, GroupView ring, Predicate<NodeId> isReachable) {
+    Function<NodeId, Condition> condition =
         node ->
             group
                 .replica(node)
-                .map(
-                    it ->
-                        it.condition() == Condition.COUNTS
-                            || it.condition() == Condition.LACKS_STATE)
-                .orElse(true);
-    Predicate<NodeId> mayHaveState =
-        node -> group.replica(node).map(it -> it.condition() == Condition.COUNTS).orElse(true);
+                .or(() -> ring.replica(node).filter(it -> it.condition() == Condition.EMPTY))
+                .map(ReplicaReport::condition)
+                .orElse(Condition.COUNTS);
+    Predicate<NodeId> mayHaveState = node -> condition.apply(node) == Condition.COUNTS;
+    Predicate<NodeId> votes =
+        mayHaveState.or(node -> condition.apply(node) == Condition.LACKS_STATE);
     Predicate<NodeId> isAway = isReachable.negate();
-    Predicate<NodeId> isEmpty =
-        node -> group.replica(node).filter(it -> it.condition() == Condition.EMPTY).isPresent();
-    if (group.holders().stream().allMatch(isEmpty)) {
-      return WAIT; // the group has not begun
+    Predicate<NodeId> showsNothing =
+        node -> group.replica(node).filter(it -> it.condition() != Condition.EMPTY).isEmpty();
+    if (group.holders().stream().allMatch(isReachable.and(showsNothing))) {
+      return UNCLEAR; // the group has not begun, or its replicas do not run
     } else if (hasMajorities(group, isReachable.and(votes))
         && group.holders().stream().anyMatch(isReachable.and(mayHaveState))
         && !isOnlyStale(group)) {

@@ -41,6 +41,7 @@ public final class Reports {
     List<Stop> reserved = List.of();
     List<String> problems = List.of();
     boolean hasReplicas = true;
+    boolean hasShards = true;
     Condition condition = Condition.COUNTS;
     long term = 2;
     String leader = "a";
@@ -118,6 +119,7 @@ public final class Reports {
     SortedMap<GroupId, ReplicaReport> replicas = new TreeMap<>();
     if (node.hasReplicas) {
       Stream.of(Survey.RING, Survey.shard(0), Survey.shard(1))
+          .filter(group -> node.hasShards || group.equals(Survey.RING))
           .forEach(group -> replicas.put(group, replica(node, majorities, next)));
     }
     if (ownGroup.contains(name)) {

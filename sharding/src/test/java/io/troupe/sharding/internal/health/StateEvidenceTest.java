@@ -23,7 +23,9 @@ class StateEvidenceTest {
   private Remedy remedy() {
     Survey survey = reports.survey();
     return Remedy.of(
-        survey.group(Survey.shard(0)).orElseThrow(), node -> survey.report(node).isPresent());
+        survey.group(Survey.shard(0)).orElseThrow(),
+        survey.group(Survey.RING).orElseThrow(),
+        node -> survey.report(node).isPresent());
   }
 
   @Test
@@ -91,5 +93,31 @@ class StateEvidenceTest {
     assertThat(serializer.fromBinary(bytes, serializer.manifest(answer))).isEqualTo(answer);
     assertThat(Path.of("src/test/resources/golden/health-level-3.txt"))
         .hasContent("A " + HexFormat.of().formatHex(bytes));
+  }
+
+  @Test
+  void nodes_with_empty_disks_that_start_no_shards_are_not_waited_for() {
+    for (String name : List.of("a", "b")) {
+      reports.node(name).condition = Condition.EMPTY;
+      reports.node(name).hasShards = false;
+    }
+    assertThat(remedy()).isEqualTo(Remedy.RECOVER);
+
+    reports.node("c").hasShards = false;
+    assertThat(remedy()).isEqualTo(Remedy.UNCLEAR);
+  }
+
+  @Test
+  void a_restore_is_advised_only_when_no_whole_state_was_seen_for_some_time() {
+    Survey before = reports.survey();
+    List.of("a", "b", "c").forEach(name -> reports.node(name).condition = Condition.LACKS_STATE);
+    Survey now = reports.survey();
+
+    assertThat(problems(now, before)).noneMatch(line -> line.contains("restore a backup"));
+    assertThat(problems(now, now)).anyMatch(line -> line.contains("restore a backup"));
+  }
+
+  private static List<String> problems(Survey now, Survey earlier) {
+    return new HealthCheck(id("c"), now, earlier, node -> true).health(false, List.of()).problems();
   }
 }
