@@ -97,6 +97,7 @@ final class ActorNode<P> implements FaultyNode {
   /** The process that has crashed, while its actors are still there. */
   private @Nullable SimulatedSystem ending;
 
+  private Config config;
   private int lives;
   private Runnable copy = () -> {};
 
@@ -106,6 +107,7 @@ final class ActorNode<P> implements FaultyNode {
   ActorNode(Parts parts, ActorWorld<P> world) {
     this.parts = parts;
     this.world = world;
+    this.config = parts.config();
     this.snapshots = new SpoiledFiles(parts.directory().resolve("snapshots"));
   }
 
@@ -129,6 +131,11 @@ final class ActorNode<P> implements FaultyNode {
     return lives;
   }
 
+  /** The next lives have these settings, beyond those that the node began with. */
+  void configure(Config more) {
+    config = more.withFallback(parts.config());
+  }
+
   @Override
   public void restart() {
     Life<P> present = life;
@@ -146,7 +153,7 @@ final class ActorNode<P> implements FaultyNode {
     SimulatedSystem process =
         new SimulatedSystem(
             ActorWorld.NAME,
-            parts.config(),
+            config,
             parts.turns(),
             parts.clock(),
             disk,

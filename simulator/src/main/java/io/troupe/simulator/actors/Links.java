@@ -110,7 +110,7 @@ final class Links implements Surroundings {
   public void rebuildStates(
       Path directory, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
       throws IOException {
-    disk.rebuildStates(prefixes);
+    disk.rebuildStates(prefixes, directory.resolve(name));
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.troupe.simulator.actors;
 
 import io.troupe.persistence.database.StateDatabase;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,21 +44,26 @@ final class MountedDisk extends Setup {
 
   /** Opens the states of the node's groups, for the first time or again. */
   StateDatabase openStates() throws IOException {
-    if (wasOpened && !isOver) {
-      states = disk.states().openAgain();
-    }
+    boolean isAgain = wasOpened;
     wasOpened = true;
+    if (!isOver) {
+      disk.states().damage().onOpening();
+      states = isAgain ? disk.states().openAgain() : states;
+    }
     return states;
   }
 
   void verifyStates(byte[] prefix) throws IOException {
-    disk.states().verify(prefix);
+    if (!isOver) {
+      disk.states().verify(prefix);
+    }
   }
 
-  /** Gives the node a database with some of its states. No copy of the last one is kept. */
-  void rebuildStates(List<byte[]> prefixes) throws IOException {
+  /** Gives the node a database with some of its states. An empty directory stands for the last. */
+  void rebuildStates(List<byte[]> prefixes, Path aside) throws IOException {
     if (!isOver) {
       disk.states().rebuild(prefixes);
+      Files.createDirectories(aside);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.troupe.simulator.actors;
 
+import static io.troupe.simulator.actors.SimulatedDamage.shardOf;
+
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +21,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * A model of what a {@link StateDatabase} has on a disk. Changes become durable together, some time
@@ -43,10 +49,10 @@ final class SimulatedStates {
   private boolean failsWrites;
   private boolean failsReads;
 
-  /** One in so many keys cannot be read; 0 if there is no damage. */
-  private int oneDamagedIn;
-
   private Consumer<StoreCase> onCase = what -> {};
+  private IntConsumer onLoss = shard -> {};
+  private final SimulatedDamage damage =
+      new SimulatedDamage(() -> onCase.accept(StoreCase.DAMAGE_MET));
 
   SimulatedStates(VirtualTime time, RandomGenerator random) {
     this.time = time;
@@ -63,6 +69,16 @@ final class SimulatedStates {
   }
 
   private void write(Changes changes) {
+    List<byte[]> keys = new ArrayList<>();
+    changes.forEach(
+        (key, value) -> {
+          damage.onWrite(key);
+          keys.add(key);
+          if (value.isEmpty() && Arrays.equals(key, appliedKey(shardOf(key)))) {
+            onLoss.accept(shardOf(key));
+          }
+        });
+    damage.written(keys);
     apply(changes, current);
     young.addLast(changes);
     youngBytes += changes.bytes();
@@ -107,13 +123,17 @@ final class SimulatedStates {
   /** The visitor may change entries that it has seen. */
   private void scan(NavigableMap<byte[], byte[]> entries, byte[] from, Visitor visitor) {
     Map.Entry<byte[], byte[]> next = entries.ceilingEntry(from);
+    byte[] last = from;
     while (next != null) {
-      requireReadable(next.getKey());
+      requireReads();
+      damage.onScan(from, last, next.getKey());
       if (!visitor.visit(next.getKey(), readOnly(next.getValue()))) {
         return;
       }
-      next = entries.higherEntry(next.getKey());
+      last = next.getKey();
+      next = entries.higherEntry(last);
     }
+    damage.onScan(from, last, null);
   }
 
   /** Returns the database for one process. What that writes after its end is lost. */
@@ -152,23 +172,46 @@ final class SimulatedStates {
     return new JournalException.Unavailable("the simulated disk fails");
   }
 
-  /**
-   * One in {@code keys} entries cannot be read any more, until the database is replaced.
-   *
-   * @param counter is told what comes of it
-   */
-  void damage(int keys, Consumer<StoreCase> counter) {
-    oneDamagedIn = keys;
+  /** Tells {@code counter} what comes of damage. */
+  void countWith(Consumer<StoreCase> counter) {
     onCase = counter;
+  }
+
+  /** Tells {@code watcher} the shard whose state is about to be deleted, or left out. */
+  void watchLosses(IntConsumer watcher) {
+    onLoss = watcher;
+  }
+
+  /**
+   * About one in so many durable keys of some shards, and at least one, cannot be read any more.
+   */
+  void alter(IntPredicate shards, int oneKeyIn, SimulatedDamage.Effect effect) {
+    List<byte[]> keys = durable.keySet().stream().filter(key -> shards.test(shardOf(key))).toList();
+    int count = (keys.size() + oneKeyIn - 1) / oneKeyIn;
+    damage.alter(
+        Stream.generate(() -> keys.get(random.nextInt(keys.size()))).limit(count).toList(), effect);
+  }
+
+  SimulatedDamage damage() {
+    return damage;
+  }
+
+  /** Returns the index up to which a shard's log was applied; 0 if there is no state. */
+  long appliedIndex(int shard) {
+    byte[] stored = current.get(appliedKey(shard));
+    return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
+  }
+
+  private static byte[] appliedKey(int shard) {
+    return ByteBuffer.allocate(Integer.BYTES + 1).putInt(shard).put((byte) 'a').array();
   }
 
   /** See {@link StateDatabase#verify}. */
   void verify(byte[] prefix) throws IOException {
     if (failsReads) {
       throw new IOException("the simulated disk fails");
-    } else if (oneDamagedIn > 0) {
-      throw new JournalException.Damaged("a simulated table is damaged");
     }
+    damage.verify(shardOf(prefix));
   }
 
   /** A database with the entries under these prefixes takes the place of this one. */
@@ -180,21 +223,20 @@ final class SimulatedStates {
       verify(prefix);
     }
     onCase.accept(StoreCase.DAMAGED_DATABASE_REPLACED);
-    durable.keySet().removeIf(key -> prefixes.stream().noneMatch(it -> hasPrefix(key, it)));
-    oneDamagedIn = 0;
+    List<Integer> kept = prefixes.stream().map(SimulatedDamage::shardOf).toList();
+    durable.keySet().stream()
+        .map(SimulatedDamage::shardOf)
+        .distinct()
+        .filter(shard -> !kept.contains(shard))
+        .forEach(onLoss::accept);
+    durable.keySet().removeIf(key -> !kept.contains(shardOf(key)));
+    damage.clear();
     restart();
   }
 
-  private static boolean hasPrefix(byte[] key, byte[] prefix) {
-    return Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
-  }
-
-  private void requireReadable(byte[] key) {
+  private void requireReads() {
     if (failsReads) {
       throw failure();
-    } else if (oneDamagedIn > 0 && Math.floorMod(Arrays.hashCode(key), oneDamagedIn) == 0) {
-      onCase.accept(StoreCase.DAMAGE_MET);
-      throw new JournalException.Damaged("a simulated table is damaged");
     }
   }
 
@@ -221,7 +263,8 @@ final class SimulatedStates {
 
     @Override
     public Optional<ByteBuffer> get(byte[] key) {
-      requireReadable(key);
+      requireReads();
+      damage.onGet(key);
       return Optional.ofNullable(current.get(key)).map(SimulatedStates::readOnly);
     }
 
@@ -243,6 +286,14 @@ final class SimulatedStates {
         @Override
         public void close() {}
       };
+    }
+
+    @Override
+    public long verifyNext() {
+      if (life == openedIn) {
+        damage.verifyAll();
+      }
+      return 0;
     }
 
     @Override
@@ -281,7 +332,7 @@ final class SimulatedStates {
 
   /** Deletes everything. */
   void wipe() {
-    oneDamagedIn = 0;
+    damage.clear();
     durable.clear();
     restart();
   }

@@ -63,7 +63,11 @@ sealed interface StoreFault {
   record StatesDamaged(List<Integer> nodes, int oneKeyIn) implements StoreFault {
     @Override
     public Runnable strike(StoreSimulation world) {
-      nodes.forEach(node -> world.all().get(node).stateDisk().damage(oneKeyIn, world::count));
+      for (int node : nodes) {
+        SimulatedStates states = world.all().get(node).stateDisk();
+        states.countWith(world::count);
+        states.alter(shard -> true, oneKeyIn, SimulatedDamage.Effect.NONE);
+      }
       return () -> {};
     }
   }

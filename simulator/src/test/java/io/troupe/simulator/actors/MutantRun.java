@@ -31,6 +31,11 @@ public final class MutantRun {
     return violationOf(() -> StopSimulation.run(Recipe.of(seed)));
   }
 
+  /** Returns what a run of several faults at once and their repair finds, or an empty string. */
+  public static String violationOfRepairs(long seed) {
+    return violationOf(() -> RepairSimulation.run(Recipe.of(seed)));
+  }
+
   /** Returns what a run of entities with backups finds, or an empty string. */
   public static String violationOfBackups(long seed) {
     Recipe recipe = Recipe.of(seed, EntityScenario.HORIZON_MILLIS);

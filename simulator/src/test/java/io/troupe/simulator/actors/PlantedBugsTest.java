@@ -163,6 +163,23 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfDowning", firstSeed, 1_000, invariant);
   }
 
+  static Stream<Arguments> inRepairs() {
+    return Stream.of(
+        // Any answer, or none, is taken for a whole copy on another node.
+        arguments(new OmittedCall("StateEvidence", "isConfirmed", "anyMatch", "true"), 1, "I37"),
+        // Health advises a recovery although the running nodes are a majority.
+        arguments(new OmittedCall("Remedy", "of", "hasMajorities"), 2, "I38"),
+        // No damaged database is ever replaced.
+        arguments(new OmittedCall("RepairActor", "onConfirmed", "proceed"), 2, "L10"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inRepairs")
+  void a_repair_that_makes_a_fault_worse_is_found(OmittedCall bug, int firstSeed, String invariant)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfRepairs", firstSeed, 30, invariant);
+  }
+
   static Stream<Arguments> inBackups() {
     return Stream.of(
         // No write is held; a deletion does not reach the increment.

@@ -1,0 +1,34 @@
+package io.troupe.simulator.actors;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What health tells an operator to do, known by its words. */
+enum Advice {
+  WAIT("can serve the shards \\[(.*?)] without a recovery"),
+  START_NODES("the shards \\[(.*?)] need nodes that are away"),
+  RECOVER("the shards \\[(.*?)] have lost the disks of a majority"),
+  RESTORE("no node has a whole state of the shards \\[(.*?)]"),
+  REPLACE("run `troupe replace (.*?)`");
+
+  private final Pattern words;
+
+  Advice(String words) {
+    this.words = Pattern.compile(words);
+  }
+
+  /** Returns the shards or nodes for which these problems give this advice. */
+  List<String> in(List<String> problems) {
+    return problems.stream()
+        .flatMap(line -> words.matcher(line).results())
+        .flatMap(found -> Stream.of(found.group(1).split(", ")))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the shards for which these problems give this advice. */
+  List<Integer> shardsIn(List<String> problems) {
+    return in(problems).stream().map(Integer::valueOf).toList();
+  }
+}
