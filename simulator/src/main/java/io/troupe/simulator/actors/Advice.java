@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What health tells an operator to do, known by its words. */
+/** The advice of health to an operator, known by its words. */
 enum Advice {
   WAIT("can serve the shards \\[(.*?)] without a recovery"),
   START_NODES("the shards \\[(.*?)] need nodes that are away"),

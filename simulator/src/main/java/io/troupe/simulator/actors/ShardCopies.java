@@ -24,7 +24,7 @@ final class ShardCopies {
   /** No node can know what has happened to another one since its last answer. */
   private static final long EVIDENCE_NANOS = Duration.ofSeconds(4).toNanos();
 
-  /** What one node has of one shard. */
+  /** The state and the log of one shard on one node. */
   private static final class Copy {
     private final ActorNode<NodeId> node;
     private final int shard;
@@ -32,7 +32,7 @@ final class ShardCopies {
     /** The last one that the replica gave; null if the disk has no log of the shard. */
     private @Nullable GroupStatus status;
 
-    /** How far the copy went when its node last had reason to call it whole, and when that was. */
+    /** Its reach when its node last had reason to call it whole, and the time of that. */
     private long wholeIndex = -1;
 
     private long wholeNanos;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A model of the damage in one database of {@link SimulatedStates}, as LevelDB shows it. */
 final class SimulatedDamage {
-  /** What altered bytes do, beyond failing the reads of some keys. */
+  /** The effect of altered bytes, beyond failing the reads of some keys. */
   enum Effect {
     NONE,
     /** Soon after each opening a compaction meets them, and from then on all writes fail. */
