@@ -213,6 +213,25 @@ class DamagedStateTest {
     }
   }
 
+  @Test
+  @Tag("soak")
+  void the_last_node_serves_all_shards_although_the_footer_of_a_table_is_damaged()
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
+      accounts.depositUntilCompacted();
+      NodeId survivor = accounts.store(0).self();
+      for (Path table : tables(stopAll(accounts).get(0))) {
+        flipBit(table, Files.size(table) - 3);
+      }
+      accounts.restart(0, "");
+      accounts.shards(0);
+
+      Nodes.get(ShardingAdmin.get(accounts.nodes.system(0)).recover(List.of(survivor)));
+
+      accounts.assertServed(0);
+    }
+  }
+
   private static List<Path> stopAll(StoredAccounts accounts) {
     List<Path> states = ALL.stream().map(accounts::stateOf).toList();
     ALL.forEach(accounts.nodes::stop);

@@ -90,8 +90,8 @@ public interface Surroundings {
   }
 
   /** Reads one group's state from the database's files, see {@link StateDatabase#verify}. */
-  default void verifyStates(Path directory, byte[] prefix) throws IOException {
-    StateDatabase.verify(directory, prefix);
+  default boolean verifyStates(Path directory, byte[] prefix) throws IOException {
+    return StateDatabase.verify(directory, prefix);
   }
 
   /** Has the next {@link #openStates} find only some states, see {@link StateDatabase#rebuild}. */

@@ -97,8 +97,8 @@ final class LeveldbStateDatabase implements StateDatabase {
   }
 
   /** See {@link StateDatabase#verify}. */
-  static void verify(Path path, byte[] prefix) throws IOException {
-    StateFiles.verify(path.resolve(FILES), prefix);
+  static boolean verify(Path path, byte[] prefix) throws IOException {
+    return StateFiles.verify(path.resolve(FILES), prefix);
   }
 
   /** See {@link StateDatabase#rebuild}. */

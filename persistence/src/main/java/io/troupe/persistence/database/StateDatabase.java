@@ -54,13 +54,15 @@ public interface StateDatabase extends AutoCloseable {
   /**
    * Reads all entries under a prefix from the files of a database, which may be open, or too
    * damaged to be opened. Damage under other prefixes does not count, unless it shares a block of a
-   * table, a table's index or the list of tables with this prefix. Changes nothing.
+   * table with this prefix. A missing table counts for all keys between its first and its last, and
+   * a damaged list of tables for all keys. Changes nothing.
    *
+   * @return false if the entries are whole, but LevelDB can read them only after a {@link #rebuild}
    * @throws io.troupe.persistence.JournalException.Damaged if an entry may be missing or altered
    * @throws IOException if the files cannot be read now, which says nothing about their content
    */
-  static void verify(Path path, byte[] prefix) throws IOException {
-    LeveldbStateDatabase.verify(path, prefix);
+  static boolean verify(Path path, byte[] prefix) throws IOException {
+    return LeveldbStateDatabase.verify(path, prefix);
   }
 
   /**

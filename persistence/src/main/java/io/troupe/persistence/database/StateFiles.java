@@ -31,10 +31,10 @@ final class StateFiles {
   }
 
   /** See {@link StateDatabase#verify}. */
-  static void verify(Path database, byte[] prefix) throws IOException {
+  static boolean verify(Path database, byte[] prefix) throws IOException {
     StateFiles listed = new StateFiles(database);
     try {
-      listed.read(prefix, (key, value) -> {});
+      return listed.read(prefix, (key, value) -> {});
     } catch (JournalException.Damaged found) {
       if (!new StateFiles(database).tables.keySet().containsAll(listed.tables.keySet())) {
         throw new IOException("LevelDB has merged tables of " + database + " meanwhile", found);
@@ -46,9 +46,10 @@ final class StateFiles {
   /**
    * Passes on the newest value of each key under a prefix, as it is stored, in the order of keys.
    *
+   * @return whether the indexes of the tables that it has read are intact
    * @throws JournalException.Damaged if a place that may have such a key is missing or altered
    */
-  void read(byte[] prefix, BiConsumer<byte[], byte[]> consumer) throws IOException {
+  boolean read(byte[] prefix, BiConsumer<byte[], byte[]> consumer) throws IOException {
     PriorityQueue<TableEntries> heads = new PriorityQueue<>(TableEntries.ORDER);
     tables.forEach(
         (number, table) -> {
@@ -57,6 +58,7 @@ final class StateFiles {
           }
         });
     byte[] previous = {};
+    boolean areIndexesIntact = true;
     while (!heads.isEmpty()) {
       TableEntries head = heads.remove();
       if (head.isOpen() && !Arrays.equals(head.key(), previous)) {
@@ -68,7 +70,9 @@ final class StateFiles {
       if (advance(head)) {
         heads.add(head);
       }
+      areIndexesIntact &= !head.hasDamagedIndex();
     }
+    return areIndexesIntact;
   }
 
   private static boolean advance(TableEntries table) throws IOException {

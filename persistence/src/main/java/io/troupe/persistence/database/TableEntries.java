@@ -30,6 +30,7 @@ final class TableEntries {
   private final ArrayDeque<TableFile.Entry> entries = new ArrayDeque<>();
   private @Nullable ByteBuffer firstBlock;
   private boolean isOpen;
+  private boolean hasDamagedIndex;
   private TableFile.Entry current;
 
   /** Until it is open, it stands before all its entries. */
@@ -51,6 +52,11 @@ final class TableEntries {
   /** Returns whether it stands at an entry, which it does once {@link #advance} has said so. */
   boolean isOpen() {
     return isOpen;
+  }
+
+  /** Returns whether the blocks had to be found without the index, which no engine can do. */
+  boolean hasDamagedIndex() {
+    return hasDamagedIndex;
   }
 
   byte[] key() {
@@ -106,7 +112,13 @@ final class TableEntries {
 
   /** A key of the index is at or after the last key of its block, and before the next block. */
   private void readIndex(TableFile found) throws IOException {
-    List<TableFile.Entry> index = TableFile.entries(found.index());
+    List<TableFile.Entry> index;
+    try {
+      index = TableFile.entries(found.index());
+    } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      index = found.indexFromBlocks(table.lastKey());
+      hasDamagedIndex = true;
+    }
     firstBlock = index.get(0).value();
     for (TableFile.Entry block : index) {
       int place = compareWithPrefix(keyOf(block), prefix);

@@ -236,6 +236,40 @@ final class TableFile {
     return index;
   }
 
+  /**
+   * Returns the entries that the index would have, from the blocks themselves. A block ends where
+   * the checksum of its bytes follows them. This reads the whole table.
+   *
+   * @param lastKey of the table, which ends the last block
+   * @throws IllegalArgumentException if a block is altered or missing, too
+   */
+  List<Entry> indexFromBlocks(ByteBuffer lastKey) throws IOException {
+    ByteBuffer bytes = read(0, end);
+    List<Entry> index = new ArrayList<>();
+    CRC32C crc = new CRC32C();
+    int begin = 0;
+    for (int at = 0; at + BLOCK_TRAILER_BYTES <= bytes.limit(); at++) {
+      crc.update(bytes.get(at));
+      if (bytes.get(at) == UNCOMPRESSED
+          && bytes.getInt(at + 1) == LogFile.mask((int) crc.getValue())) {
+        ByteBuffer block = bytes.slice(begin, at - begin + BLOCK_TRAILER_BYTES);
+        List<Entry> entries = entries(block.order(ByteOrder.LITTLE_ENDIAN));
+        byte[] key = entries.get(entries.size() - 1).key();
+        ByteBuffer handle = ByteBuffer.allocate(2 * Varints.BYTES_MOST);
+        Varints.put(handle, begin);
+        Varints.put(handle, at - begin);
+        index.add(new Entry(key, handle.flip()));
+        if (lastKey.equals(ByteBuffer.wrap(key))) {
+          return index;
+        }
+        begin = at + BLOCK_TRAILER_BYTES;
+        at = begin - 1;
+        crc.reset();
+      }
+    }
+    throw new IllegalArgumentException("the index and a block of the table are damaged");
+  }
+
   /** Reads the block whose place and length come next. */
   ByteBuffer readBlock(ByteBuffer handle) throws IOException {
     return read(Varints.get(handle), Varints.get(handle) + BLOCK_TRAILER_BYTES);

@@ -58,14 +58,13 @@ class StateRebuildTest {
   }
 
   @Test
-  void a_table_that_keeps_the_database_from_opening_costs_only_the_prefixes_in_its_range()
-      throws IOException {
+  void an_emptied_table_costs_only_the_prefixes_in_its_range() throws IOException {
     byte[] first = {0, 0, 1};
     byte[] last = {0, 5, 1};
     writeDurably(true, List.of(new StateDatabase.Changes().put(first, new byte[] {7})));
     writeDurably(true, List.of(new StateDatabase.Changes().put(last, new byte[] {8})));
     Path table = liveTables().get(liveTables().size() - 1);
-    flipBit(table, Files.size(table) - 1);
+    Files.write(table, new byte[0]);
 
     assertThatThrownBy(() -> entries(true)).isInstanceOf(JournalException.Damaged.class);
     assertThat(PREFIXES.stream().filter(this::isWhole))
@@ -73,6 +72,24 @@ class StateRebuildTest {
     rebuild(PREFIXES.subList(0, 5), true);
 
     assertThat(entries(true)).isEqualTo(Map.of("000001", "07"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void damage_in_the_index_or_the_footer_of_a_table_costs_nothing(boolean useNative)
+      throws IOException {
+    fill(useNative);
+    List<Path> tables = liveTables();
+    for (int number = 0; number < tables.size(); number++) {
+      flipBit(tables.get(number), Files.size(tables.get(number)) - (number % 2 == 0 ? 3 : 60));
+    }
+    assertThatThrownBy(() -> entries(useNative)).isInstanceOf(JournalException.Damaged.class);
+
+    assertThat(StateDatabase.verify(directory, PREFIXES.get(0))).isFalse();
+    rebuild(PREFIXES, useNative);
+
+    assertThat(StateDatabase.verify(directory, PREFIXES.get(0))).isTrue();
+    assertThat(entries(useNative)).as("seed " + seed).isEqualTo(written);
   }
 
   @Test

@@ -458,6 +458,11 @@ public final class RaftReplica {
       boolean isEmpty = context.log().last().index() == 0 || context.lacksState;
       if (isEmpty || role instanceof Leader || role.hearsLeader(nowNanos)) {
         String why = isEmpty ? "this node has no data of the group" : "the group has a leader";
+        if (context.lacksState) {
+          why =
+              "this node's state of the group is damaged or lost. Repeating this does not help:"
+                  + " start a node that has the state, or restore a backup";
+        }
         context.outbox.emit(new Output.ProposalRefused(input.id(), new NoSuchChange(why)));
         return;
       }

@@ -67,7 +67,7 @@ public record Health(
     List<String> problems = new ArrayList<>(here);
     if (!refilled.isEmpty()) {
       problems.add(
-          "nodes whose state was damaged, and is being filled again from the others: "
+          "nodes whose state was damaged, and is not whole again yet: "
               + refilled
               + ". Stop no other node meanwhile");
     }

@@ -102,8 +102,9 @@ final class Links implements Surroundings {
   }
 
   @Override
-  public void verifyStates(Path directory, byte[] prefix) throws IOException {
+  public boolean verifyStates(Path directory, byte[] prefix) throws IOException {
     disk.verifyStates(prefix);
+    return true;
   }
 
   @Override

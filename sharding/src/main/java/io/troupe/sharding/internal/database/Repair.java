@@ -33,6 +33,10 @@ public final class Repair {
   private final DamageRecord record;
   private final Surroundings surroundings;
   private final int shards;
+
+  /** Whether the last check has read entries that LevelDB cannot find any more. */
+  private boolean needsCopy;
+
   private long nextCheckNanos;
   private long nextCopyNanos;
 
@@ -57,6 +61,7 @@ public final class Repair {
     long begin = surroundings.nanoTime();
     if (isNeeded() && (record.damage().isEmpty() || begin - nextCheckNanos >= 0)) {
       Set<Integer> hindered = record.beginCheck();
+      needsCopy = false;
       Set<Integer> altered = new HashSet<>();
       Set<Integer> unreadable = new HashSet<>();
       IntStream.range(0, shards).forEach(shard -> verify(shard, altered, unreadable));
@@ -64,7 +69,7 @@ public final class Repair {
       boolean wasInFiles = record.damage().filter(it -> !it.inFiles().isEmpty()).isPresent();
       record.endCheck(found);
       nextCheckNanos = afterPause(begin);
-      if (found.inFiles().isEmpty()) {
+      if (found.inFiles().isEmpty() && !needsCopy) {
         onSoundShards(wasInFiles || hindered.isEmpty());
       }
     }
@@ -73,7 +78,7 @@ public final class Repair {
 
   private void verify(int shard, Set<Integer> altered, Set<Integer> unreadable) {
     try {
-      surroundings.verifyStates(database.directory(), new ShardKeys(shard).all());
+      needsCopy |= !surroundings.verifyStates(database.directory(), new ShardKeys(shard).all());
     } catch (JournalException.Damaged found) {
       altered.add(shard);
     } catch (IOException | UncheckedIOException failed) {
@@ -106,7 +111,7 @@ public final class Repair {
     lastCopies.removeAll(replaceable);
     record.setLastCopies(lastCopies);
     Optional<Set<Integer>> leftOut =
-        damage.inFiles().isEmpty() && database.isUnopenable()
+        damage.inFiles().isEmpty() && (needsCopy || database.isUnopenable())
             ? Optional.of(Set.of())
             : damage.toLeaveOut(replaceable);
     if (leftOut.isPresent() && database.whyKept().isEmpty() && begin - nextCopyNanos >= 0) {

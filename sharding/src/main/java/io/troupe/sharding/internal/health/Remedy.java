@@ -19,12 +19,15 @@ enum Remedy {
   START_NODES(
       "the shards %s need nodes that are away: start those. Only if their disks are lost for good,"
           + " run `troupe recover`, which gives up the writes that only they had"),
+  START_OR_RESTORE(
+      "no running node has a whole state of the shards %s: start the nodes that are away. If their"
+          + " disks are lost for good, keep this store's data directories, and restore a backup"),
   RECOVER(
       "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
           + " writes that only those disks had"),
   RESTORE(
       "no node has a whole state of the shards %s that it can read: check the disks. If that does"
-          + " not help, keep the nodes' directories shards/damaged-*, and restore a backup");
+          + " not help, keep the nodes' data directories, and restore a backup");
 
   private final String words;
 
@@ -55,12 +58,16 @@ enum Remedy {
       return UNCLEAR; // the group has not begun, or its replicas do not run
     } else if (hasMajorities(group, isReachable.and(votes))
         && group.holders().stream().anyMatch(isReachable.and(mayHaveState))
-        && !isOnlyStale(group)) {
+        && !isOnlyStale(group, isReachable)) {
       return WAIT;
     } else if (group.holders().stream().anyMatch(isAway)) {
-      return START_NODES;
+      boolean isStateLost =
+          group.holders().stream().anyMatch(node -> condition.apply(node) == Condition.LACKS_STATE)
+              && (group.holders().stream().noneMatch(isReachable.and(mayHaveState))
+                  || isOnlyStale(group, isReachable));
+      return isStateLost ? START_OR_RESTORE : START_NODES;
     }
-    return group.holders().stream().anyMatch(mayHaveState) && !isOnlyStale(group)
+    return group.holders().stream().anyMatch(mayHaveState) && !isOnlyStale(group, isReachable)
         ? RECOVER
         : RESTORE;
   }
@@ -69,8 +76,11 @@ enum Remedy {
     return group.majorities().stream().allMatch(voters -> Majority.of(voters, counts));
   }
 
-  /** Returns whether a replica that has lost its state knows of commits that no state has. */
-  private static boolean isOnlyStale(GroupView group) {
+  /**
+   * Returns whether a replica that has lost its state knows of commits that no running node's state
+   * has.
+   */
+  private static boolean isOnlyStale(GroupView group, Predicate<NodeId> isReachable) {
     long newestState =
         group.holders().stream()
             .mapToLong(
@@ -81,7 +91,9 @@ enum Remedy {
                         .orElse(0L))
             .max()
             .orElse(0);
-    return group.holders().stream().allMatch(node -> group.replica(node).isPresent())
+    return group.holders().stream()
+            .filter(isReachable)
+            .allMatch(node -> group.replica(node).isPresent())
         && group.holders().stream()
             .flatMap(node -> group.replica(node).stream())
             .anyMatch(

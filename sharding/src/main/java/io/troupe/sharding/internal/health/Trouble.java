@@ -17,7 +17,7 @@ enum Trouble {
   LOST_LOG(
       "has lost its disk, and does not count in majorities: run `troupe replace %1$s`; stop no"
           + " other node"),
-  LACKS_STATE("is being filled again after its state was damaged: wait, and stop no other node"),
+  LACKS_STATE("waits to be filled again after its state was damaged: stop no other node"),
   LEARNING("is receiving the state, and does not vote yet: wait, and stop no other node"),
   BEHIND("has not caught up with the leaders: wait, and check its disk and its network");
 

@@ -82,6 +82,14 @@ class StateEvidenceTest {
   }
 
   @Test
+  void waiting_is_not_advised_if_the_only_running_state_is_stale() {
+    reports.node("c").condition = Condition.LACKS_STATE;
+    reports.node("a").index = INDEX - 1;
+
+    assertThat(remedy()).isEqualTo(Remedy.START_OR_RESTORE);
+  }
+
+  @Test
   void the_whole_shards_keep_their_bytes() {
     reports.node("a").isDamaged = true;
     reports.node("a").wholeShards = List.of(1);

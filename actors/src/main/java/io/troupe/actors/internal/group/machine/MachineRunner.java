@@ -40,6 +40,7 @@ final class MachineRunner<C, Q, R> {
   private final Codec<C> commands;
   private final Set<Long> skippedIndexes;
   private long applied;
+  private long failedQueries;
 
   /**
    * @param skippedIndexes commands that are left out, on every replica alike
@@ -169,7 +170,15 @@ final class MachineRunner<C, Q, R> {
       if (MachineFailure.isOfDisk(machine, thrown)) {
         throw thrown;
       }
-      LOG.warn("group {}: the state machine threw on a query at index {}", group, applied, thrown);
+      // Callers repeat their queries, so only the 1st, 2nd, 4th and so on is logged.
+      if (Long.bitCount(++failedQueries) == 1) {
+        LOG.warn(
+            "group {}: the state machine threw on a query at index {}; {} have failed so far",
+            group,
+            applied,
+            failedQueries,
+            thrown);
+      }
       question.replyTo().unknown("the state machine threw on this query: " + thrown);
       return;
     }
