@@ -8,7 +8,6 @@ import org.apache.pekko.actor.LocalActorRef;
 import org.apache.pekko.actor.RepointableActorRef;
 import org.apache.pekko.dispatch.BoundedMessageQueueSemantics;
 import org.apache.pekko.persistence.Eventsourced;
-import org.jspecify.annotations.Nullable;
 
 /** Looks at the actor that asks for a replay, through its cell, which is internal to Pekko. */
 public final class Recipients {
@@ -23,14 +22,16 @@ public final class Recipients {
    * speaks the journal's protocol. Among typed actors, only event-sourced ones ask for a replay.
    */
   public static boolean isPersistentActor(ActorRef ref) {
-    return cellOf(ref).filter(cell -> isPersistent(cell.actor())).isPresent();
+    return cellOf(ref).filter(Recipients::isPersistent).isPresent();
   }
 
-  /** A cell has no actor while it restarts, and after it has stopped. */
-  private static boolean isPersistent(@Nullable Actor actor) {
-    return actor == null
-        || actor instanceof Eventsourced
-        || actor.getClass().getName().equals(TYPED_ACTOR);
+  /** A cell has no actor before its start, while it restarts, and after it has stopped. */
+  private static boolean isPersistent(ActorCell cell) {
+    Actor actor = cell.actor();
+    Class<?> type = actor == null ? cell.props().actorClass() : actor.getClass();
+    return Eventsourced.class.isAssignableFrom(type)
+        || type.getName().equals(TYPED_ACTOR)
+        || cell.isTerminated();
   }
 
   /** Returns whether a sender may have to wait for room in the actor's mailbox. */

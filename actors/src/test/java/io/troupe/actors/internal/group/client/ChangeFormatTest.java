@@ -22,7 +22,7 @@ class ChangeFormatTest {
 
   @Test
   void a_change_carries_the_members_that_it_starts_from() throws IOException {
-    Path golden = Path.of("src/test/resources/golden/change-of-members-level-3.txt");
+    Path golden = Path.of("src/test/resources/change-of-members-level-3.txt");
 
     assertFormat(voters.subList(0, 2), Files.readAllLines(golden).get(0));
   }
