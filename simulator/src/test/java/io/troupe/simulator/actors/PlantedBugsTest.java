@@ -109,7 +109,7 @@ class PlantedBugsTest {
         List.of(
             new OmittedCall("Recoveries", "abandon", "ifPresent"),
             new OmittedCall("Recoveries", "beginReplay", "mayMislead"),
-            new OmittedCall("GuardedReplay", "send", "isLate"));
+            new OmittedCall("GuardedReplay", "sendNow", "isLate"));
     requireFound(bug, "violationOfPlugins", 9, 100, "I3[23]");
   }
 
