@@ -34,22 +34,22 @@
   </licenses>
 
   <modules>
-    <module>bom</module>
+    <module>packaging/bom</module>
     <module>protocols</module>
-    <module>leveldb</module>
+    <module>packaging/leveldb</module>
     <module>persistence</module>
-    <module>shaded</module>
+    <module>packaging/shaded</module>
     <module>actors</module>
     <module>testkit</module>
     <module>sharding</module>
-    <module>management</module>
-    <module>cli</module>
-    <module>s3</module>
-    <module>simulator</module>
+    <module>integrations/management</module>
+    <module>integrations/cli</module>
+    <module>integrations/s3</module>
+    <module>dev/simulator</module>
     <module>app</module>
-    <module>demo</module>
-    <module>compatibility</module>
-    <module>fuzz</module>
+    <module>dev/demo</module>
+    <module>dev/compatibility</module>
+    <module>dev/fuzz</module>
   </modules>
 
   <properties>

@@ -40,7 +40,14 @@ class DocumentationTest {
 
   private static final List<String> MODULES =
       List.of(
-          "protocols", "persistence", "actors", "testkit", "simulator", "sharding", "app", "demo");
+          "protocols",
+          "persistence",
+          "actors",
+          "testkit",
+          "dev/simulator",
+          "sharding",
+          "app",
+          "dev/demo");
 
   private static final Pattern NAMED_TEST =
       Pattern.compile("`(\\w+(?:Test|Contract))(?:\\.(\\w+?)(?:_?…)?)?`");
@@ -165,13 +172,8 @@ class DocumentationTest {
 
   /** Returns the Java, protobuf and configuration files of the modules and the example. */
   private static List<Path> sources() throws IOException {
-    List<Path> directories =
-        new ArrayList<>(
-            List.of(
-                ROOT.resolve("conf"),
-                ROOT.resolve("examples/bank/src"),
-                ROOT.resolve("examples/parcels/src")));
-    try (Stream<Path> top = Files.list(ROOT)) {
+    List<Path> directories = new ArrayList<>(List.of(ROOT.resolve("conf")));
+    try (Stream<Path> top = Files.walk(ROOT, 2)) {
       top.map(module -> module.resolve("src")).filter(Files::isDirectory).forEach(directories::add);
     }
     List<Path> sources = new ArrayList<>();

@@ -1,9 +1,9 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.journal.EventStorage;
-import io.troupe.sharding.internal.journal.Names;
-import io.troupe.sharding.internal.journal.Plugins;
-import io.troupe.sharding.internal.journal.Results;
+import io.troupe.sharding.internal.plugins.journal.EventStorage;
+import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.plugins.journal.Plugins;
+import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import java.nio.ByteBuffer;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.daemon.DaemonProcess;
+import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.typed.ActorSystem;

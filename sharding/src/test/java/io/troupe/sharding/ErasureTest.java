@@ -7,8 +7,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.client.HostedEntities;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.testkit.multijvm.Waiting;

@@ -3,13 +3,13 @@ package io.troupe.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.contract.Streams.Live;
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static io.troupe.sharding.Nodes.PATIENCE;
 import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -12,6 +11,7 @@ import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.Remember;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.List;

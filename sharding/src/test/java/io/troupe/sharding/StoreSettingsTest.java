@@ -8,7 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.sharding.internal.cluster.ProviderRisk;
+import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
 import io.troupe.sharding.internal.node.StoreModule;
 import io.troupe.sharding.spi.TroupeDowningProvider;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.troupe.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalFromFormat3Test {
   private static final long SEED = Long.getLong("seed", System.nanoTime());
   private static final Path STORED =
-      Path.of("../compatibility/src/test/resources/stored/468f6c9/journal-java.zip");
+      Path.of("../dev/compatibility/src/test/resources/stored/468f6c9/journal-java.zip");
 
   private final Random random = new Random(SEED);
   @TempDir Path directory;

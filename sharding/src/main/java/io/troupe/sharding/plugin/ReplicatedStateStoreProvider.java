@@ -3,7 +3,7 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import io.troupe.persistence.plugin.ScalaStateStore;
 import io.troupe.persistence.plugin.Settings;
-import io.troupe.sharding.internal.journal.StateStorage;
+import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;

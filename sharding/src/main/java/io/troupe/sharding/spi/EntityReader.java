@@ -1,10 +1,9 @@
 package io.troupe.sharding.spi;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.client.Shard;
-import io.troupe.sharding.internal.journal.Names;
-import io.troupe.sharding.internal.journal.PayloadCodec;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -17,6 +16,7 @@ import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.troupe.sharding.spi;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Placement;
 import java.nio.file.Path;
 import java.util.HashMap;

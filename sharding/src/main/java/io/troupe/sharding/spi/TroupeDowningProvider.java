@@ -1,6 +1,6 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.cluster.DowningActor;
+import io.troupe.sharding.internal.cluster.downing.DowningActor;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorSystem;

@@ -60,7 +60,7 @@ class ArchitectureTest {
   void an_internal_class_is_public_only_if_another_package_or_the_configuration_names_it()
       throws IOException {
     StringBuilder sources = new StringBuilder();
-    for (String root : new String[] {"src", "../simulator/src/main"}) {
+    for (String root : new String[] {"src", "../dev/simulator/src/main"}) {
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|conf)")).toList()) {
           sources.append(Files.readString(file));

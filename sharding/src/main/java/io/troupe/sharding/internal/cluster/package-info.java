@@ -1,4 +1,4 @@
-/** Keeps Pekko Cluster in step with the store: joining after a restart, and downing. */
+/** The nodes of a store and their shards: members, placement, health, downing and repair. */
 @NullMarked
 package io.troupe.sharding.internal.cluster;
 

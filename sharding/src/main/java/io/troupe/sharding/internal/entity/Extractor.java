@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.journal.Names;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
+import io.troupe.sharding.internal.plugins.journal.Names;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;

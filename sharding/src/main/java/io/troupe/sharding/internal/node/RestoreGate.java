@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.client.HostTerm;
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.entity.hosting.EntityActors.Ending;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.GatedMailbox;
+import io.troupe.sharding.internal.shard.client.HostTerm;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Duration;

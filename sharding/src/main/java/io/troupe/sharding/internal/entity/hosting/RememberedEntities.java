@@ -1,13 +1,13 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.client.Shard;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.Remember;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -71,7 +71,7 @@ final class AskLimit {
   private int windows;
 
   /**
-   * @param busyPeriod see {@link io.troupe.sharding.internal.client.Activity#busyPeriod}
+   * @param busyPeriod see {@link io.troupe.sharding.internal.shard.client.Activity#busyPeriod}
    * @param onOverload told true when the bound begins, and false when it ends
    */
   AskLimit(long nowNanos, LongSupplier busyPeriod, Consumer<Boolean> onOverload) {

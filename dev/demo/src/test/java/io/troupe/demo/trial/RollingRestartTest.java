@@ -1,0 +1,165 @@
+package io.troupe.demo.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.demo.trial.Answer.Answered;
+import io.troupe.demo.trial.Answer.Unknown;
+import io.troupe.demo.trial.Request.Get;
+import io.troupe.demo.trial.Request.Put;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three nodes in JVMs of their own. The one that leads is stopped and started again, in turns,
+ * while clients write. Says how long they wait around each stop, and how long otherwise.
+ */
+class RollingRestartTest {
+  private static final Path HOME = Path.of("../..");
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final long WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long WARM_UP_NANOS = Duration.ofSeconds(20).toNanos();
+  private static final int NODES = 3;
+  private static final int CLIENTS = 4;
+
+  private final int stops = Integer.getInteger("troupe.soak.stops", 9);
+
+  /** Without a pause, clients take all of the CPU that the nodes leave. */
+  private final Duration pause = Duration.ofMillis(Integer.getInteger("troupe.soak.pause", 0));
+
+  private final StoreClient store = new StoreClient();
+  private final ConcurrentLinkedQueue<Wait> waits = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger failed = new AtomicInteger();
+
+  /** The numbers of nodes that have asked their clients to go elsewhere. */
+  private final Set<Integer> leaving = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean isOver;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory = Path.of("");
+
+  /** How long a client waited for the answer to a write. */
+  private record Wait(long fromNanos, long toNanos) {
+    boolean meets(long from, long to) {
+      return toNanos - from >= 0 && fromNanos - to <= 0;
+    }
+
+    long millis() {
+      return Duration.ofNanos(toNanos - fromNanos).toMillis();
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void no_request_fails_while_one_node_after_the_other_is_restarted() {
+    try (LocalCluster cluster = LocalCluster.of(NODES, HOME, directory)) {
+      cluster.startAll();
+      StoreReplicas replicas = new StoreReplicas(cluster);
+      replicas.awaitLeader();
+      List<CompletableFuture<Integer>> clients =
+          IntStream.range(0, CLIENTS)
+              .mapToObj(client -> CompletableFuture.supplyAsync(() -> write(cluster, client)))
+              .toList();
+      Waiting.pause(WARM_UP_NANOS);
+
+      List<Long> steady = IntStream.range(0, stops).mapToObj(i -> longest(() -> {})).toList();
+      List<Long> around = IntStream.range(0, stops).mapToObj(i -> restartLeader(replicas)).toList();
+
+      isOver = true;
+      List<Integer> written = clients.stream().map(CompletableFuture::join).toList();
+      System.out.printf(
+          "%d writes, %d without an outcome; longest wait in 3 s around a stop: median %d ms, all"
+              + " %s; without a stop: median %d ms, all %s%n",
+          waits.size(), failed.get(), median(around), around, median(steady), steady);
+      assertThat(failed).hasValue(0);
+      assertThat(IntStream.range(0, CLIENTS).mapToObj(client -> read(cluster, client)).toList())
+          .isEqualTo(written.stream().map(String::valueOf).toList());
+    }
+  }
+
+  private static long median(List<Long> all) {
+    return all.stream().sorted().toList().get(all.size() / 2);
+  }
+
+  private long restartLeader(StoreReplicas replicas) {
+    NodeProcess leader = replicas.awaitLeader();
+    long longest = longest(() -> leader.jvm().stop(TIMEOUT));
+    leader.jvm().start();
+    leaving.clear();
+    replicas.awaitLeader();
+    Waiting.pause(WINDOW_NANOS); // it is as busy as its clients for a while
+    return longest;
+  }
+
+  /** Returns the longest wait, in milliseconds, from now until some time after {@code event}. */
+  private long longest(Runnable event) {
+    long from = System.nanoTime();
+    event.run();
+    Waiting.pause(Math.max(0, from + WINDOW_NANOS - System.nanoTime()));
+    long to = from + WINDOW_NANOS;
+    return waits.stream()
+        .filter(wait -> wait.meets(from, to))
+        .mapToLong(Wait::millis)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Writes 1, 2, 3 ... under a key of its own, through the nodes in turn as behind a load balancer,
+   * and returns the last number.
+   */
+  private int write(LocalCluster cluster, int client) {
+    int number = 0;
+    int node = client;
+    while (!isOver) {
+      number++;
+      node = nextAfter(node);
+      Put put = new Put("client-" + client, String.valueOf(number));
+      long from = System.nanoTime();
+      Answer answer = store.ask(cluster.node(node).url(), put, 0);
+      while (!(answer instanceof Answered)) {
+        if (answer instanceof Unknown) {
+          failed.incrementAndGet();
+        }
+        node = nextAfter(node); // this one takes no requests now
+        answer = store.ask(cluster.node(node).url(), put, 0);
+      }
+      waits.add(new Wait(from, System.nanoTime()));
+      if (((Answered) answer).isLast()) {
+        leaving.add(node);
+      }
+      Waiting.pause(pause.toNanos());
+    }
+    return number;
+  }
+
+  private int nextAfter(int node) {
+    int next = (node + 1) % NODES;
+    return leaving.contains(next) ? (next + 1) % NODES : next;
+  }
+
+  private String read(LocalCluster cluster, int client) {
+    return Waiting.until(
+        "what client " + client + " wrote",
+        TIMEOUT,
+        () ->
+            store.ask(cluster.node(client).url(), new Get("client-" + client), 0)
+                        instanceof Answered answered
+                    && answered.reply() instanceof Reply.Found found
+                ? found.value()
+                : Optional.empty());
+  }
+}

@@ -1,0 +1,502 @@
+package io.troupe.simulator.actors;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Group;
+import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.wire.Hello;
+import io.troupe.persistence.Directories;
+import io.troupe.protocols.Frame;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Output;
+import io.troupe.protocols.raft.RaftInput;
+import io.troupe.protocols.raft.RoleKind;
+import io.troupe.simulator.Coverage;
+import io.troupe.simulator.Fault;
+import io.troupe.simulator.FaultPlan;
+import io.troupe.simulator.FaultyNode;
+import io.troupe.simulator.FaultyWorld;
+import io.troupe.simulator.InvariantViolation;
+import io.troupe.simulator.NodeClock;
+import io.troupe.simulator.Recipe;
+import io.troupe.simulator.Seed;
+import io.troupe.simulator.SimulatedNetwork;
+import io.troupe.simulator.Sometimes;
+import io.troupe.simulator.Trace;
+import io.troupe.simulator.VirtualTime;
+import io.troupe.simulator.group.SimulationResult;
+import io.troupe.simulator.group.Successes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Nodes as they run in production: gateway, replicas, logs, machines and snapshots are the real
+ * actors, in one thread and in virtual time, on a simulated network and disk, while faults strike.
+ * A simulation says what runs on the nodes, and what must be true when all faults have ended.
+ *
+ * <p>Good for one run.
+ *
+ * @param <P> what the simulation starts in each process
+ */
+abstract class ActorWorld<P> implements FaultyWorld {
+  /** The name of all ActorSystems. */
+  static final String NAME = "simulated";
+
+  private static final int PORT = 1;
+
+  /** The settings that the nodes of all runs share. */
+  private static final Config COMMON =
+      ConfigFactory.parseResources(ActorWorld.class, "simulation.conf")
+          .withFallback(ConfigFactory.parseResources(ActorWorld.class, "stage.conf"))
+          .withFallback(ConfigFactory.defaultReferenceUnresolved())
+          .resolve();
+
+  /** The virtual time for recovery: longer than the pauses between two starts of a replica. */
+  private static final Duration RECOVERY = Duration.ofSeconds(90);
+
+  /**
+   * The parts that determine a run.
+   *
+   * @param test the simple name of the test that can replay it
+   * @param recipe how the scenario was made
+   * @param scenario prints all of it
+   * @param nodes how many there are
+   * @param target the group whose leader is meant when a fault strikes a leader
+   * @param settings of all nodes, beyond those that all simulated nodes have
+   */
+  record Setup(
+      String test,
+      Recipe recipe,
+      Object scenario,
+      int nodes,
+      GroupId target,
+      long horizonNanos,
+      FaultPlan plan,
+      Config settings) {}
+
+  private record Term(GroupId group, long number) {}
+
+  private final Setup setup;
+  private final VirtualTime time = new VirtualTime();
+  private final RunQueue turns = new RunQueue();
+  private final Coverage coverage = new Coverage();
+  private final Successes successes = new Successes(time);
+  private final Trace trace;
+  private final Path directory;
+  private final List<NodeId> ids;
+  private final List<ActorNode<P>> nodes = new ArrayList<>();
+  private final SimulatedNetwork<Parcel> network;
+  private final Map<Term, NodeId> leaders = new HashMap<>();
+
+  /** The nodes that claim to lead the target, and in which terms. */
+  private final Map<NodeId, Long> leading = new HashMap<>();
+
+  /** The incarnation of each node's latest life that has introduced itself. */
+  private final Map<NodeId, Long> incarnations = new HashMap<>();
+
+  private long parcels;
+  private @Nullable BackupOperator backups;
+
+  /** The violation that an actor caused: if it were thrown there, the actor would just restart. */
+  private @Nullable InvariantViolation violation;
+
+  ActorWorld(Setup setup, Optional<Appendable> traceSink) {
+    this.setup = setup;
+    this.trace =
+        traceSink.map(sink -> Trace.writtenTo(time, sink)).orElseGet(() -> Trace.lastEvents(time));
+    this.ids = IntStream.rangeClosed(1, setup.nodes()).mapToObj(n -> new NodeId("n" + n)).toList();
+    Seed seed = new Seed(setup.recipe().seed());
+    this.network =
+        new SimulatedNetwork<>(
+            time,
+            setup.plan().network(),
+            setup.plan().schedule(),
+            seed.stream("network"),
+            coverage,
+            new Delivery());
+    this.directory = newDirectory();
+    for (NodeId id : ids) {
+      nodes.add(
+          new ActorNode<>(
+              new ActorNode.Parts(
+                  id,
+                  config(id),
+                  turns,
+                  new NodeDisk(time, setup.plan().disk(), seed.stream("disk of " + id)),
+                  directory.resolve(id.value()),
+                  new NodeClock(time, seed.stream("clock of " + id).nextLong(1L << 40), () -> {}),
+                  seed.stream("random numbers of " + id)),
+              this));
+    }
+  }
+
+  /** A process has started: starts what it is for. */
+  abstract P start(NodeId node, ActorSystem<?> system);
+
+  /** All nodes have started: clients begin, and go on until the horizon. */
+  abstract void begin();
+
+  /** All faults have ended, and all nodes run: L2 must hold soon, and then all else. */
+  abstract void recover();
+
+  /** People replace the disk of a node that was started on an empty one. */
+  abstract void renew(ActorNode<P> node);
+
+  /** A replica has learned that these frames are committed. */
+  void committed(GroupId group, NodeId node, List<Frame> frames) {}
+
+  /** Runs with further writers, and with operators who take backups all the time. */
+  final SimulationResult runWithBackups() {
+    backups = new BackupOperator(this, new Seed(setup.recipe().seed()));
+    return run();
+  }
+
+  SimulationResult run() {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(SimulatedSystem.CLASS_LOADER);
+    try {
+      nodes.forEach(ActorNode::restart);
+      turns.runAll();
+      begin();
+      Optional.ofNullable(backups).ifPresent(BackupOperator::begin);
+      setup.plan().strike(this, setup.horizonNanos());
+      runUntil(() -> false, setup.horizonNanos());
+      long silence = successes.longestSilenceNanos();
+      trace.record("-", "heal", "all faults end");
+      network.heal();
+      nodes.forEach(ActorNode::heal);
+      turns.runAll();
+      recover();
+      Optional.ofNullable(backups).ifPresent(BackupOperator::finish);
+      return new SimulationResult(
+          time.step(), time.nowNanos(), trace.fingerprint(), coverage, silence);
+    } catch (InvariantViolation found) {
+      throw found.with(place(), report());
+    } catch (RuntimeException failure) {
+      throw InvariantViolation.thrown(failure, place(), report());
+    } finally {
+      end();
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private boolean runUntil(BooleanSupplier done, long untilNanos) {
+    while (!done.getAsBoolean()) {
+      if (!time.runNext(untilNanos)) {
+        return false;
+      }
+      turns.runAll();
+      if (violation != null) {
+        throw violation;
+      }
+    }
+    return true;
+  }
+
+  /** L2: lets time pass until {@code reached}, or finds {@code otherwise}. */
+  final void await(String otherwise, BooleanSupplier reached) {
+    await(reached, () -> otherwise);
+  }
+
+  /** L2: lets time pass until {@code reached}, or says what is {@code otherwise}. */
+  final void await(BooleanSupplier reached, Supplier<String> otherwise) {
+    if (!runUntil(reached, time.nowNanos() + RECOVERY.toNanos())) {
+      throw new InvariantViolation(
+          "L2", otherwise.get() + " within " + RECOVERY.toSeconds() + " s after all faults ended");
+    }
+  }
+
+  /** Lets time pass, 90 s at most. */
+  final void pass(Duration duration) {
+    boolean[] isOver = new boolean[1];
+    time.after(duration.toNanos(), () -> isOver[0] = true);
+    await("time stands still", () -> isOver[0]);
+  }
+
+  /** Lets the actors do all that they can do now. */
+  final void runAll() {
+    turns.runAll();
+  }
+
+  private void end() {
+    nodes.forEach(ActorNode::end);
+    try {
+      Directories.deleteAll(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a directory in memory, if there is one: nothing is lost there in a simulated crash. */
+  private static Path newDirectory() {
+    Path memory = Path.of("/dev/shm");
+    try {
+      return Files.isDirectory(memory)
+          ? Files.createTempDirectory(memory, "troupe-")
+          : Files.createTempDirectory("troupe-");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Config config(NodeId node) {
+    String contacts =
+        ids.stream().map(peer -> "\"" + addressOf(peer) + "\"").collect(Collectors.joining(", "));
+    return ConfigFactory.parseString(
+            """
+            troupe.node-id = %s
+            troupe.data-dir = "%s"
+            troupe.gateway.contact-points = [%s]
+            """
+                .formatted(node, directory.resolve(node.value()), contacts))
+        .withFallback(setup.settings())
+        .withFallback(COMMON);
+  }
+
+  static Address addressOf(NodeId node) {
+    return new Address("pekko", NAME, node.value(), PORT);
+  }
+
+  /** Returns the node that is reached at {@code address}. */
+  final NodeId nodeAt(String address) {
+    return ids.stream()
+        .filter(id -> addressOf(id).toString().equals(address))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("there is no node at " + address));
+  }
+
+  /** Returns whether a process has ended: what its actors still do, nobody hears. */
+  final boolean isOver(NodeId node, int life) {
+    return node(node).life() == null || node(node).lives() != life;
+  }
+
+  /** A process sends a message to an actor of another node. */
+  final void send(NodeId from, int life, NodeId to, String path, Object message) {
+    ActorNode.Life<P> sender = node(from).life();
+    if (sender == null || isOver(from, life)) {
+      return;
+    }
+    if (message instanceof Hello hello) {
+      incarnations.put(from, hello.incarnation());
+    }
+    post(from, to, new Parcel(sender.system(), path, message, ++parcels));
+  }
+
+  /** Gives a parcel to the network. */
+  void post(NodeId from, NodeId to, Parcel parcel) {
+    network.send(from, to, parcel);
+  }
+
+  /** Returns by how much the time of day on a node is ahead of the usual one. */
+  Duration timeOfDayAhead(NodeId node) {
+    return Duration.ZERO;
+  }
+
+  private final class Delivery implements SimulatedNetwork.Receiver<Parcel> {
+    /** The number of the newest parcel with an order, by sender and receiver. */
+    private final Map<List<NodeId>, Long> newest = new HashMap<>();
+
+    /** A parcel that must keep its order, and was overtaken, is lost. */
+    @Override
+    public void receive(NodeId from, NodeId to, Parcel parcel) {
+      ActorNode.Life<P> receiver = node(to).life();
+      boolean isOvertaken =
+          parcel.keepsOrder()
+              && newest.merge(List.of(from, to), parcel.number(), Math::max) > parcel.number();
+      if (receiver != null && !isOvertaken) {
+        parcel.deliverTo(receiver.system());
+      }
+    }
+
+    @Override
+    public String kindOf(Parcel parcel) {
+      return parcel.kind();
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+      return ids;
+    }
+
+    @Override
+    public boolean leads(NodeId node) {
+      return leading.containsKey(node);
+    }
+  }
+
+  /** A replica took an input. */
+  final void stepped(GroupId group, NodeId node, int life, RaftInput input, List<Output> outputs) {
+    if (isOver(node, life)) {
+      return;
+    }
+    trace.record(node.value(), "input", group.equals(setup.target()) ? input : group + " " + input);
+    for (Output output : outputs) {
+      trace.record(node.value(), "output", output);
+      if (output instanceof Output.RoleChanged changed) {
+        roleChanged(group, node, changed);
+      } else if (output instanceof Output.Apply apply) {
+        committed(group, node, apply.frames());
+      } else if (output instanceof Output.MembersCommitted) {
+        coverage.count(Sometimes.MEMBERS_COMMITTED);
+      } else if (output instanceof Output.EntriesLost) {
+        coverage.count(Sometimes.OLD_COPY_NOTICED);
+      }
+    }
+  }
+
+  private void roleChanged(GroupId group, NodeId node, Output.RoleChanged changed) {
+    boolean isTarget = group.equals(setup.target());
+    if (changed.role() != RoleKind.LEADER) {
+      if (isTarget) {
+        leading.remove(node);
+      }
+      return;
+    }
+    coverage.count(Sometimes.LEADER_ELECTED);
+    if (isTarget) {
+      leading.put(node, changed.term());
+    }
+    NodeId other = leaders.putIfAbsent(new Term(group, changed.term()), node);
+    if (other != null && !other.equals(node)) {
+      fail("I1", node + " and " + other + " both lead term " + changed.term() + " of " + group);
+    }
+  }
+
+  /** An actor has found a violation. The run ends after its turn. */
+  final void fail(String invariant, String finding) {
+    if (violation == null) {
+      violation = new InvariantViolation(invariant, finding);
+    }
+  }
+
+  /** A process has ended. */
+  final void ended(NodeId node) {
+    leading.remove(node);
+    coverage.count(Sometimes.CRASHED);
+  }
+
+  /** Returns a path that is deleted after the run. */
+  final Path path(String name) {
+    return directory.resolve(name);
+  }
+
+  final Coverage coverage() {
+    return coverage;
+  }
+
+  final Successes successes() {
+    return successes;
+  }
+
+  final Trace trace() {
+    return trace;
+  }
+
+  final long horizonNanos() {
+    return setup.horizonNanos();
+  }
+
+  final List<ActorNode<P>> all() {
+    return nodes;
+  }
+
+  final ActorNode<P> node(NodeId id) {
+    return nodes.get(ids.indexOf(id));
+  }
+
+  private InvariantViolation.Place place() {
+    return new InvariantViolation.Place(time.step(), time.nowNanos(), trace.fingerprint());
+  }
+
+  private String report() {
+    return setup.scenario()
+        + "\nat step "
+        + time.step()
+        + ", "
+        + time.nowNanos() / 1_000_000
+        + " ms\nlast events:\n"
+        + String.join("\n", trace.tail())
+        + "\n"
+        + "replay: mvn -B -ntp -pl dev/simulator -am test -Dtest="
+        + (backups == null ? setup.test() : "BackupSimulationTest")
+        + " -Dsimulation.scenario="
+        + setup.recipe()
+        + " -Dsurefire.failIfNoSpecifiedTests=false\n";
+  }
+
+  @Override
+  public final List<NodeId> nodes() {
+    return ids;
+  }
+
+  @Override
+  public final OptionalInt leader() {
+    return leading.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(leader -> OptionalInt.of(ids.indexOf(leader.getKey())))
+        .orElse(OptionalInt.empty());
+  }
+
+  @Override
+  public final SimulatedNetwork<?> network() {
+    return network;
+  }
+
+  @Override
+  public final VirtualTime time() {
+    return time;
+  }
+
+  @Override
+  public final FaultyNode node(int node) {
+    return nodes.get(node);
+  }
+
+  @Override
+  public final void struckBy(Fault fault) {
+    trace.record("-", "fault", fault);
+    coverage.count(fault);
+  }
+
+  /** Says to the node's gateway what an actor that watches the connection would, which is none. */
+  @Override
+  public final void hintUnreachable(int node, int peer) {
+    ActorNode.Life<P> life = nodes.get(node).life();
+    Long incarnation = incarnations.get(ids.get(peer));
+    if (life != null && incarnation != null) {
+      ActorRefResolver.get(life.system())
+          .<GatewayCommand>resolveActorRef("pekko://" + NAME + Parcel.GATEWAY)
+          .tell(new GatewayCommand.ConnectionReset(ids.get(peer), incarnation));
+    }
+  }
+
+  /** Asks for it in all groups that the node leads. */
+  @Override
+  public final void transferLeadership(int node, int target) {
+    ActorNode.Life<P> life = nodes.get(node).life();
+    if (life != null) {
+      for (Group<?, ?, ?> group : life.groups()) {
+        group.transferLeadership(Optional.of(ids.get(target)));
+      }
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.RememberedEntity;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.machine.IdHashes;
+import io.troupe.simulator.InvariantViolation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import troupe.shaded.protobuf.ByteString;
+
+/** The store that a chain of backups describes, by the rules of the format and without a shard. */
+final class BackupContent {
+  /** All of one persistence id. */
+  private static final class Stored {
+    private final NavigableMap<Long, EventRecord> events = new TreeMap<>();
+    private final NavigableMap<Long, Snapshot> snapshots = new TreeMap<>();
+    private StateRecord state = StateRecord.getDefaultInstance();
+    private long highest;
+    private long deletedTo;
+
+    private List<Object> all() {
+      return List.of(events, snapshots, state, highest, deletedTo);
+    }
+  }
+
+  private final Map<String, Stored> byId = new TreeMap<>();
+  private final Set<RememberedEntity> remembered = new HashSet<>();
+
+  /** Returns the content of a backup with all that it builds on. */
+  static BackupContent of(Catalog catalog, String id) throws IOException {
+    BackupContent content = new BackupContent();
+    for (Manifest backup : catalog.chainTo(catalog.find(id))) {
+      content.add(catalog, backup);
+    }
+    return content;
+  }
+
+  /** Adds the next backup of the chain. */
+  void add(Catalog catalog, Manifest backup) throws IOException {
+    List<BackupRecord> records = new ArrayList<>();
+    for (int piece = 0; piece < backup.getPiecesCount(); piece++) {
+      records.addAll(catalog.records(backup, piece));
+    }
+    records.stream().filter(BackupRecord::hasErased).forEach(it -> erase(it.getErased().getHash()));
+    records.forEach(this::add);
+    byId.forEach(BackupContent::requireWhole);
+  }
+
+  private void erase(ByteString hash) {
+    byId.keySet().removeIf(id -> IdHashes.of(id).equals(hash));
+    remembered.removeIf(it -> IdHashes.of(it.getType(), it.getEntityId()).equals(hash));
+  }
+
+  private void add(BackupRecord record) {
+    if (record.hasHistory()) {
+      History history = record.getHistory();
+      Stored stored = storedOf(history.getPersistenceId());
+      stored.highest = history.getHighest();
+      stored.deletedTo = history.getDeletedTo();
+      stored.events.headMap(stored.deletedTo, true).clear();
+      for (EventRecord event : history.getEventsList()) {
+        if (stored.events.put(event.getEvent().getSequenceNr(), event) != null) {
+          throw new InvariantViolation("I36", "a chain has an event twice: " + event);
+        }
+      }
+    } else if (record.hasSnapshot()) {
+      Snapshot snapshot = record.getSnapshot().getSnapshot();
+      storedOf(record.getSnapshot().getPersistenceId())
+          .snapshots
+          .put(snapshot.getSequenceNr(), snapshot);
+    } else if (record.hasDeletedSnapshots()) {
+      DeletedSnapshots range = record.getDeletedSnapshots();
+      storedOf(range.getPersistenceId())
+          .snapshots
+          .subMap(range.getFrom(), true, range.getTo(), true)
+          .keySet()
+          .retainAll(range.getKeptList());
+    } else if (record.hasState()) {
+      storedOf(record.getState().getPersistenceId()).state = record.getState().getState();
+    } else if (record.getRemembered().getIsForgotten()) {
+      remembered.remove(record.getRemembered().toBuilder().clearIsForgotten().build());
+    } else if (record.hasRemembered()) {
+      remembered.add(record.getRemembered());
+    }
+  }
+
+  /** I36: no event is missing between the deleted ones and the highest. */
+  private static void requireWhole(String id, Stored stored) {
+    long last = stored.deletedTo;
+    for (EventRecord event : stored.events.values()) {
+      if (event.getPrevious() > last) {
+        break;
+      }
+      last = event.getEvent().getSequenceNr();
+    }
+    if (last != stored.highest) {
+      throw new InvariantViolation(
+          "I36", "a chain has the events of " + id + " up to " + last + " of " + stored.highest);
+    }
+  }
+
+  private Stored storedOf(String id) {
+    return byId.computeIfAbsent(id, any -> new Stored());
+  }
+
+  private Stored find(String id) {
+    return byId.getOrDefault(id, new Stored());
+  }
+
+  long highest(String id) {
+    return find(id).highest;
+  }
+
+  long deletedTo(String id) {
+    return find(id).deletedTo;
+  }
+
+  long revision(String id) {
+    return find(id).state.getRevision();
+  }
+
+  boolean hasSnapshot(String id, long sequenceNr) {
+    return find(id).snapshots.containsKey(sequenceNr);
+  }
+
+  boolean remembers(String type, String entityId) {
+    return remembered.contains(
+        RememberedEntity.newBuilder().setType(type).setEntityId(entityId).build());
+  }
+
+  /** Returns the ids in which two contents differ. */
+  Set<String> differences(BackupContent other) {
+    Set<String> different = new TreeSet<>();
+    Stream.concat(byId.keySet().stream(), other.byId.keySet().stream())
+        .filter(id -> !find(id).all().equals(other.find(id).all()))
+        .forEach(different::add);
+    Stream.concat(remembered.stream(), other.remembered.stream())
+        .filter(entity -> remembered.contains(entity) != other.remembered.contains(entity))
+        .forEach(entity -> different.add("remembered " + entity.getEntityId()));
+    return different;
+  }
+}

@@ -1,0 +1,190 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.troupe</groupId>
+    <artifactId>troupe-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>troupe-management</artifactId>
+  <name>Troupe :: management</name>
+  <description>Routes, health checks, metrics and a dashboard for any application, on Pekko Management.</description>
+
+  <properties>
+    <javadoc.internalSources>**/internal/**,**/spi/**</javadoc.internalSources>
+    <tests.parallelism>3</tests.parallelism>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-sharding</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-management_${scala.binary.version}</artifactId>
+      <!--
+        Pekko refuses to start with mixed versions, and these older ones could win in an application.
+        The first two come with troupe-sharding; nothing here uses the third.
+      -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-actor_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-stream_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-http-spray-json_${scala.binary.version}</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-http_${scala.binary.version}</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <!-- That of pekko-serialization-jackson, whose Scala module refuses another minor version. -->
+      <version>2.21.6</version>
+    </dependency>
+
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-slf4j_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <!--
+      Builds and tests examples/bank with the oldest supported versions, against artifacts that it
+      installs below target. -Dlater.jdk names the JDK of the last run; the default is the build's.
+    -->
+    <profile>
+      <id>versions</id>
+      <properties>
+        <later.jdk>${java.home}</later.jdk>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <version>3.9.1</version>
+            <configuration>
+              <projectsDirectory>${project.basedir}/../../examples</projectsDirectory>
+              <pomIncludes>
+                <pomInclude>bank/pom.xml</pomInclude>
+              </pomIncludes>
+              <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <streamLogs>true</streamLogs>
+              <timeoutInSeconds>600</timeoutInSeconds>
+            </configuration>
+            <executions>
+              <execution>
+                <id>install</id>
+                <goals>
+                  <goal>install</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>oldest-pekko</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/it/oldest-pekko</cloneProjectsTo>
+                  <properties>
+                    <pekko.version>1.1.5</pekko.version>
+                    <!-- Queries, and so EventCopy, need Pekko 1.2. -->
+                    <test>*Test,!CopyEventsTest,!ThereAndBackTest</test>
+                  </properties>
+                </configuration>
+              </execution>
+              <execution>
+                <id>oldest-pekko-with-queries</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <cloneProjectsTo>${project.build.directory}/it/queries</cloneProjectsTo>
+                  <properties>
+                    <pekko.version>1.2.1</pekko.version>
+                    <test>CopyEventsTest,ThereAndBackTest</test>
+                  </properties>
+                </configuration>
+              </execution>
+              <execution>
+                <id>scala-3</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <projectsDirectory>src/it</projectsDirectory>
+                  <pomIncludes>
+                    <pomInclude>scala-3/pom.xml</pomInclude>
+                  </pomIncludes>
+                  <cloneProjectsTo>${project.build.directory}/it/scala-3</cloneProjectsTo>
+                  <javaHome>${later.jdk}</javaHome>
+                  <properties>
+                    <bank>${project.basedir}/../../examples/bank</bank>
+                  </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

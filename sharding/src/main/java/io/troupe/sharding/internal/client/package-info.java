@@ -1,5 +1,0 @@
-/** Sends commands and queries to shards, and repeats them until they have an outcome. */
-@NullMarked
-package io.troupe.sharding.internal.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One group, as its replicas reported it. Its voters are those that the group itself goes by, which
+ * differ from the placement during a move and after a recovery. Immutable.
+ */
+final class GroupView {
+  private final GroupId id;
+  private final List<NodeId> holders;
+  private final List<NodeId> target;
+  private final Map<NodeId, ReplicaReport> replicas;
+  private final @Nullable NodeId leader;
+
+  /** The leader's report, or else that of the replica with the newest log. */
+  private final @Nullable ReplicaReport newest;
+
+  /**
+   * @param holders the group's nodes in the placement; none for a group of the application
+   * @param target the nodes that it is moving to, or its holders
+   */
+  GroupView(
+      GroupId id, List<NodeId> holders, List<NodeId> target, Map<NodeId, ReplicaReport> replicas) {
+    this.id = id;
+    this.holders = holders;
+    this.target = target;
+    this.replicas = replicas;
+    this.leader =
+        replicas.entrySet().stream()
+            .filter(each -> each.getValue().leader().equals(Optional.of(each.getKey())))
+            .max(Comparator.comparingLong(each -> each.getValue().term()))
+            .map(Map.Entry::getKey)
+            .orElse(null);
+    this.newest =
+        leader != null
+            ? replicas.get(leader)
+            : replicas.entrySet().stream()
+                .filter(each -> holders.isEmpty() || holders.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(replica -> replica.condition() != ReplicaReport.Condition.EMPTY)
+                .max(
+                    Comparator.comparingLong(ReplicaReport::term)
+                        .thenComparingLong(ReplicaReport::storedIndex))
+                .orElse(null);
+  }
+
+  GroupId id() {
+    return id;
+  }
+
+  List<NodeId> holders() {
+    return holders;
+  }
+
+  List<NodeId> target() {
+    return target;
+  }
+
+  /** Returns the node that says that it leads. */
+  Optional<NodeId> leader() {
+    return Optional.ofNullable(leader);
+  }
+
+  /** Returns whether any replica knows a leader, which may be on a node that was not asked. */
+  boolean isLed() {
+    return replicas.values().stream().anyMatch(replica -> replica.leader().isPresent());
+  }
+
+  /** Returns whether holders have reported, and no replica knows a leader. */
+  boolean isLeaderless() {
+    return !isLed() && holders.stream().anyMatch(replicas::containsKey);
+  }
+
+  Optional<ReplicaReport> replica(NodeId node) {
+    return Optional.ofNullable(replicas.get(node));
+  }
+
+  /** Returns the sets of voters of which each decision needs a majority. */
+  List<List<NodeId>> majorities() {
+    if (newest != null) {
+      return newest.majorities();
+    }
+    return holders.isEmpty() ? List.of() : List.of(holders);
+  }
+
+  /** Returns the voters after the change of members that is under way, or the present ones. */
+  List<NodeId> next() {
+    return newest == null ? holders : newest.next();
+  }
+
+  boolean isVoter(NodeId node) {
+    return majorities().stream().anyMatch(voters -> voters.contains(node));
+  }
+
+  /** Returns whether the placement has a node hold this group, and go on holding it. */
+  boolean staysOn(NodeId node) {
+    return holders.contains(node) && target.contains(node);
+  }
+
+  long committedIndex() {
+    return replicas.values().stream().mapToLong(ReplicaReport::storedIndex).max().orElse(0);
+  }
+
+  /** Returns why the group cannot rely on a node that has reported, apart from any lag. */
+  Optional<Trouble> trouble(NodeId node) {
+    ReplicaReport replica = replicas.get(node);
+    if (replica == null) {
+      return Optional.of(Trouble.STOPPED);
+    } else if (!isVoter(node)) {
+      return Optional.of(Trouble.LEARNING);
+    }
+    return switch (replica.condition()) {
+      case COUNTS -> Optional.empty();
+      case EMPTY -> Optional.of(Trouble.EMPTY);
+      case LOST_LOG -> Optional.of(Trouble.LOST_LOG);
+      case LACKS_STATE -> Optional.of(Trouble.LACKS_STATE);
+      case NO_VOTER -> Optional.of(Trouble.LEARNING);
+    };
+  }
+
+  /** Returns whether a node's replica follows the leader, and has stored and applied its log. */
+  boolean hasCaughtUp(NodeId node, long index) {
+    ReplicaReport replica = replicas.get(node);
+    return replica != null
+        && replica.leader().isPresent()
+        && (leader == null
+            || (replica.leader().equals(leader())
+                && replica.term() == Objects.requireNonNull(newest).term()))
+        && replica.storedIndex() >= index
+        && replica.keepsUp();
+  }
+}

@@ -1,0 +1,184 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.ShardPlanner;
+import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.NodeHealth;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides what is degraded. Every start and every move passes through stages in which a replica
+ * does not count, so a trouble is named only if it is certain, or has lasted since an earlier
+ * survey. Pure.
+ *
+ * @param earlier some seconds older than {@code now}
+ * @param isReachable as it is now, which may be newer than the surveys
+ */
+record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
+  /**
+   * Returns the health of the store.
+   *
+   * @param isRefilling whether this node is being refilled: the ring group may not know that yet
+   * @param problemsHere those that only this node can see
+   */
+  Health health(boolean isRefilling, List<String> problemsHere) {
+    Placement placement = now.placement();
+    List<Integer> unavailable = new ArrayList<>();
+    Map<Remedy, List<Integer>> remedies = new EnumMap<>(Remedy.class);
+    List<Integer> degraded = new ArrayList<>();
+    for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
+      GroupView group = now.group(Survey.shard(shard)).orElseThrow();
+      if (!isServed(group)) {
+        unavailable.add(shard);
+        remedies.computeIfAbsent(remedy(group.id()), it -> new ArrayList<>()).add(shard);
+      } else if (!group.holders().stream().allMatch(node -> isWell(group, node))) {
+        degraded.add(shard);
+      }
+    }
+    ShardPlanner planner = new ShardPlanner(placement.table().keys(), placement.nodesOf(0).size());
+    List<NodeId> nodes = placement.nodes();
+    Stream<NodeId> reported = placement.refilled().stream().filter(nodes::contains);
+    return new Health(
+        nodes.stream().filter(isReachable.negate()).toList(),
+        unavailable,
+        degraded,
+        isServed(now.group(Survey.RING).orElseThrow()),
+        planner.report(placement.members()),
+        isRefilling
+            ? Stream.concat(reported, Stream.of(self)).distinct().sorted().toList()
+            : reported.toList(),
+        problemsHere,
+        Stream.concat(
+                nodes.stream().flatMap(node -> problemsOf(node, problemsHere).stream()),
+                remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())))
+            .toList());
+  }
+
+  /** Until an election, a whole replica may seem stale: it does not know what is committed. */
+  private Remedy remedy(GroupId shard) {
+    Remedy remedy = remedyIn(now, shard);
+    return remedy == Remedy.RESTORE && remedyIn(earlier, shard) != remedy ? Remedy.UNCLEAR : remedy;
+  }
+
+  private Remedy remedyIn(Survey survey, GroupId shard) {
+    return Remedy.of(
+        survey.group(shard).orElseThrow(), survey.group(Survey.RING).orElseThrow(), isReachable);
+  }
+
+  boolean isServed(GroupView group) {
+    Predicate<NodeId> votes =
+        node -> isReachable.test(node) && trouble(group, node).filter(Trouble::costsVote).isEmpty();
+    return group.majorities().stream().allMatch(voters -> Majority.of(voters, votes))
+        && !(group.isLeaderless()
+            && earlier.group(group.id()).filter(GroupView::isLeaderless).isPresent());
+  }
+
+  private boolean isWell(GroupView group, NodeId node) {
+    return isReachable.test(node) && trouble(group, node).isEmpty();
+  }
+
+  /** Returns the trouble of a reachable node that the group needs, if it is certain or lasts. */
+  Optional<Trouble> trouble(GroupView group, NodeId node) {
+    if (!isReachable.test(node) || !needs(group, node)) {
+      return Optional.empty();
+    }
+    Optional<Trouble> trouble = now.trouble(group, node);
+    if (trouble.isPresent()) {
+      return trouble
+          .filter(it -> it.isCertain() || hadTrouble(group.id(), node))
+          .map(it -> wasLeftEmpty(group.id(), node) ? it : it.ofNewReplica());
+    }
+    long due = earlier.committedIndex(group.id());
+    return group
+        .replica(node)
+        .filter(replica -> group.isLed() && replica.storedIndex() < due)
+        .map(replica -> Trouble.BEHIND);
+  }
+
+  private static boolean needs(GroupView group, NodeId node) {
+    return group.staysOn(node) || (group.holders().contains(node) && group.isVoter(node));
+  }
+
+  /** Returns whether the replica was empty seconds ago, when its group had entries already. */
+  private boolean wasLeftEmpty(GroupId id, NodeId node) {
+    return earlier.committedIndex(id) > 0
+        && earlier
+            .group(id)
+            .flatMap(group -> earlier.trouble(group, node))
+            .equals(Optional.of(Trouble.EMPTY));
+  }
+
+  private boolean hadTrouble(GroupId id, NodeId node) {
+    return earlier
+        .group(id)
+        .filter(group -> needs(group, node))
+        .flatMap(group -> earlier.trouble(group, node))
+        .isPresent();
+  }
+
+  private List<String> problemsOf(NodeId node, List<String> problemsHere) {
+    List<String> problems = new ArrayList<>();
+    now.groups().stream()
+        .flatMap(group -> trouble(group, node).stream())
+        .distinct()
+        .sorted()
+        .forEach(trouble -> problems.add(trouble.of(node)));
+    reportOf(node)
+        .ifPresent(
+            report -> {
+              if (report.disk().isShort()) {
+                problems.add(shortOfDisk(node));
+              }
+              report.problems().stream()
+                  .filter(line -> !node.equals(self) && !problemsHere.contains(line))
+                  .forEach(line -> problems.add("node " + node + " says: " + line));
+            });
+    return problems;
+  }
+
+  static String shortOfDisk(NodeId node) {
+    return "node " + node + " is short of disk space: enlarge its volume, or add a node";
+  }
+
+  private Optional<NodeReport> reportOf(NodeId node) {
+    return now.report(node).filter(report -> isReachable.test(node));
+  }
+
+  /** Returns each node that the placement names. */
+  List<NodeHealth> nodes() {
+    return Survey.nodesOf(now.placement()).stream().map(this::node).toList();
+  }
+
+  private NodeHealth node(NodeId node) {
+    Optional<NodeReport> report = reportOf(node);
+    List<GroupView> held = now.groups().stream().filter(group -> needs(group, node)).toList();
+    Predicate<GroupView> counts =
+        group -> isWell(group, node) && now.trouble(group, node).isEmpty();
+    NodeReport.Disk disk = report.map(NodeReport::disk).orElse(new NodeReport.Disk(0, 0));
+    return new NodeHealth(
+        node,
+        report
+            .map(known -> NodeHealth.State.valueOf(known.phase().name()))
+            .orElse(isReachable.test(node) ? NodeHealth.State.UNKNOWN : NodeHealth.State.AWAY),
+        held.size(),
+        (int) held.stream().filter(counts.negate()).count(),
+        report.isEmpty() ? 0 : held.stream().mapToLong(group -> lag(group, node)).max().orElse(0),
+        disk.freeBytes(),
+        disk.totalBytes(),
+        problemsOf(node, List.of()));
+  }
+
+  private static long lag(GroupView group, NodeId node) {
+    return group.committedIndex() - group.replica(node).map(ReplicaReport::storedIndex).orElse(0L);
+  }
+}

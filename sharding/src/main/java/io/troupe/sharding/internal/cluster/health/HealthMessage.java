@@ -1,0 +1,24 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.protocols.NodeId;
+import java.util.Optional;
+import org.apache.pekko.actor.DeadLetterSuppression;
+
+/** A message between the health actors of two nodes. Any of them may be lost. */
+sealed interface HealthMessage extends DeadLetterSuppression {
+  /** Identifies a question among those of all nodes. */
+  record Origin(NodeId node, long run, long number) {}
+
+  /** Asks for a report, which is made after the stop is reserved. */
+  record Question(Origin origin, Optional<NodeReport.Stop> reserve) implements HealthMessage {}
+
+  /**
+   * A report, or one of its {@linkplain ReportParts parts}.
+   *
+   * @param otherReplicas the number of replicas in the other parts
+   */
+  record Answer(long number, NodeReport report, int otherReplicas) implements HealthMessage {}
+
+  /** Ends the reservation that a question has made. */
+  record Release(Origin origin) implements HealthMessage {}
+}

@@ -1,0 +1,455 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.Group;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
+import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
+import io.troupe.sharding.internal.common.ProblemSources;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.NodeHealth;
+import java.io.File;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node's view of the store's health, and answers the questions about it. It surveys the
+ * nodes each second while anything changes or is wrong, and otherwise every five. Thread-safe.
+ */
+public final class HealthMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final int INTERVALS_AT_REST = 5;
+
+  /** A node that starts waits so long for leaders, other nodes and its entity types. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** Without a tick for so long, the node's dispatcher or scheduler is stuck. */
+  private static final Duration STUCK = Duration.ofSeconds(60);
+
+  private static final Duration LAST_SURVEY = Duration.ofMillis(500);
+  private static final Duration BETWEEN_LAST_SURVEYS = Duration.ofMillis(100);
+
+  /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
+  private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
+
+  private static final int LEVEL_OF_WHOLE_SHARDS = 3;
+  private static final int MAX_PROBLEMS = 16;
+  private static final int MAX_PROBLEM_CHARS = 1000;
+
+  /**
+   * The facts of this node. They are read on any thread, and must not block.
+   *
+   * @param run the random id of this run of the node
+   * @param isRefilling whether its state was damaged, and is not complete again yet
+   * @param isDamaged whether anything is wrong with the shards' database
+   * @param isWhole whether the state of a shard is sound nevertheless
+   * @param whyClosed why the application cannot use the store yet, as before a restore
+   */
+  public record Setup(
+      long run,
+      Supplier<Optional<Placement>> placement,
+      BooleanSupplier isRefilling,
+      BooleanSupplier isDamaged,
+      IntPredicate isWhole,
+      Supplier<List<String>> whyClosed,
+      ProblemSources problems) {}
+
+  private record View(Survey now, Optional<Survey> earlier) {}
+
+  private final Setup setup;
+  private final ReplicaHost host;
+  private final NodeId self;
+  private final LongSupplier clock;
+  private final Timeouts timeouts;
+  private final Surveyor surveyor;
+  private final SurvivorLists survivors;
+  private final File directory;
+  private final Supplier<List<String>> endedActors;
+
+  /** Used by one tick at a time, as are the next two. */
+  private final RecentSurveys recent = new RecentSurveys();
+
+  private int idleTicks;
+  private long waitsSinceNanos;
+
+  private volatile @Nullable View view;
+  private volatile long tickNanos;
+  private volatile boolean hasNews;
+  private volatile boolean isStopping;
+  private volatile boolean isReady;
+  private volatile @Nullable String failure;
+  private volatile Collection<String> entityTypes = List.of();
+
+  /** The things that this node waits for after its start; empty for good once they have come. */
+  private volatile List<String> awaited = List.of("this node is starting");
+
+  public HealthMonitor(ActorSystem<?> system, Setup setup) {
+    this.setup = setup;
+    this.host = ReplicaHost.get(system);
+    this.self = host.self().orElseThrow();
+    this.clock = host.surroundings()::nanoTime;
+    this.directory = host.directory("").toFile();
+    this.endedActors = () -> SystemActors.ended(system);
+    this.timeouts =
+        new Timeouts(host.scheduler(), system.dispatchers().lookup(ShardingDispatcher.SELECTOR));
+    this.surveyor = new Surveyor(setup.run(), host, timeouts, this::report, this::onQuestion);
+    this.survivors = new SurvivorLists(self, surveyor, clock);
+    this.tickNanos = clock.getAsLong();
+    this.waitsSinceNanos = tickNanos;
+  }
+
+  /** Begins to answer other nodes, and to ask them. Call it once. */
+  public void start(ActorSystem<?> system) {
+    surveyor.listen(system);
+    CoordinatedShutdown.get(system)
+        .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "troupe-health", this::onStop);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
+            "troupe-wait-for-entities",
+            () -> awaitEntitiesOfOthers(clock.getAsLong()));
+    tickLater();
+  }
+
+  /** Takes a view of the names of the entity types that may run on this node. */
+  public void watchEntityTypes(Collection<String> names) {
+    entityTypes = names;
+  }
+
+  /** Takes note if a group of the store stops for good on this node. Call it once for each. */
+  public void watch(Group<?, ?, ?> group) {
+    group.failure().whenComplete((never, cause) -> failure = "group " + group.id());
+  }
+
+  public SurvivorLists survivorLists() {
+    return survivors;
+  }
+
+  /** Returns false if the ActorSystem has ended. */
+  private boolean tickLater() {
+    return !timeouts.after(INTERVAL).thenRun(this::tick).isCompletedExceptionally();
+  }
+
+  private void tick() {
+    tickNanos = clock.getAsLong();
+    CompletableFuture.completedStage(null)
+        .thenCompose(begun -> surveyIfDue())
+        .whenComplete(
+            (done, failed) -> {
+              if (tickLater() && failed != null) {
+                LOG.warn("node {}: the health of the store could not be checked", self, failed);
+              }
+            });
+  }
+
+  private CompletionStage<Void> surveyIfDue() {
+    Optional<Placement> placement = setup.placement().get();
+    if (placement.filter(Placement::isCurrent).isEmpty()) {
+      waitsSinceNanos = tickNanos;
+    }
+    if (placement.isEmpty() || (isAtRest(placement.get()) && ++idleTicks < INTERVALS_AT_REST)) {
+      return CompletableFuture.completedStage(null);
+    }
+    idleTicks = 0;
+    hasNews = false;
+    return surveyor.survey(placement.get(), Surveyor.TIMEOUT).thenAccept(this::onSurvey);
+  }
+
+  /** Returns whether the last survey found all as it shall be, and nothing has changed since. */
+  private boolean isAtRest(Placement placement) {
+    Survey last = recent.newest().orElse(null);
+    return last != null
+        && !hasNews
+        && last.asksOthers() == surveyor.asksOthers()
+        && last.placement().equals(placement)
+        && Survey.nodesOf(placement).stream()
+            .allMatch(
+                node ->
+                    !last.asksOthers() || host.isReachable(node) == last.report(node).isPresent())
+        && last.reports().stream().allMatch(it -> it.phase() == Phase.READY && !it.isDamaged())
+        && last.groups().stream().allMatch(group -> isAtRest(last, group));
+  }
+
+  private static boolean isAtRest(Survey last, GroupView group) {
+    return !group.isLeaderless()
+        && group.holders().stream().allMatch(node -> last.trouble(group, node).isEmpty());
+  }
+
+  /** A node may restart between two ticks, and one that reserves a stop may be stopping. */
+  private void onQuestion(Question question) {
+    Origin origin = question.origin();
+    View known = view;
+    if (question.reserve().isPresent()
+        || (known != null
+            && known
+                .now()
+                .report(origin.node())
+                .filter(it -> it.run() != origin.run())
+                .isPresent())) {
+      hasNews = true;
+    }
+  }
+
+  private void onSurvey(Survey now) {
+    Survey before = recent.newest().orElse(now);
+    recent.add(now, clock.getAsLong());
+    view = new View(now, recent.earlier());
+    if (!awaited.isEmpty() && now.placement().isCurrent()) {
+      boolean isPatient = clock.getAsLong() - waitsSinceNanos < PATIENCE.toNanos();
+      awaited = ReadinessCheck.ofStart(self, now, before, host::isReachable, isPatient);
+    }
+    isReady = readiness().isYes();
+  }
+
+  private NodeReport report(
+      List<NodeReport.Stop> reserved, SortedMap<GroupId, ReplicaReport> replicas) {
+    List<NodeId> nodes = setup.placement().get().map(Survey::nodesOf).orElse(List.of());
+    boolean isDamaged = setup.isDamaged().getAsBoolean();
+    return new NodeReport(
+        self,
+        setup.run(),
+        phase(),
+        isDamaged,
+        isDamaged ? wholeShards() : List.of(),
+        new NodeReport.Disk(directory.getUsableSpace(), directory.getTotalSpace()),
+        nodes.stream().filter(node -> !host.isReachable(node)).toList(),
+        entityTypes.stream().sorted().toList(),
+        reserved,
+        setup.problems().now().stream()
+            .limit(MAX_PROBLEMS)
+            .map(line -> line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS)))
+            .toList(),
+        survivors.shown(),
+        replicas);
+  }
+
+  private List<Integer> wholeShards() {
+    int shards = setup.placement().get().map(now -> now.table().keys().shards()).orElse(0);
+    return host.compatibility().level() >= LEVEL_OF_WHOLE_SHARDS
+        ? IntStream.range(0, shards).filter(setup.isWhole()).boxed().toList()
+        : List.of();
+  }
+
+  /**
+   * Asks the other nodes now, and returns the shards of which one of them has a whole state.
+   *
+   * @param logStarts by shard, see {@link StateEvidence#isConfirmed}
+   */
+  public CompletionStage<Set<Integer>> confirmedStates(Map<Integer, Long> logStarts) {
+    return surveyor
+        .survey(setup.placement().get().orElseThrow(), Surveyor.TIMEOUT)
+        .thenApply(survey -> new StateEvidence(self, survey))
+        .thenApply(
+            evidence ->
+                logStarts.entrySet().stream()
+                    .filter(start -> evidence.isConfirmed(start.getKey(), start.getValue()))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet()));
+  }
+
+  private Phase phase() {
+    if (isStopping) {
+      return Phase.STOPPING;
+    } else if (!awaited.isEmpty()) {
+      return Phase.STARTING;
+    }
+    return isReady ? Phase.READY : Phase.NOT_READY;
+  }
+
+  private HealthCheck check(Placement placement) {
+    Optional<View> known = Optional.ofNullable(view);
+    return new HealthCheck(
+        self,
+        known.map(it -> it.now().with(placement)).orElseGet(() -> Survey.none(placement)),
+        known.flatMap(View::earlier).orElseGet(() -> Survey.none(placement)),
+        host::isReachable);
+  }
+
+  /** Returns what is degraded in a placement, by the last reports. */
+  public Health health(Placement placement) {
+    return check(placement).health(setup.isRefilling().getAsBoolean(), setup.problems().now());
+  }
+
+  /** Returns the nodes of the store, by the last reports; none before they are known. */
+  public List<NodeHealth> nodes() {
+    return setup.placement().get().map(now -> check(now).nodes()).orElse(List.of());
+  }
+
+  /** Asks a node for the random id of its run; empty if it does not answer. */
+  public CompletionStage<OptionalLong> runOf(NodeId node) {
+    if (!node.equals(self) && !(surveyor.asksOthers() && host.isReachable(node))) {
+      return CompletableFuture.completedStage(OptionalLong.empty());
+    }
+    return surveyor
+        .ask(
+            List.of(node), new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
+        .thenApply(reports -> reports.stream().mapToLong(NodeReport::run).findAny());
+  }
+
+  /** Returns whether a node has said that it is stopping, or that a state machine lags. */
+  public boolean isUnfitToLead(NodeId node) {
+    View known = view;
+    return known != null && known.now().report(node).filter(NodeReport::isUnfitToLead).isPresent();
+  }
+
+  public HealthAnswer readiness() {
+    Optional<Placement> placement = setup.placement().get().filter(Placement::isCurrent);
+    List<String> broken = whyBroken();
+    if (isStopping) {
+      return HealthAnswer.unless(List.of("node " + self + " is stopping"));
+    } else if (!broken.isEmpty()) {
+      return HealthAnswer.unless(broken);
+    } else if (placement.isEmpty()) {
+      return HealthAnswer.unless(List.of(notPlaced()));
+    }
+    List<String> closed = setup.whyClosed().get();
+    List<String> open = closed.isEmpty() ? awaited : closed;
+    return HealthAnswer.unless(
+        open.isEmpty() ? ReadinessCheck.ofRunning(check(placement.get())) : open);
+  }
+
+  private List<String> whyBroken() {
+    return isStopping
+        ? List.of()
+        : endedActors.get().stream()
+            .map(path -> "the actor " + path + " has ended: see the log, and restart the node")
+            .toList();
+  }
+
+  private String notPlaced() {
+    return ("node %s has not heard from the group ring: the store is not founded yet, or most of"
+            + " its nodes are away")
+        .formatted(self);
+  }
+
+  /** One failed group is no reason for a restart: it may fail again, and on all nodes. */
+  public HealthAnswer liveness() {
+    View known = view;
+    String failed = failure;
+    List<String> ended = whyBroken();
+    if (!ended.isEmpty()) {
+      return HealthAnswer.unless(ended);
+    } else if (clock.getAsLong() - tickNanos > STUCK.toNanos()) {
+      return HealthAnswer.unless(
+          List.of("troupe.sharding.dispatcher is stuck: take a thread dump, and restart the node"));
+    } else if (failed != null
+        && known != null
+        && known.now().report(self).filter(own -> own.replicas().isEmpty()).isPresent()) {
+      return HealthAnswer.unless(
+          List.of(failed + " has stopped for good, and no replica runs: see the log, and restart"));
+    }
+    return HealthAnswer.unless(List.of());
+  }
+
+  /**
+   * Finds out whether a node may stop.
+   *
+   * @param readPlacement asks the ring group; called only once this node knows a placement
+   */
+  public CompletionStage<HealthAnswer> canStop(
+      NodeId node, Supplier<CompletionStage<Placement>> readPlacement) {
+    return setup.placement().get().isEmpty()
+        ? CompletableFuture.completedStage(HealthAnswer.unless(List.of(notPlaced())))
+        : new StopQuestion(node, surveyor, timeouts, clock).ask(self, readPlacement.get());
+  }
+
+  /**
+   * The reservation has the others look at this node at once. The only node of a store has no safe
+   * time to stop, and needs no warning.
+   */
+  private CompletionStage<Done> onStop() {
+    isStopping = true;
+    Question last =
+        new Question(surveyor.newQuestion(), Optional.of(new NodeReport.Stop(self, setup.run())));
+    return setup
+        .placement()
+        .get()
+        .filter(now -> now.nodes().size() > 1)
+        .map(now -> surveyor.survey(now, last, LAST_SURVEY).thenCompose(this::warnOfHarm))
+        .orElse(CompletableFuture.completedStage(null))
+        .handle((done, failed) -> Done.getInstance());
+  }
+
+  /** The entities of other nodes that stop now may need this node's replicas for a last write. */
+  private CompletionStage<Done> awaitEntitiesOfOthers(long sinceNanos) {
+    Optional<Placement> placement = setup.placement().get().filter(now -> now.nodes().size() > 1);
+    if (placement.isEmpty() || clock.getAsLong() - sinceNanos > ENTITIES_STOP.toNanos()) {
+      return CompletableFuture.completedStage(Done.getInstance());
+    }
+    return surveyor
+        .survey(placement.get(), LAST_SURVEY)
+        .thenCompose(
+            now ->
+                now.reports().stream().anyMatch(this::isStoppingEntities)
+                    ? timeouts
+                        .after(BETWEEN_LAST_SURVEYS)
+                        .thenCompose(later -> awaitEntitiesOfOthers(sinceNanos))
+                    : CompletableFuture.completedStage(Done.getInstance()))
+        .exceptionally(failed -> Done.getInstance());
+  }
+
+  private boolean isStoppingEntities(NodeReport report) {
+    return !report.node().equals(self)
+        && report.phase() == Phase.STOPPING
+        && !report.entityTypes().isEmpty();
+  }
+
+  /** Nodes that all stop do no harm. They do not begin at the same instant, so this looks twice. */
+  private CompletionStage<Void> warnOfHarm(Survey now) {
+    List<String> harm = StopCheck.harm(self, now, host::isReachable);
+    if (harm.isEmpty() || goingOn(now).isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return timeouts
+        .after(LAST_SURVEY)
+        .thenCompose(later -> surveyor.survey(now.placement(), LAST_SURVEY))
+        .thenAccept(later -> warnUnlessAllStop(harm, now, later));
+  }
+
+  /** Returns the other nodes that run, and have not said that they stop. */
+  private List<NodeId> goingOn(Survey survey) {
+    return Survey.nodesOf(survey.placement()).stream()
+        .filter(node -> !node.equals(self) && host.isReachable(node))
+        .filter(node -> survey.report(node).filter(it -> it.phase() == Phase.STOPPING).isEmpty())
+        .toList();
+  }
+
+  private void warnUnlessAllStop(List<String> harm, Survey first, Survey second) {
+    if (goingOn(first).stream().anyMatch(goingOn(second)::contains)) {
+      LOG.warn(
+          "node {} stops although that is not safe: {}. Unless all nodes are to stop, start it"
+              + " again, and next time wait for `troupe can-stop {} --wait`",
+          self,
+          String.join("; ", harm),
+          self);
+    }
+  }
+}

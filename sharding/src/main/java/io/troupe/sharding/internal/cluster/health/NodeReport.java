@@ -1,0 +1,93 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * The facts that a node gives about itself.
+ *
+ * @param run the random id of this run of the node
+ * @param isDamaged whether the shards' database is damaged, is being refilled, or its disk fails
+ * @param wholeShards if the database is damaged: the shards that the damage does not touch
+ * @param unreachable the nodes of the store that it does not hear
+ * @param entityTypes those that may run on it
+ * @param reserved the nodes that were told lately that they may stop, as far as it has heard
+ * @param problems those that only this node can see
+ * @param survivors the list with which it recovers groups, or has done so lately; mostly none
+ * @param replicas those that run, also of the application's groups
+ */
+record NodeReport(
+    NodeId node,
+    long run,
+    Phase phase,
+    boolean isDamaged,
+    List<Integer> wholeShards,
+    Disk disk,
+    List<NodeId> unreachable,
+    List<String> entityTypes,
+    List<Stop> reserved,
+    List<String> problems,
+    List<NodeId> survivors,
+    SortedMap<GroupId, ReplicaReport> replicas) {
+  NodeReport with(SortedMap<GroupId, ReplicaReport> others) {
+    return new NodeReport(
+        node,
+        run,
+        phase,
+        isDamaged,
+        wholeShards,
+        disk,
+        unreachable,
+        entityTypes,
+        reserved,
+        problems,
+        survivors,
+        others);
+  }
+
+  /** Returns whether the node knows of nothing that is wrong with its state of a shard. */
+  boolean isWhole(int shard) {
+    return !isDamaged || wholeShards.contains(shard);
+  }
+
+  boolean isUnfitToLead() {
+    return phase == Phase.STOPPING || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
+  }
+
+  enum Phase {
+    /** It has not been ready in this run. */
+    STARTING,
+    READY,
+    NOT_READY,
+    STOPPING
+  }
+
+  /** The file system of the data directory; both sizes are 0 if they are not known. */
+  record Disk(long freeBytes, long totalBytes) {
+    private static final long ENOUGH_BYTES = 2L << 30;
+    private static final int ENOUGH_PERCENT = 5;
+    private static final long FULL_BYTES = 32 << 20;
+
+    boolean isFull() {
+      return isShort() && freeBytes < FULL_BYTES;
+    }
+
+    boolean isShort() {
+      return freeBytes < Math.min(ENOUGH_BYTES, totalBytes / 100 * ENOUGH_PERCENT);
+    }
+  }
+
+  /**
+   * A node that may be about to stop.
+   *
+   * @param run the run that is meant; 0 for whichever
+   */
+  record Stop(NodeId node, long run) {
+    boolean concerns(NodeReport report) {
+      return node.equals(report.node()) && (run == 0 || run == report.run());
+    }
+  }
+}

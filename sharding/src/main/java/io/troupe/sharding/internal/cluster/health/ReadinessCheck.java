@@ -1,0 +1,103 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Decides whether a node should get requests. Pure. */
+final class ReadinessCheck {
+  private ReadinessCheck() {}
+
+  /**
+   * Returns what a node still waits for after its start.
+   *
+   * @param before the survey before {@code now}, whose commits the node must have
+   * @param isPatient whether it also waits for what may never come, as it depends on other nodes
+   */
+  static List<String> ofStart(
+      NodeId self, Survey now, Survey before, Predicate<NodeId> isReachable, boolean isPatient) {
+    Set<String> obstacles = new LinkedHashSet<>();
+    List<GroupId> leaderless = new ArrayList<>();
+    for (GroupView group : now.groups()) {
+      if (group.staysOn(self) && group.isLed()) {
+        long due = before.committedIndex(group.id());
+        group
+            .trouble(self)
+            .or(() -> Optional.of(Trouble.BEHIND).filter(it -> !group.hasCaughtUp(self, due)))
+            .ifPresent(trouble -> obstacles.add(trouble.of(self)));
+      } else if (!group.isLed()
+          && (group.staysOn(self) || (now.asksOthers() && !group.holders().isEmpty()))) {
+        leaderless.add(group.id());
+      }
+    }
+    if (isPatient && !leaderless.isEmpty()) {
+      obstacles.add("no leader is known of " + Trouble.some(leaderless));
+    }
+    if (isPatient && now.asksOthers()) {
+      obstacles.addAll(unreached(self, now, isReachable));
+      obstacles.addAll(missingTypes(self, now));
+    }
+    return List.copyOf(obstacles);
+  }
+
+  /**
+   * An answer shows that Artery carries messages both ways. It may take seconds longer for that
+   * than the connections of the groups, and drops messages to entities meanwhile.
+   */
+  private static List<String> unreached(NodeId self, Survey now, Predicate<NodeId> isReachable) {
+    List<NodeId> heardByOthers = new ArrayList<>();
+    List<NodeId> nodes = Survey.nodesOf(now.placement());
+    for (NodeReport report : now.reports()) {
+      nodes.stream().filter(it -> !report.unreachable().contains(it)).forEach(heardByOthers::add);
+    }
+    List<NodeId> missing =
+        nodes.stream()
+            .filter(isReachable.or(heardByOthers::contains))
+            .filter(
+                node -> now.report(node).filter(it -> !it.unreachable().contains(self)).isEmpty())
+            .toList();
+    return missing.isEmpty()
+        ? List.of()
+        : List.of("the nodes " + missing + " do not reach node " + self + " yet");
+  }
+
+  /** Messages to the entities of a shard wait while its leader lacks their type. */
+  private static List<String> missingTypes(NodeId self, Survey now) {
+    Set<String> missing = new TreeSet<>();
+    now.reports().forEach(report -> missing.addAll(report.entityTypes()));
+    now.report(self).ifPresent(own -> own.entityTypes().forEach(missing::remove));
+    return missing.isEmpty() || !now.placement().nodes().contains(self)
+        ? List.of()
+        : List.of("node " + self + " has not started the entity types " + missing + " yet");
+  }
+
+  /**
+   * Returns why a node that has started should get no requests now. A trouble that all nodes share
+   * is none, unless it ends all service: otherwise one lost shard would stop the others, too.
+   */
+  static List<String> ofRunning(HealthCheck health) {
+    NodeId self = health.self();
+    Survey now = health.now();
+    Set<String> obstacles = new LinkedHashSet<>();
+    boolean isAnyServed = false;
+    for (GroupView group : now.groups()) {
+      if (!group.holders().isEmpty() && health.isServed(group)) {
+        isAnyServed |= !group.id().equals(Survey.RING);
+        health
+            .trouble(group, self)
+            .filter(Trouble::costsVote)
+            .ifPresent(trouble -> obstacles.add(trouble.of(self)));
+      }
+    }
+    if (!isAnyServed) {
+      obstacles.add("node " + self + " reaches the majority of no shard: see `troupe status`");
+    }
+    return List.copyOf(obstacles);
+  }
+}

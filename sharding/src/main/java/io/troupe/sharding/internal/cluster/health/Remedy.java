@@ -1,0 +1,107 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Majority;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The way to have a shard served again that gives up least. Pure. */
+enum Remedy {
+  UNCLEAR(
+      "it is not clear yet what the shards %s need: wait, and if this lasts, see the logs of their"
+          + " nodes"),
+  WAIT(
+      "the running nodes can serve the shards %s without a recovery: wait, and if this lasts, see"
+          + " their logs"),
+  START_NODES(
+      "the shards %s need nodes that are away: start those. Only if their disks are lost for good,"
+          + " run `troupe recover`, which gives up the writes that only they had"),
+  START_OR_RESTORE(
+      "no running node has a whole state of the shards %s: start the nodes that are away. If their"
+          + " disks are lost for good, keep this store's data directories, and restore a backup"),
+  RECOVER(
+      "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
+          + " writes that only those disks had"),
+  RESTORE(
+      "no node has a whole state of the shards %s that it can read: check the disks. If that does"
+          + " not help, keep the nodes' data directories, and restore a backup");
+
+  private final String words;
+
+  Remedy(String words) {
+    this.words = words;
+  }
+
+  /**
+   * Returns the remedy for a group that is not served. A replica that is silent may be whole,
+   * unless its node has an empty replica of the ring group: such a node has lost its disk, and
+   * starts no shard while the ring group has no majority.
+   */
+  static Remedy of(GroupView group, GroupView ring, Predicate<NodeId> isReachable) {
+    Function<NodeId, Condition> condition =
+        node ->
+            group
+                .replica(node)
+                .or(() -> ring.replica(node).filter(it -> it.condition() == Condition.EMPTY))
+                .map(ReplicaReport::condition)
+                .orElse(Condition.COUNTS);
+    Predicate<NodeId> mayHaveState = node -> condition.apply(node) == Condition.COUNTS;
+    Predicate<NodeId> votes =
+        mayHaveState.or(node -> condition.apply(node) == Condition.LACKS_STATE);
+    Predicate<NodeId> isAway = isReachable.negate();
+    Predicate<NodeId> showsNothing =
+        node -> group.replica(node).filter(it -> it.condition() != Condition.EMPTY).isEmpty();
+    if (group.holders().stream().allMatch(isReachable.and(showsNothing))) {
+      return UNCLEAR; // the group has not begun, or its replicas do not run
+    } else if (hasMajorities(group, isReachable.and(votes))
+        && group.holders().stream().anyMatch(isReachable.and(mayHaveState))
+        && !isOnlyStale(group, isReachable)) {
+      return WAIT;
+    } else if (group.holders().stream().anyMatch(isAway)) {
+      boolean isStateLost =
+          group.holders().stream().anyMatch(node -> condition.apply(node) == Condition.LACKS_STATE)
+              && (group.holders().stream().noneMatch(isReachable.and(mayHaveState))
+                  || isOnlyStale(group, isReachable));
+      return isStateLost ? START_OR_RESTORE : START_NODES;
+    }
+    return group.holders().stream().anyMatch(mayHaveState) && !isOnlyStale(group, isReachable)
+        ? RECOVER
+        : RESTORE;
+  }
+
+  private static boolean hasMajorities(GroupView group, Predicate<NodeId> counts) {
+    return group.majorities().stream().allMatch(voters -> Majority.of(voters, counts));
+  }
+
+  /**
+   * Returns whether a replica that has lost its state knows of commits that no running node's state
+   * has.
+   */
+  private static boolean isOnlyStale(GroupView group, Predicate<NodeId> isReachable) {
+    long newestState =
+        group.holders().stream()
+            .mapToLong(
+                node ->
+                    group
+                        .replica(node)
+                        .map(it -> it.condition() == Condition.COUNTS ? it.storedIndex() : 0)
+                        .orElse(0L))
+            .max()
+            .orElse(0);
+    return group.holders().stream()
+            .filter(isReachable)
+            .allMatch(node -> group.replica(node).isPresent())
+        && group.holders().stream()
+            .flatMap(node -> group.replica(node).stream())
+            .anyMatch(
+                it -> it.condition() == Condition.LACKS_STATE && it.storedIndex() > newestState);
+  }
+
+  /** Returns a line for the operator. */
+  String of(List<Integer> shards) {
+    return words.formatted(shards);
+  }
+}

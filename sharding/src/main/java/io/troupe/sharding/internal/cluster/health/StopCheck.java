@@ -1,0 +1,235 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.ShardPlanner;
+import io.troupe.protocols.ring.ShardTable;
+import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.ring.Placement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether every group keeps a majority if a node stops. A replica counts only if its node
+ * has just said that it does. Pure.
+ */
+final class StopCheck {
+  private final NodeId node;
+  private final Survey now;
+  private final Survey atCall;
+  private final Map<GroupId, List<NodeId>> planned;
+
+  /**
+   * @param atCall an earlier survey: replicas must have all that was committed then
+   */
+  StopCheck(NodeId node, Survey now, Survey atCall) {
+    this.node = node;
+    this.now = now;
+    this.atCall = atCall;
+    this.planned = planned(now.placement());
+  }
+
+  /** Moves begin a few at a time, so one that is still to come may begin before the node stops. */
+  private static Map<GroupId, List<NodeId>> planned(Placement placement) {
+    ShardTable table = placement.table();
+    List<List<NodeId>> rows = new ArrayList<>(table.replicas());
+    placement.moves().forEach(rows::set);
+    int replicas = rows.stream().mapToInt(List::size).max().orElseThrow();
+    List<List<NodeId>> next =
+        new ShardPlanner(table.keys(), replicas)
+            .next(placement.members(), new ShardTable(table.epoch(), table.keys(), rows))
+            .table()
+            .replicas();
+    Map<GroupId, List<NodeId>> planned = new HashMap<>();
+    for (int shard = 0; shard < next.size(); shard++) {
+      planned.put(Survey.shard(shard), next.get(shard));
+    }
+    return planned;
+  }
+
+  /** Returns why the node must not stop, and what to do; nothing if it may. */
+  List<String> obstacles() {
+    List<GroupId> endangered = new ArrayList<>();
+    List<GroupId> leaderless = new ArrayList<>();
+    Set<String> causes = new LinkedHashSet<>();
+    for (GroupView group : now.groups()) {
+      List<List<NodeId>> sets = setsOf(group);
+      if (sets.stream().noneMatch(voters -> voters.contains(node))) {
+        continue;
+      } else if (group.leader().isEmpty()) {
+        leaderless.add(group.id());
+      }
+      List<List<NodeId>> tooFew =
+          sets.stream().filter(voters -> !keepsMajority(group, voters)).toList();
+      if (!tooFew.isEmpty()) {
+        endangered.add(group.id());
+        tooFew.forEach(voters -> causes.addAll(causes(group, voters)));
+      }
+      causes.addAll(startingSuccessors(group));
+    }
+    List<String> obstacles = new ArrayList<>();
+    if (!endangered.isEmpty()) {
+      obstacles.add(
+          "without node %s, there would be no majority in %s"
+              .formatted(node, Trouble.some(endangered)));
+    }
+    obstacles.addAll(causes);
+    if (!leaderless.isEmpty()) {
+      obstacles.add("no leader has answered for " + Trouble.some(leaderless) + ": ask again");
+    }
+    return obstacles;
+  }
+
+  /** Returns the sets of voters that decide now, or will when the moves go on. */
+  private List<List<NodeId>> setsOf(GroupView group) {
+    return Stream.concat(
+            group.majorities().stream(),
+            Stream.of(group.next(), group.target(), planned.getOrDefault(group.id(), List.of())))
+        .filter(voters -> !voters.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  private boolean keepsMajority(GroupView group, List<NodeId> voters) {
+    return Majority.of(voters, voter -> !voter.equals(node) && doubt(group, voter).isEmpty());
+  }
+
+  private List<String> causes(GroupView group, List<NodeId> voters) {
+    List<String> doubts =
+        voters.stream()
+            .filter(voter -> !voter.equals(node))
+            .flatMap(voter -> doubt(group, voter).stream())
+            .toList();
+    if (!doubts.isEmpty()) {
+      return doubts;
+    }
+    List<NodeId> learners = group.next().stream().filter(it -> !group.isVoter(it)).toList();
+    return learners.isEmpty()
+        ? List.of("a group with fewer than three voters needs all of them: give it more")
+        : learners.stream().map(Trouble.LEARNING::of).toList();
+  }
+
+  /** Returns why a group cannot rely on another node. A new member votes only when it has all. */
+  private Optional<String> doubt(GroupView group, NodeId other) {
+    if (now.report(other).isEmpty()) {
+      return Optional.of(
+          "node " + other + " is away, or does not answer: start it, or see its log");
+    }
+    Optional<String> ofNode = doubt(now.report(other).orElseThrow());
+    if (ofNode.isPresent() || !group.isVoter(other)) {
+      return ofNode;
+    }
+    Optional<Trouble> trouble =
+        group.trouble(other).map(it -> group.committedIndex() > 0 ? it : it.ofNewReplica());
+    if (trouble.isEmpty()
+        && group.leader().isPresent()
+        && !group.hasCaughtUp(other, atCall.committedIndex(group.id()))) {
+      trouble = Optional.of(Trouble.BEHIND);
+    }
+    return trouble.map(it -> it.of(other)).or(() -> cutOff(group, other));
+  }
+
+  private Optional<String> doubt(NodeReport other) {
+    String name = "node " + other.node();
+    if (other.phase() == NodeReport.Phase.STOPPING) {
+      return Optional.of(name + " is stopping: wait until it is back and ready");
+    } else if (isReserved(other)) {
+      return Optional.of(
+          "%s was told just now that it may stop: wait until it is back and ready, or for %d s"
+              .formatted(name, Reservations.LIFETIME.toSeconds()));
+    } else if (other.isDamaged()) {
+      return Optional.of(name + " has a damaged state or a failing disk: see `troupe status`");
+    } else if (other.disk().isFull()) {
+      return Optional.of(HealthCheck.shortOfDisk(other.node()));
+    }
+    return Optional.empty();
+  }
+
+  private boolean isReserved(NodeReport other) {
+    return now.reports().stream()
+        .flatMap(report -> report.reserved().stream())
+        .anyMatch(stop -> stop.concerns(other));
+  }
+
+  /** Two followers may each hear the leader, and not one another. */
+  private Optional<String> cutOff(GroupView group, NodeId other) {
+    return now.reports().stream()
+        .filter(third -> !third.node().equals(node) && group.isVoter(third.node()))
+        .filter(third -> third.unreachable().contains(other))
+        .findFirst()
+        .map(third -> "node %s does not reach node %s".formatted(third.node(), other));
+  }
+
+  /** Such a node could take the lead, before messages to entities reach it. */
+  private List<String> startingSuccessors(GroupView group) {
+    return now.reports().stream()
+        .filter(other -> other.phase() == NodeReport.Phase.STARTING && !other.node().equals(node))
+        .filter(other -> group.trouble(other.node()).isEmpty())
+        .map(other -> "node " + other.node() + " is starting: wait until it is ready")
+        .toList();
+  }
+
+  /** Returns whether another node that is about to stop goes first, so that this one gives way. */
+  boolean givesWay() {
+    return now.reports().stream()
+        .anyMatch(other -> other.node().compareTo(node) < 0 && isReserved(other));
+  }
+
+  /** Returns what the operator should know, although it is no obstacle. */
+  List<String> remarks() {
+    return now.reports().stream()
+        .filter(other -> !other.node().equals(node) && other.disk().isShort())
+        .map(other -> HealthCheck.shortOfDisk(other.node()))
+        .toList();
+  }
+
+  /**
+   * Returns the damage that the stop of a node does for certain, for its log. It asks nothing of
+   * leaders, as the node is handing its groups over.
+   */
+  static List<String> harm(NodeId node, Survey now, Predicate<NodeId> isReachable) {
+    List<GroupId> lost = new ArrayList<>();
+    Set<String> causes = new LinkedHashSet<>();
+    for (GroupView group : now.groups()) {
+      Function<NodeId, Optional<String>> lack = other -> lack(now, group, other, isReachable);
+      Predicate<NodeId> votes = other -> !other.equals(node) && lack.apply(other).isEmpty();
+      if (group.isVoter(node)
+          && !group.majorities().stream().allMatch(voters -> Majority.of(voters, votes))) {
+        lost.add(group.id());
+        group.majorities().stream()
+            .flatMap(List::stream)
+            .filter(other -> !other.equals(node))
+            .forEach(other -> lack.apply(other).ifPresent(causes::add));
+      }
+    }
+    return lost.isEmpty()
+        ? List.of()
+        : Stream.concat(
+                Stream.of("without it there is no majority in " + Trouble.some(lost)),
+                causes.stream())
+            .toList();
+  }
+
+  private static Optional<String> lack(
+      Survey now, GroupView group, NodeId other, Predicate<NodeId> isReachable) {
+    if (!isReachable.test(other)) {
+      return Optional.of("node " + other + " is away");
+    }
+    return now.report(other)
+        .filter(report -> report.phase() == NodeReport.Phase.STOPPING)
+        .map(report -> "node " + other + " is stopping, too")
+        .or(
+            () ->
+                now.trouble(group, other)
+                    .filter(Trouble::costsVote)
+                    .map(it -> it.ofNewReplica().of(other)));
+  }
+}

@@ -1,0 +1,134 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Placement;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The reports that the nodes gave at about the same time, and the groups that they show. Immutable.
+ */
+final class Survey {
+  static final GroupId RING = new GroupId("ring");
+
+  private final Placement placement;
+  private final boolean asksOthers;
+  private final SortedMap<NodeId, NodeReport> reports = new TreeMap<>();
+  private final Map<GroupId, GroupView> groups = new LinkedHashMap<>();
+
+  /**
+   * @param asksOthers false if the other nodes were not asked, so that their silence means nothing
+   */
+  Survey(Placement placement, boolean asksOthers, Collection<NodeReport> answers) {
+    this.placement = placement;
+    this.asksOthers = asksOthers;
+    answers.forEach(report -> reports.put(report.node(), report));
+    SortedMap<GroupId, Map<NodeId, ReplicaReport>> replicas = new TreeMap<>();
+    for (NodeReport report : reports.values()) {
+      report
+          .replicas()
+          .forEach(
+              (group, replica) ->
+                  replicas
+                      .computeIfAbsent(group, id -> new TreeMap<>())
+                      .put(report.node(), replica));
+    }
+    add(RING, placement.ringVoters(), placement.ringVoters(), replicas);
+    for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
+      List<NodeId> holders = placement.nodesOf(shard);
+      add(shard(shard), holders, placement.moves().getOrDefault(shard, holders), replicas);
+    }
+    for (GroupId group : List.copyOf(replicas.keySet())) {
+      add(group, List.of(), List.of(), replicas);
+    }
+  }
+
+  private void add(
+      GroupId group,
+      List<NodeId> holders,
+      List<NodeId> target,
+      Map<GroupId, Map<NodeId, ReplicaReport>> replicas) {
+    Map<NodeId, ReplicaReport> found = Objects.requireNonNullElse(replicas.remove(group), Map.of());
+    groups.put(group, new GroupView(group, holders, target, found));
+  }
+
+  /** Returns a survey in which nobody was asked. */
+  static Survey none(Placement placement) {
+    return new Survey(placement, false, List.of());
+  }
+
+  static GroupId shard(int number) {
+    return new GroupId("shard-" + number);
+  }
+
+  /** Returns every node that the placement names, sorted. */
+  static List<NodeId> nodesOf(Placement placement) {
+    return Stream.of(
+            placement.nodes().stream(),
+            placement.ringVoters().stream(),
+            placement.drained().stream(),
+            placement.moves().values().stream().flatMap(List::stream))
+        .flatMap(nodes -> nodes)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the same reports with a newer placement. */
+  Survey with(Placement newer) {
+    return newer.equals(placement) ? this : new Survey(newer, asksOthers, reports.values());
+  }
+
+  /** Returns this survey with only some of its reports. */
+  Survey only(Predicate<NodeReport> isKept) {
+    return new Survey(placement, asksOthers, reports.values().stream().filter(isKept).toList());
+  }
+
+  Placement placement() {
+    return placement;
+  }
+
+  boolean asksOthers() {
+    return asksOthers;
+  }
+
+  Collection<NodeReport> reports() {
+    return reports.values();
+  }
+
+  Optional<NodeReport> report(NodeId node) {
+    return Optional.ofNullable(reports.get(node));
+  }
+
+  /** Returns the ring group, the shards by number, and then the application's groups. */
+  Collection<GroupView> groups() {
+    return groups.values();
+  }
+
+  Optional<GroupView> group(GroupId id) {
+    return Optional.ofNullable(groups.get(id));
+  }
+
+  /** Returns the index that a group was seen to have committed; 0 if it was not seen. */
+  long committedIndex(GroupId id) {
+    return group(id).map(GroupView::committedIndex).orElse(0L);
+  }
+
+  /** Returns why a group cannot rely on a node at this moment, apart from any lag. */
+  Optional<Trouble> trouble(GroupView group, NodeId node) {
+    if (!reports.containsKey(node)) {
+      return asksOthers ? Optional.of(Trouble.SILENT) : Optional.empty();
+    }
+    return group.trouble(node);
+  }
+}

@@ -1,0 +1,202 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Answer;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.ring.Placement;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Asks the nodes of the store for their reports, and answers their questions. The messages take
+ * Artery, as the first ones to entities do, so an answer shows that this way is open. Thread-safe.
+ */
+final class Surveyor {
+  private static final String NAME = "troupe-health";
+
+  /** The time for which other nodes are waited for. */
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** A replica that has not answered in this time is reading its log, or is stuck. */
+  private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(1);
+
+  /** Bounds the surveys that this node makes at a time, and the questions that it works on. */
+  private static final int MAX_OPEN = 256;
+
+  /** Completes a node's report. */
+  interface Reporter {
+    NodeReport report(List<NodeReport.Stop> reserved, SortedMap<GroupId, ReplicaReport> replicas);
+  }
+
+  private final NodeId self;
+  private final long run;
+  private final ReplicaHost host;
+  private final Timeouts timeouts;
+  private final Reporter reporter;
+  private final Consumer<Question> onQuestion;
+  private final Reservations reservations;
+  private final AtomicLong lastNumber;
+  private final Semaphore answering = new Semaphore(MAX_OPEN);
+  private final Map<Long, Map<NodeId, ReportParts>> open = new ConcurrentHashMap<>();
+
+  /**
+   * @param onQuestion hears of each question, and must return at once
+   */
+  Surveyor(
+      long run,
+      ReplicaHost host,
+      Timeouts timeouts,
+      Reporter reporter,
+      Consumer<Question> onQuestion) {
+    this.self = host.self().orElseThrow();
+    this.run = run;
+    this.host = host;
+    this.timeouts = timeouts;
+    this.reporter = reporter;
+    this.onQuestion = onQuestion;
+    this.reservations = new Reservations(host.surroundings()::nanoTime);
+    this.lastNumber = new AtomicLong(run); // an answer to an earlier run fits no question
+  }
+
+  /** Starts the actor that takes the messages of other nodes. */
+  void listen(ActorSystem<?> system) {
+    SystemActors.startStateless(
+        system,
+        Behaviors.<HealthMessage>receiveMessage(
+            message -> {
+              receive(message);
+              return Behaviors.same();
+            }),
+        NAME,
+        ShardingDispatcher.SELECTOR);
+  }
+
+  /** Returns whether the other nodes understand questions. */
+  boolean asksOthers() {
+    return host.compatibility().level() >= 2;
+  }
+
+  Origin newQuestion() {
+    return new Origin(self, run, lastNumber.incrementAndGet());
+  }
+
+  /** Returns the reports that come in time, from this node and the reachable ones. */
+  CompletionStage<Survey> survey(Placement placement, Duration limit) {
+    return survey(placement, new Question(newQuestion(), Optional.empty()), limit);
+  }
+
+  CompletionStage<Survey> survey(Placement placement, Question question, Duration limit) {
+    boolean asksOthers = asksOthers();
+    return ask(addressees(placement), question, limit)
+        .thenApply(reports -> new Survey(placement, asksOthers, reports));
+  }
+
+  /** Returns the reports of these nodes that come in time. */
+  CompletionStage<List<NodeReport>> ask(List<NodeId> nodes, Question question, Duration limit) {
+    if (open.size() >= MAX_OPEN) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException("node " + self + " has too many questions to answer"));
+    }
+    Map<NodeId, ReportParts> answers = new TreeMap<>();
+    nodes.forEach(node -> answers.put(node, new ReportParts()));
+    List<CompletableFuture<NodeReport>> reports =
+        answers.values().stream().map(ReportParts::whole).toList();
+    long number = question.origin().number();
+    open.put(number, answers);
+    answers.keySet().forEach(node -> send(node, question));
+    return timeouts
+        .atMost(limit, CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new)))
+        .whenComplete((ended, failure) -> open.remove(number))
+        .thenApply(
+            ended ->
+                reports.stream()
+                    .filter(CompletableFuture::isDone)
+                    .map(CompletableFuture::join)
+                    .toList());
+  }
+
+  /** Ends the reservation that a question has made. One that this misses ends by itself. */
+  void release(Placement placement, Origin question) {
+    addressees(placement).forEach(node -> send(node, new Release(question)));
+  }
+
+  private List<NodeId> addressees(Placement placement) {
+    Stream<NodeId> others = asksOthers() ? Survey.nodesOf(placement).stream() : Stream.of();
+    return Stream.concat(Stream.of(self), others.filter(host::isReachable)).distinct().toList();
+  }
+
+  private void send(NodeId node, HealthMessage message) {
+    if (node.equals(self)) {
+      receive(message);
+    } else if (asksOthers()) {
+      host.addressOf(node)
+          .ifPresent(at -> host.surroundings().actorAt(at, "/system/" + NAME).accept(message));
+    }
+  }
+
+  private void receive(HealthMessage message) {
+    if (message instanceof Question question) {
+      answer(question);
+    } else if (message instanceof Answer answer) {
+      Optional.ofNullable(open.get(answer.number()))
+          .map(answers -> answers.get(answer.report().node()))
+          .ifPresent(awaited -> awaited.add(answer));
+    } else if (message instanceof Release release) {
+      reservations.release(release.origin());
+    }
+  }
+
+  /** A node that cannot hold the reservation stays silent, and so is not counted on. */
+  private void answer(Question question) {
+    Origin origin = question.origin();
+    onQuestion.accept(question);
+    if (question.reserve().map(stop -> reservations.add(origin, stop)).orElse(true)
+        && answering.tryAcquire()) {
+      CompletionStage<List<Answer>> answer =
+          replicas()
+              .whenComplete((replicas, failure) -> answering.release())
+              .thenApply(
+                  all ->
+                      ReportParts.split(origin.number(), reporter.report(reservations.now(), all)));
+      answer.thenAccept(parts -> parts.forEach(part -> send(origin.node(), part)));
+    }
+  }
+
+  private CompletionStage<SortedMap<GroupId, ReplicaReport>> replicas() {
+    Map<GroupId, CompletableFuture<Optional<ReplicaReport>>> asked = new LinkedHashMap<>();
+    host.hostedGroups().forEach(it -> asked.put(it.id(), it.report().toCompletableFuture()));
+    return timeouts
+        .atMost(
+            REPLICA_TIMEOUT,
+            CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new)))
+        .thenApply(
+            ended -> {
+              SortedMap<GroupId, ReplicaReport> replicas = new TreeMap<>();
+              asked.forEach(
+                  (group, report) ->
+                      report.getNow(Optional.empty()).ifPresent(it -> replicas.put(group, it)));
+              return replicas;
+            });
+  }
+}

@@ -1,0 +1,171 @@
+package io.troupe.sharding.internal.cluster.maintenance;
+
+import io.troupe.actors.Outcome;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.store.Checkpoint;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.DigestReport;
+import io.troupe.sharding.internal.proto.store.FreeSpace;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.Digest;
+import io.troupe.sharding.internal.shard.machine.LargeItems;
+import io.troupe.sharding.internal.shard.machine.Purge;
+import io.troupe.sharding.internal.shard.machine.ReplicaLink;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does for this node's replicas what no request asks for: has them remove deleted events and
+ * compare their {@link Digest}s, and raises the level of compatibility when all nodes understand
+ * it. It sends nothing for a shard that is idle.
+ */
+final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** Between two rounds of {@link Purge} steps, the writers have the disk and the CPU. */
+  private static final Duration PURGE_PAUSE = Duration.ofMillis(10);
+
+  private static final Query FREE_SPACE =
+      Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()).build();
+
+  /** The messages to this actor. */
+  sealed interface Event {}
+
+  private record Tick() implements Event {}
+
+  private record PurgeRound(int fromShard, boolean hasMore) implements Event {}
+
+  private record Written(int shard, long reportedIndex) implements Event {}
+
+  /**
+   * The dependencies of this actor.
+   *
+   * @param links by shard
+   * @param raiseLevel raises the level of compatibility if that is possible
+   */
+  record Setup(
+      Shard.Shared shared,
+      List<Shard> shards,
+      List<ReplicaLink> links,
+      LargeItems largeItems,
+      Runnable raiseLevel) {}
+
+  private final Setup setup;
+  private final TimerScheduler<Event> timers;
+  private final long[] reportedIndex;
+  private final boolean[] isWriting;
+  private final long ticksPerCheckpoint;
+  private boolean isPurging;
+  private long ticks;
+
+  private MaintenanceActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
+    super(context);
+    this.setup = setup;
+    this.timers = timers;
+    this.reportedIndex = new long[setup.shards().size()];
+    this.isWriting = new boolean[setup.shards().size()];
+    this.ticksPerCheckpoint = setup.shared().settings().compareInterval().dividedBy(INTERVAL);
+    timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+  }
+
+  static Behavior<Event> create(Setup setup) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new MaintenanceActor(context, timers, setup)));
+  }
+
+  @Override
+  public Receive<Event> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Tick.class, tick -> onTick())
+        .onMessage(PurgeRound.class, this::onPurge)
+        .onMessage(Written.class, this::onWritten)
+        .build();
+  }
+
+  private Behavior<Event> onTick() {
+    ticks++;
+    setup.raiseLevel().run();
+    if (ticks % LargeItems.MAX_IDLE.dividedBy(INTERVAL) == 0) {
+      setup.largeItems().dropUnused();
+    }
+    setup.links().forEach(link -> link.cuts().age(INTERVAL));
+    setup.shards().forEach(this::compareDigests);
+    return isPurging ? this : onPurge(new PurgeRound(0, false));
+  }
+
+  /** Each replica reports its digest at the last checkpoint; the leader makes the next one. */
+  private void compareDigests(Shard shard) {
+    int number = shard.number();
+    if (!shard.isHere() || !shard.isAtLevel2() || isWriting[number]) {
+      return;
+    }
+    NodeId self = setup.shared().self();
+    ReplicaLink.Status status = setup.links().get(number).status();
+    if (status.checkpointIndex() > reportedIndex[number]) {
+      DigestReport.Builder report =
+          DigestReport.newBuilder()
+              .setNode(self.value())
+              .setIndex(status.checkpointIndex())
+              .setDigest(status.checkpointDigest());
+      write(shard, Command.newBuilder().setDigestReport(report), status.checkpointIndex());
+    } else if (status.hasChanged()
+        && (ticks + number) % ticksPerCheckpoint == 0
+        && shard.nodes().size() > 1
+        && shard.leader().equals(Optional.of(self))) {
+      Checkpoint.Builder checkpoint =
+          Checkpoint.newBuilder().addAllNodes(shard.nodes().stream().map(NodeId::value).toList());
+      write(shard, Command.newBuilder().setCheckpoint(checkpoint), 0);
+    }
+  }
+
+  /** A write that fails is made again at a later tick. */
+  private void write(Shard shard, Command.Builder command, long reportsIndex) {
+    isWriting[shard.number()] = true;
+    getContext()
+        .pipeToSelf(
+            shard.write(command.build()),
+            (reply, failure) -> new Written(shard.number(), failure == null ? reportsIndex : 0));
+  }
+
+  private Behavior<Event> onWritten(Written written) {
+    int shard = written.shard();
+    isWriting[shard] = false;
+    reportedIndex[shard] = Math.max(reportedIndex[shard], written.reportedIndex());
+    return this;
+  }
+
+  /** Has the next replica with work make one step. A replica that fails waits for the next tick. */
+  private Behavior<Event> onPurge(PurgeRound round) {
+    for (int number = round.fromShard(); number < setup.shards().size(); number++) {
+      Shard shard = setup.shards().get(number);
+      if (shard.isHere() && setup.links().get(number).status().hasSpaceToFree()) {
+        isPurging = true;
+        getContext()
+            .pipeToSelf(
+                shard.group().readLocal(FREE_SPACE),
+                (outcome, failure) ->
+                    new PurgeRound(shard.number() + 1, round.hasMore() || hasMore(outcome)));
+        return this;
+      }
+    }
+    isPurging = round.hasMore();
+    if (isPurging) {
+      timers.startSingleTimer(PurgeRound.class, new PurgeRound(0, false), PURGE_PAUSE);
+    }
+    return this;
+  }
+
+  private static boolean hasMore(@Nullable Outcome<Reply> outcome) {
+    return outcome instanceof Outcome.Committed<Reply> step && !step.reply().getPage().getIsEnd();
+  }
+}

@@ -1,0 +1,41 @@
+package io.troupe.sharding.internal.cluster.placement;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Health;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Logs the health of the store once whenever it has changed and then stayed the same for a while.
+ */
+final class HealthLog {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
+  private static final int STEADY_CHECKS = 5;
+
+  private final NodeId self;
+  private List<String> logged = List.of();
+  private List<String> seen = List.of();
+  private long checks;
+
+  HealthLog(NodeId self) {
+    this.self = self;
+  }
+
+  void check(Health health) {
+    List<String> problems = health.problems();
+    checks = problems.equals(seen) ? checks + 1 : 1;
+    seen = problems;
+    if (checks < STEADY_CHECKS || problems.equals(logged)) {
+      return;
+    }
+    logged = problems;
+    if (problems.isEmpty()) {
+      LOG.info("node {}: the store is healthy again", self);
+    } else {
+      LOG.atLevel(health.unavailable().isEmpty() ? Level.WARN : Level.ERROR)
+          .log("node {}: the store is degraded; {}", self, String.join("; ", problems));
+    }
+  }
+}

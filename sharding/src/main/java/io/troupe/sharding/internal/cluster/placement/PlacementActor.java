@@ -1,0 +1,160 @@
+package io.troupe.sharding.internal.cluster.placement;
+
+import io.troupe.actors.GroupStatus;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.replica.LocalReplica;
+import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.ring.Placement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Makes this node's replicas follow the placement, for each shard and for the ring group. It starts
+ * the replicas that the node shall have and deletes the others. Where this node leads a group, it
+ * changes the group's members, and tells the ring group when a shard has arrived.
+ */
+public final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** The pause after which a leader looks again whether a moving shard has arrived. */
+  private static final Duration WHILE_MOVING = Duration.ofMillis(100);
+
+  /** The messages to this actor. */
+  public sealed interface Event {}
+
+  /** The ring group has a new placement. */
+  public record Changed(Placement placement) implements Event {}
+
+  private record Tick() implements Event {}
+
+  private record CheckMove(int shard) implements Event {}
+
+  private record ShardStatus(int shard, Optional<GroupStatus> status) implements Event {}
+
+  private record RingStatus(Optional<GroupStatus> status) implements Event {}
+
+  /**
+   * The dependencies of this actor.
+   *
+   * @param replicas by shard
+   * @param placement the one by which the replicas were opened
+   */
+  public record Setup(
+      NodeId self,
+      Predicate<NodeId> isReachable,
+      RingClient ring,
+      List<Shard> shards,
+      List<LocalReplica<?, ?, ?>> replicas,
+      Placement placement,
+      Function<Placement, Health> health) {}
+
+  private final Setup setup;
+  private final TimerScheduler<Event> timers;
+  private final HealthLog healthLog;
+  private Placement placement;
+
+  private PlacementActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
+    super(context);
+    this.setup = setup;
+    this.timers = timers;
+    this.placement = setup.placement();
+    this.healthLog = new HealthLog(setup.self());
+    timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+  }
+
+  public static Behavior<Event> create(Setup setup) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new PlacementActor(context, timers, setup)));
+  }
+
+  @Override
+  public Receive<Event> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Changed.class, this::onChanged)
+        .onMessage(Tick.class, tick -> onTick())
+        .onMessage(CheckMove.class, check -> onCheckMove(check.shard()))
+        .onMessage(ShardStatus.class, this::onShardStatus)
+        .onMessage(RingStatus.class, this::onRingStatus)
+        .build();
+  }
+
+  private Behavior<Event> onChanged(Changed changed) {
+    placement = changed.placement();
+    setup.shards().forEach(shard -> shard.place(placement.nodesOf(shard.number())));
+    placeShards();
+    placeRing();
+    return this;
+  }
+
+  private Behavior<Event> onTick() {
+    healthLog.check(setup.health().apply(placement));
+    placeShards();
+    placeRing();
+    return this;
+  }
+
+  private void placeShards() {
+    for (int number = 0; number < setup.replicas().size(); number++) {
+      int shard = number;
+      LocalReplica<?, ?, ?> replica = setup.replicas().get(shard);
+      replica.update(placement.needs(setup.self(), shard), placement.nodesOf(shard));
+      askStatusIfLeader(replica, status -> new ShardStatus(shard, status));
+    }
+  }
+
+  private void placeRing() {
+    LocalReplica<?, ?, ?> replica = setup.ring().replica();
+    replica.update(placement.ringVoters().contains(setup.self()), placement.ringVoters());
+    askStatusIfLeader(replica, RingStatus::new);
+  }
+
+  /** A placement that the ring group has not confirmed may be old, and must move no group. */
+  private void askStatusIfLeader(
+      LocalReplica<?, ?, ?> replica, Function<Optional<GroupStatus>, Event> adapt) {
+    if (placement.isCurrent() && replica.leads()) {
+      getContext()
+          .pipeToSelf(
+              replica.group().status(),
+              (status, failure) -> adapt.apply(Optional.ofNullable(status)));
+    }
+  }
+
+  private Behavior<Event> onShardStatus(ShardStatus found) {
+    int shard = found.shard();
+    List<NodeId> target = placement.moves().getOrDefault(shard, placement.nodesOf(shard));
+    boolean hasArrived =
+        found.status().isPresent()
+            && setup.replicas().get(shard).moveTo(target, found.status().get());
+    if (hasArrived && placement.moves().containsKey(shard)) {
+      setup.ring().finished(shard, target);
+    } else if (placement.moves().containsKey(shard)) {
+      timers.startSingleTimer(new CheckMove(shard), WHILE_MOVING);
+    }
+    return this;
+  }
+
+  private Behavior<Event> onCheckMove(int shard) {
+    askStatusIfLeader(setup.replicas().get(shard), status -> new ShardStatus(shard, status));
+    return this;
+  }
+
+  private Behavior<Event> onRingStatus(RingStatus found) {
+    List<NodeId> target = placement.ringVoters();
+    if (found.status().isPresent() && Majority.of(target, setup.isReachable())) {
+      setup.ring().replica().moveTo(target, found.status().get());
+    }
+    return this;
+  }
+}

@@ -1,0 +1,122 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.ring.Founding;
+import io.troupe.sharding.internal.proto.ring.Proposal;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Proposes to found the cluster with this node's settings, and logs why it is not founded yet, or
+ * was founded with other settings. Belongs to the coordinator.
+ */
+final class Founder {
+  private static final Logger LOG = LoggerFactory.getLogger(Founder.class);
+
+  /** The number of attempts after which the log says what is missing. */
+  private static final int QUIET_ATTEMPTS = 10;
+
+  private final ActorSystem<?> system;
+  private final NodeId self;
+  private final boolean mayFound;
+
+  /** The cluster that this node's configuration describes. */
+  private final Founding wanted;
+
+  private int attempts;
+  private String reported = "";
+
+  Founder(ActorSystem<?> system, NodeId self, RingSettings settings) {
+    this.system = system;
+    this.self = self;
+    this.mayFound = settings.mayFound();
+    this.wanted = RingRecords.founding(settings.members(), settings.keys(), settings.replicas());
+  }
+
+  /** Returns why this node must not found the cluster now, or empty if it may. */
+  CompletionStage<Optional<String>> objection() {
+    return mayFound
+        ? OtherStores.objection(system, RingRecords.nodes(wanted))
+        : CompletableFuture.completedStage(
+            Optional.of(
+                "this node has found no store, and troupe.sharding.may-found is off. Check"
+                    + " troupe.data-dir and the seed nodes. Switch it on only to begin with an"
+                    + " empty store"));
+  }
+
+  /**
+   * Returns the proposal to write to the ring group, unless there is an objection.
+   *
+   * @param objection the result of {@link #objection}
+   */
+  Optional<RingCommand> propose(Optional<String> objection, RingState state) {
+    attempts++;
+    if (attempts >= QUIET_ATTEMPTS && !state.hasFounding()) {
+      report(objection.orElseGet(() -> whatIsMissing(state)));
+    }
+    Proposal proposal = Proposal.newBuilder().setNode(self.value()).setFounding(wanted).build();
+    return objection.isEmpty()
+        ? Optional.of(RingCommand.newBuilder().setPropose(proposal).build())
+        : Optional.empty();
+  }
+
+  /** Called instead of {@link #propose} on a node that is no founder, and knows no store yet. */
+  void waitForOthers() {
+    if (++attempts == QUIET_ATTEMPTS) {
+      LOG.warn(
+          "Node {} has found no store yet, and is none of the founding nodes {}. Start these. If it"
+              + " is meant to be one of them, correct troupe.node-id or {}",
+          self,
+          RingRecords.nodes(wanted),
+          RingSettings.KEY);
+    }
+  }
+
+  /** Called once, when this node learns how the cluster was founded. */
+  void founded(Founding founding) {
+    OtherStores.mark(system);
+    Founding here = RingRecords.lasting(wanted);
+    Founding stored = RingRecords.lasting(founding);
+    if (RingRecords.nodes(stored).contains(self) && !stored.equals(here)) {
+      LOG.error(
+          "The configuration of this node differs from what the cluster was founded with: {}. The"
+              + " cluster keeps its stored settings; correct the configuration",
+          FoundingDifference.between(here, stored));
+    }
+  }
+
+  /** Logs why the cluster is not founded, unless that was the last reason, too. */
+  private void report(String reason) {
+    if (!reason.equals(reported)) {
+      reported = reason;
+      LOG.warn("The cluster is not founded yet: {}", reason);
+    }
+  }
+
+  private String whatIsMissing(RingState state) {
+    String others =
+        state.getProposalsList().stream()
+            .filter(proposal -> !proposal.getNode().equals(self.value()))
+            .sorted(Comparator.comparing(Proposal::getNode))
+            .map(
+                proposal ->
+                    proposal.getFounding().equals(wanted)
+                        ? proposal.getNode() + " has the same settings"
+                        : proposal.getNode()
+                            + " wants "
+                            + FoundingDifference.between(wanted, proposal.getFounding()))
+            .collect(Collectors.joining("; "));
+    return "all founding nodes %s must run at the same time once, with equal settings. %s"
+        .formatted(
+            RingRecords.nodes(wanted),
+            others.isEmpty() ? "No other one has been heard of" : others);
+  }
+}

@@ -1,0 +1,214 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.Outcome;
+import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.GroupOptions;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.replica.LocalReplica;
+import io.troupe.sharding.internal.common.ProtobufCodec;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.proto.ring.Erased;
+import io.troupe.sharding.internal.proto.ring.Move;
+import io.troupe.sharding.internal.proto.ring.Refill;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
+import io.troupe.sharding.internal.proto.ring.RingQuery;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.ring.Scrubbed;
+import io.troupe.sharding.ring.Placement;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** This node's way to the ring group. Thread-safe. */
+public final class RingClient {
+  private static final String NAME = "ring";
+
+  private final ActorSystem<?> system;
+  private final ReplicaHost host;
+  private final LocalNode.Joined self;
+  private final RingSettings settings;
+  private final RingFile file;
+  private final LocalReplica<RingCommand, RingQuery, RingState> replica;
+
+  /** The state machine may report a state before the coordinator, which needs the group, exists. */
+  private final DeferredConsumer<RingCoordinatorActor.Event> coordinator = new DeferredConsumer<>();
+
+  private volatile RingState newest = RingState.getDefaultInstance();
+
+  /**
+   * Starts this node's replica of the ring group, or calls the group. Call {@link #watch} next.
+   *
+   * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
+   */
+  public RingClient(ActorSystem<?> system, LocalNode.Joined self) {
+    this.system = system;
+    this.host = ReplicaHost.get(system);
+    this.self = self;
+    this.settings =
+        RingSettings.read(system.settings().config(), self, LocalNode.hasNetwork(system));
+    if (self.holds()) {
+      host.openJournal(); // no shard must be moved to a node that cannot store it
+    }
+    this.file = new RingFile(host);
+    RingState known = file.read();
+    if (known.hasFounding()) {
+      onState(known);
+    }
+    List<NodeId> founders =
+        known.hasFounding() ? RingRecords.nodes(known.getFounding()) : settings.nodes();
+    this.replica =
+        LocalReplica.open(
+            host,
+            description(this::onState),
+            GroupOptions.DEFAULT,
+            known.hasTable() ? RingRecords.voters(known) : founders,
+            /* areFirstMembers= */ !known.hasTable(),
+            /* hasState= */ false);
+    if (!known.hasFounding()) {
+      // The others may be waiting for this node.
+      replica.group().offerLeadership(self.node());
+    }
+  }
+
+  private void onState(RingState state) {
+    coordinator.accept(new RingCoordinatorActor.StateChanged(state));
+  }
+
+  /**
+   * Starts the coordinator. Call it once.
+   *
+   * @param onPlacement takes the first placement and each later one, in order, on internal threads
+   */
+  public void watch(Consumer<Placement> onPlacement) {
+    BiConsumer<RingState, Boolean> onState =
+        (state, isCurrent) -> {
+          file.write(state);
+          newest = state;
+          onPlacement.accept(RingRecords.placement(state, isCurrent));
+        };
+    ActorRef<RingCoordinatorActor.Event> actor =
+        SystemActors.start(
+            system,
+            RingCoordinatorActor.create(
+                new RingCoordinatorActor.Setup(
+                    self, replica.exists(), replica.group(), host, settings, onState)),
+            "troupe-ring",
+            ShardingDispatcher.SELECTOR);
+    coordinator.to(actor::tell);
+    replica.group().watchLeader(now -> actor.tell(new RingCoordinatorActor.LeaderChanged(now)));
+  }
+
+  /** Returns this node's replica of the ring group. */
+  public LocalReplica<?, ?, ?> replica() {
+    return replica;
+  }
+
+  /** Reports that the group of a shard has these members now. Harmless to repeat. */
+  public void finished(int shard, List<NodeId> nodes) {
+    Move move = Move.newBuilder().setShard(shard).setRow(RingRecords.row(nodes)).build();
+    coordinator.accept(
+        new RingCoordinatorActor.Write(RingCommand.newBuilder().setFinish(move).build()));
+  }
+
+  /** Tells all nodes whether this one is being refilled. Harmless to repeat. */
+  public void reportRefill(boolean isUnderWay) {
+    Refill refill =
+        Refill.newBuilder().setNode(self.node().value()).setIsUnderWay(isUnderWay).build();
+    coordinator.accept(
+        new RingCoordinatorActor.Write(RingCommand.newBuilder().setRefill(refill).build()));
+  }
+
+  /**
+   * Has all nodes remove from their files what these shards have erased; see {@link #writeState}.
+   */
+  public CompletionStage<RingState> reportErased(Collection<Integer> shards) {
+    Erased erased = Erased.newBuilder().addAllShards(shards).build();
+    return writeState(RingCommand.newBuilder().setErased(erased).build());
+  }
+
+  /** Reports that this node has done so; see {@link #writeState}. */
+  public CompletionStage<RingState> reportScrubbed(long upTo) {
+    Scrubbed report = Scrubbed.newBuilder().setNode(self.node().value()).setUpTo(upTo).build();
+    return writeState(RingCommand.newBuilder().setScrubbed(report).build());
+  }
+
+  /**
+   * Reads the state linearizably; fails with {@link MembersChangeException.Refused} if the ring
+   * group does not answer.
+   */
+  public CompletionStage<RingState> readState() {
+    return replica.group().read(RingQuery.getDefaultInstance()).thenApply(RingClient::stateRead);
+  }
+
+  /** Reads the placement, as {@link #readState} does. */
+  public CompletionStage<Placement> read() {
+    return readState().thenApply(state -> RingRecords.placement(state, true));
+  }
+
+  /**
+   * Drains a node, unless it is no member or the others are too few.
+   *
+   * @return the placement afterwards; fails with a {@link MembersChangeException} without an answer
+   */
+  public CompletionStage<Placement> drain(NodeId node) {
+    return write(RingCommand.newBuilder().setDrain(node.value()).build());
+  }
+
+  /** Lets a drained node join again; returns as {@link #drain} does. */
+  public CompletionStage<Placement> admit(NodeId node) {
+    return write(RingCommand.newBuilder().setAdmit(node.value()).build());
+  }
+
+  private CompletionStage<Placement> write(RingCommand command) {
+    return writeState(command).thenApply(state -> RingRecords.placement(state, true));
+  }
+
+  /** Returns the state after a command; fails with a {@link MembersChangeException} without it. */
+  public CompletionStage<RingState> writeState(RingCommand command) {
+    return replica.group().write(command).thenApply(RingClient::stateIn);
+  }
+
+  /** Returns the state from which the newest placement was made. */
+  public RingState newestState() {
+    return newest;
+  }
+
+  /** A read changes nothing, whatever its outcome. */
+  private static RingState stateRead(Outcome<RingState> outcome) {
+    return stateIn(
+        outcome instanceof Outcome.Unknown<RingState> unknown
+            ? new Outcome.Rejected<>(Outcome.Reason.NO_LEADER, unknown.message())
+            : outcome);
+  }
+
+  private static RingState stateIn(Outcome<RingState> outcome) {
+    return outcome.match(
+        committed -> committed.reply(),
+        rejected -> {
+          throw new MembersChangeException.Refused(
+              "group ring: " + rejected.message() + "; nothing is changed");
+        },
+        unknown -> {
+          throw new MembersChangeException.Unknown(
+              "it is not known whether this was done: " + unknown.message());
+        });
+  }
+
+  private static ReplicatedGroup<RingCommand, RingQuery, RingState> description(
+      Consumer<RingState> onChange) {
+    return ReplicatedGroup.of(
+        NAME,
+        () -> new RingMachine(onChange),
+        new ProtobufCodec<>(RingCommand.parser()),
+        new ProtobufCodec<>(RingQuery.parser()),
+        new ProtobufCodec<>(RingState.parser()));
+  }
+}

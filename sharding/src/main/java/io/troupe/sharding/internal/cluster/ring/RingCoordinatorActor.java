@@ -1,0 +1,289 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import io.troupe.actors.Group;
+import io.troupe.actors.Leadership;
+import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
+import io.troupe.sharding.internal.proto.ring.RingQuery;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the state of the ring group on each node, and writes the commands that {@link Founder},
+ * {@link OwnMembership}, {@link AbsentNodes} and {@link Planning} derive from it. Every node but
+ * the leader polls for the state, even if it has a replica: that replica may have been removed from
+ * the group without knowing it.
+ */
+final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.Event> {
+  private static final Logger LOG = LoggerFactory.getLogger(RingCoordinatorActor.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** The pause between two polls of a node that knows no table yet. */
+  private static final Duration FIRST_POLLS = Duration.ofMillis(200);
+
+  /** The messages to a coordinator. */
+  sealed interface Event {}
+
+  /** The ring group's state, as this node's replica has it now. */
+  record StateChanged(RingState state) implements Event {}
+
+  /** The ring group has another leader. */
+  record LeaderChanged(Leadership leadership) implements Event {}
+
+  /** A command that is to be written to the ring group. */
+  record Write(RingCommand command) implements Event {}
+
+  private record Tick() implements Event {}
+
+  private record Propose(Optional<String> objection) implements Event {}
+
+  private record Poll() implements Event {}
+
+  private record Answered(Optional<RingState> state) implements Event {}
+
+  /** The result of a poll that began when this node knew {@code known}. */
+  private record Polled(RingState known, Optional<RingState> state) implements Event {}
+
+  /**
+   * The dependencies of a coordinator.
+   *
+   * @param hasReplica whether this node started with a replica of the ring group
+   * @param onState takes each state that has a table, and whether the ring group has answered since
+   *     this node started; must return soon
+   */
+  record Setup(
+      LocalNode.Joined self,
+      boolean hasReplica,
+      Group<RingCommand, RingQuery, RingState> ring,
+      ReplicaHost host,
+      RingSettings settings,
+      BiConsumer<RingState, Boolean> onState) {}
+
+  private final Setup setup;
+  private final TimerScheduler<Event> timers;
+  private final Founder founder;
+  private final OwnMembership membership;
+  private final AbsentNodes absentNodes;
+  private final StoreIdentity identity = new StoreIdentity();
+  private RingState state = RingState.getDefaultInstance();
+  private Leadership leadership = new Leadership(0, Optional.empty());
+
+  /** Whether the ring group has answered since this node started. */
+  private boolean isCurrent;
+
+  /**
+   * Whether the ring group may have been recovered since its whole state was last read. Its
+   * versions would repeat then, so an equal one proves nothing.
+   */
+  private boolean mayBeRecovered;
+
+  private RingCoordinatorActor(
+      ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
+    super(context);
+    NodeId self = setup.self().node();
+    RingSettings settings = setup.settings();
+    this.setup = setup;
+    this.timers = timers;
+    this.founder = new Founder(context.getSystem(), self, settings);
+    this.membership =
+        new OwnMembership(RingRecords.record(settings.self(self)), setup.self().role());
+    this.absentNodes =
+        new AbsentNodes(self, settings.replaceAfter(), INTERVAL, setup.host()::isReachable);
+    timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
+    poll();
+  }
+
+  static Behavior<Event> create(Setup setup) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(timers -> new RingCoordinatorActor(context, timers, setup)));
+  }
+
+  @Override
+  public Receive<Event> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(StateChanged.class, changed -> onState(changed.state()))
+        .onMessage(LeaderChanged.class, changed -> onLeader(changed.leadership()))
+        .onMessage(Write.class, write -> write(write.command()))
+        .onMessage(Tick.class, tick -> onTick())
+        .onMessage(Propose.class, propose -> propose(propose.objection()))
+        .onMessage(Poll.class, poll -> poll())
+        .onMessage(Polled.class, this::onPolled)
+        .onMessage(Answered.class, answered -> answered.state().map(this::onAnswer).orElse(this))
+        .build();
+  }
+
+  private Behavior<Event> onState(RingState next) {
+    if (StoreIdentity.differs(state, next)) {
+      return onOtherStore(next);
+    } else if (next.getVersion() <= state.getVersion()) {
+      return this;
+    }
+    return adopt(next);
+  }
+
+  private Behavior<Event> adopt(RingState next) {
+    RingState before = state;
+    state = next;
+    membership.changed(before, next);
+    ReplicaCountLog.changed(before, next);
+    if (next.hasFounding() && !before.hasFounding()) {
+      founder.founded(next.getFounding());
+    }
+    publish();
+    if (next.hasTable() && !before.hasTable()) {
+      join();
+    }
+    plan();
+    return this;
+  }
+
+  /** A linearizable read lacks what was known before it began only if a recovery has lost that. */
+  private Behavior<Event> onPolled(Polled polled) {
+    RingState answer = polled.state().orElse(null);
+    if (answer == null) {
+      mayBeRecovered = true;
+      return this;
+    } else if (!answer.hasTable()
+        || StoreIdentity.differs(state, answer)
+        || !polled.known().equals(state)) {
+      return onAnswer(answer);
+    }
+    mayBeRecovered = false;
+    if (answer.getVersion() > state.getVersion() || answer.equals(state)) {
+      return onAnswer(answer);
+    }
+    LOG.warn(
+        "The group ring was recovered without its latest changes: this node goes back from version"
+            + " {} of the placement to {}",
+        state.getVersion(),
+        answer.getVersion());
+    isCurrent = true;
+    return adopt(answer);
+  }
+
+  private Behavior<Event> onAnswer(RingState answer) {
+    if (StoreIdentity.differs(state, answer)) {
+      return onOtherStore(answer);
+    }
+    boolean confirmsKnownState = !isCurrent && answer.getVersion() <= state.getVersion();
+    isCurrent = true;
+    if (confirmsKnownState) {
+      publish();
+    }
+    return onState(answer);
+  }
+
+  private Behavior<Event> onOtherStore(RingState other) {
+    if (identity.mustStop(state, other, isCurrent)) {
+      getContext().getSystem().terminate();
+      return Behaviors.ignore();
+    }
+    return this;
+  }
+
+  private void publish() {
+    if (state.hasTable()) {
+      setup.onState().accept(state, isCurrent);
+    }
+  }
+
+  /**
+   * A first leader shows that all founding nodes run. Later ones plan at the next tick: other
+   * groups may be changing their leaders now, and need the CPU.
+   */
+  private Behavior<Event> onLeader(Leadership now) {
+    leadership = now;
+    mayBeRecovered = true;
+    if (!state.hasTable() && now.leader().isPresent()) {
+      found();
+      plan();
+    }
+    return this;
+  }
+
+  private void found() {
+    if (!state.hasFounding() && setup.hasReplica()) {
+      getContext().pipeToSelf(founder.objection(), (objection, failure) -> new Propose(objection));
+    }
+  }
+
+  private boolean leads() {
+    return leadership.isOf(setup.self().node());
+  }
+
+  private Behavior<Event> onTick() {
+    found();
+    if (!state.hasFounding() && !setup.hasReplica()) {
+      founder.waitForOthers();
+    }
+    if (state.hasTable()) {
+      join();
+      absentNodes.tick(state, leadership).forEach(this::write);
+    }
+    plan();
+    return this;
+  }
+
+  private Behavior<Event> propose(Optional<String> objection) {
+    founder.propose(objection, state).ifPresent(this::write);
+    return this;
+  }
+
+  private void join() {
+    if (isCurrent) {
+      membership.join(state).ifPresent(this::write);
+    }
+  }
+
+  /** Harmless to repeat, and at two nodes at once: every command says what it is based on. */
+  private void plan() {
+    if (leads() && state.hasFounding()) {
+      Planning.next(state, setup.settings().movesAtOnce(), setup.host()::isReachable)
+          .ifPresent(this::write);
+    }
+  }
+
+  private Behavior<Event> write(RingCommand command) {
+    long now = setup.host().surroundings().currentTimeMillis();
+    setup
+        .ring()
+        .write(
+            command.toBuilder().setMillis(now).build(),
+            getContext().getSelf(),
+            outcome -> new Answered(reply(outcome)));
+    return this;
+  }
+
+  private Behavior<Event> poll() {
+    if (!leads() || !isCurrent || mayBeRecovered) {
+      RingState known = state;
+      RingQuery query =
+          RingQuery.newBuilder().setKnown(mayBeRecovered ? 0 : known.getVersion()).build();
+      setup
+          .ring()
+          .read(query, getContext().getSelf(), outcome -> new Polled(known, reply(outcome)));
+    }
+    timers.startSingleTimer(new Poll(), state.hasTable() ? INTERVAL : FIRST_POLLS);
+    return this;
+  }
+
+  private static Optional<RingState> reply(Outcome<RingState> outcome) {
+    return outcome.match(
+        committed -> Optional.of(committed.reply()),
+        rejected -> Optional.empty(),
+        unknown -> Optional.empty());
+  }
+}

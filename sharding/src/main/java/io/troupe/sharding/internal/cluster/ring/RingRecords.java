@@ -1,0 +1,121 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.KeySpace;
+import io.troupe.protocols.ring.Rack;
+import io.troupe.protocols.ring.RingMember;
+import io.troupe.protocols.ring.ShardTable;
+import io.troupe.protocols.ring.TokenHash;
+import io.troupe.sharding.internal.proto.ring.Founding;
+import io.troupe.sharding.internal.proto.ring.Member;
+import io.troupe.sharding.internal.proto.ring.Move;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.ring.Row;
+import io.troupe.sharding.internal.proto.ring.Table;
+import io.troupe.sharding.ring.Placement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Converts between the ring group's protobuf records and the values that the planner uses. */
+public final class RingRecords {
+  private RingRecords() {}
+
+  /** Returns what a node with these settings proposes to found. */
+  static Founding founding(List<RingMember> members, KeySpace keys, int replicas) {
+    Founding.Builder founding =
+        Founding.newBuilder()
+            .setShards(keys.shards())
+            .setHash(keys.hash().name())
+            .setReplicas(replicas);
+    members.stream()
+        .sorted(Comparator.comparing(RingMember::node))
+        .forEach(member -> founding.addMembers(record(member)));
+    return founding.build();
+  }
+
+  static Member record(RingMember member) {
+    return Member.newBuilder()
+        .setNode(member.node().value())
+        .setWeight(member.weight())
+        .setRack(member.rack().value())
+        .build();
+  }
+
+  static RingMember member(Member member) {
+    return new RingMember(
+        new NodeId(member.getNode()), member.getWeight(), new Rack(member.getRack()));
+  }
+
+  /** Returns the founding nodes. */
+  static List<NodeId> nodes(Founding founding) {
+    return nodes(founding.getMembersList());
+  }
+
+  public static List<NodeId> nodes(List<Member> members) {
+    return members.stream().map(member -> new NodeId(member.getNode())).toList();
+  }
+
+  /** Returns the voters of the ring group, which the stored records call keepers. */
+  static List<NodeId> voters(RingState state) {
+    return state.getKeepersList().stream().map(NodeId::new).toList();
+  }
+
+  static List<NodeId> nodes(Row row) {
+    return row.getNodesList().stream().map(NodeId::new).toList();
+  }
+
+  static Row row(List<NodeId> nodes) {
+    return Row.newBuilder().addAllNodes(nodes.stream().map(NodeId::value).toList()).build();
+  }
+
+  /** Returns what cannot be changed later: all but weights and racks. */
+  static Founding lasting(Founding founding) {
+    return founding(
+        nodes(founding).stream().map(RingMember::of).toList(),
+        keys(founding),
+        founding.getReplicas());
+  }
+
+  /** Returns whether there are more members than a shard has replicas. */
+  static boolean canSpareOne(RingState state) {
+    return state.getMembersCount() > state.getFounding().getReplicas();
+  }
+
+  static KeySpace keys(Founding founding) {
+    return new KeySpace(TokenHash.valueOf(founding.getHash()), founding.getShards());
+  }
+
+  /** Returns what a state that has a table says. */
+  static Placement placement(RingState state, boolean isCurrent) {
+    return new Placement(
+        table(state.getFounding(), state.getTable()),
+        state.getMovesList().stream()
+            .collect(Collectors.toMap(Move::getShard, move -> nodes(move.getRow()))),
+        state.getMembersList().stream().map(RingRecords::member).toList(),
+        voters(state),
+        state.getDrainedList().stream().map(NodeId::new).toList(),
+        IntStream.range(0, state.getTable().getRowsCount())
+            .filter(shard -> state.getTable().getRows(shard).getMoved())
+            .boxed()
+            .collect(Collectors.toSet()),
+        isCurrent,
+        state.getRefilledList().stream().map(NodeId::new).toList());
+  }
+
+  /** Returns a table as a record. */
+  static Table record(ShardTable planned) {
+    Table.Builder table = Table.newBuilder().setEpoch(planned.epoch());
+    planned.replicas().forEach(nodes -> table.addRows(row(nodes)));
+    return table.build();
+  }
+
+  /** Returns a table as nodes use it. */
+  static ShardTable table(Founding founding, Table table) {
+    return new ShardTable(
+        table.getEpoch(),
+        keys(founding),
+        table.getRowsList().stream().map(RingRecords::nodes).toList());
+  }
+}

@@ -1,5 +1,0 @@
-/** Keeps the workers of daemon processes running, as entities. */
-@NullMarked
-package io.troupe.sharding.internal.daemon;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,252 @@
+package io.troupe.sharding.internal.data.backup;
+
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.data.backup.cut.Cuts;
+import io.troupe.sharding.internal.data.backup.cut.Steps;
+import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.data.backup.format.Manifests;
+import io.troupe.sharding.internal.data.backup.format.Retention;
+import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.data.backup.format.UnreadableBackupException;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.ring.BackupRun;
+import io.troupe.sharding.internal.proto.ring.EndBackup;
+import io.troupe.sharding.internal.proto.ring.GoodBackup;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs backups under the cluster's lock: chooses between a full one and an increment, applies the
+ * retention, and tells the ring group the result. Thread-safe.
+ */
+final class BackupRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
+
+  /** The retention lists the whole target, so it runs only so often without a special reason. */
+  private static final long RETENTION_NANOS = Duration.ofHours(1).toNanos();
+
+  /** The ring group keeps so much of the reason for a failure. */
+  private static final int MAX_FAILURE_CHARS = 1_000;
+
+  /**
+   * The dependencies of a runner.
+   *
+   * @param store when the store was founded, in milliseconds since 1970
+   * @param ids gives numbers that no node has used before
+   */
+  record Setup(
+      BackupSettings settings,
+      long store,
+      Cuts cuts,
+      BackupLock lock,
+      Surroundings surroundings,
+      LongSupplier ids,
+      Steps steps) {}
+
+  private record Request(
+      URI target, boolean isFull, boolean isScheduled, Consumer<Progress> progress) {}
+
+  private final Setup setup;
+  private final Steps steps;
+
+  /** The last scheduled backup of this node, which spares the next one a listing. */
+  private volatile @Nullable Manifest lastScheduled;
+
+  private volatile long retentionDueNanos;
+
+  /** Whether the last scheduled run on this node has stored a backup. */
+  private volatile boolean hasStored;
+
+  BackupRunner(Setup setup) {
+    this.setup = setup;
+    this.steps = setup.steps();
+    this.retentionDueNanos = steps.clock().getAsLong();
+  }
+
+  /** Takes a backup that an operator has asked for. The result does not fail. */
+  CompletionStage<AdminResult<Backup>> onRequest(
+      URI target, boolean isFull, Consumer<Progress> progress) {
+    return run(new Request(target, isFull, false, guarded(progress)))
+        .handle(
+            (result, failure) ->
+                failure == null
+                    ? new AdminResult.Done<>(Manifests.describe(result.manifest().orElseThrow()))
+                    : resultOf(Steps.causeOf(failure)));
+  }
+
+  /** Takes the next backup of the schedule. Returns why that failed; empty if it did not. */
+  CompletionStage<Optional<String>> onSchedule(URI target) {
+    return run(new Request(target, false, true, progress -> {}))
+        .handle((result, failure) -> Optional.ofNullable(failure).map(BackupRunner::reasonOf));
+  }
+
+  private static Consumer<Progress> guarded(Consumer<Progress> progress) {
+    return now -> {
+      try {
+        progress.accept(now);
+      } catch (RuntimeException thrown) {
+        LOG.warn("The consumer of a backup's progress threw; the backup goes on", thrown);
+      }
+    };
+  }
+
+  private static AdminResult<Backup> resultOf(Throwable cause) {
+    if (cause instanceof BackupTask.Uncertain) {
+      return new AdminResult.Unknown<>(
+          "the backup may be complete or not, see `troupe backup list TARGET`: " + reasonOf(cause));
+    }
+    boolean isExpected =
+        cause instanceof BackupFailure
+            || cause instanceof IOException
+            || cause instanceof JournalException;
+    if (!isExpected) {
+      LOG.warn("A backup has failed", cause);
+    }
+    return new AdminResult.Refused<>("no backup was taken: " + reasonOf(cause));
+  }
+
+  private static String reasonOf(Throwable failure) {
+    Throwable cause = Steps.causeOf(failure);
+    return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+  }
+
+  private CompletionStage<BackupTask.Result> run(Request request) {
+    return setup
+        .cuts()
+        .awaitLevel()
+        .thenCompose(reached -> setup.lock().take(setup.ids().getAsLong()))
+        .thenCompose(
+            run -> {
+              CompletionStage<BackupTask.Result> taken = withTarget(request);
+              return taken
+                  .<EndBackup>handle((result, failure) -> end(run, request, result, failure))
+                  .thenCompose(setup.lock()::giveBack)
+                  .thenCompose(givenBack -> taken);
+            });
+  }
+
+  /** With a schedule, only backups to its target say how well the cluster is protected. */
+  private EndBackup end(
+      BackupRun run,
+      Request request,
+      BackupTask.@Nullable Result result,
+      @Nullable Throwable failure) {
+    EndBackup.Builder end = EndBackup.newBuilder().setRun(run);
+    if (result != null && setup.settings().target().map(request.target()::equals).orElse(true)) {
+      long tookNanos = steps.clock().getAsLong() - result.cutNanos();
+      end.setGood(
+          GoodBackup.newBuilder()
+              .setMillis(result.cutMillis())
+              .setTookMillis(TimeUnit.NANOSECONDS.toMillis(tookNanos)));
+    } else if (failure != null && request.isScheduled()) {
+      String reason = reasonOf(failure);
+      end.setFailure(reason.substring(0, Math.min(reason.length(), MAX_FAILURE_CHARS)));
+    }
+    return end.build();
+  }
+
+  private CompletionStage<BackupTask.Result> withTarget(Request request) {
+    return steps
+        .blocking(() -> Targets.open(request.target()))
+        .thenCompose(
+            target -> {
+              CompletionStage<BackupTask.Result> taken =
+                  steps
+                      .blocking(() -> orderFor(request, target))
+                      .thenCompose(order -> new BackupTask(order, setup.cuts(), steps).run());
+              return taken
+                  .handle((result, failure) -> Optional.ofNullable(result))
+                  .thenCompose(result -> steps.blocking(() -> finish(request, target, result)))
+                  .thenCompose(finished -> taken);
+            });
+  }
+
+  /**
+   * The schedule begins no chain for a store that has always been empty: that may be a new cluster
+   * in the place of a lost one, whose backups are in the same target.
+   */
+  private BackupTask.Order orderFor(Request request, BackupTarget target) throws IOException {
+    Catalog catalog = new Catalog(target);
+    Manifest known = request.isScheduled() ? lastScheduled : null;
+    Optional<Manifest> newest =
+        known == null ? catalog.newest(setup.store()) : catalog.newest(known);
+    boolean isFull =
+        request.isFull()
+            || (request.isScheduled() && newest.isPresent() && isOld(catalog, newest.get()));
+    return new BackupTask.Order(
+        target,
+        setup.store(),
+        newest.filter(parent -> !isFull),
+        request.isScheduled() && newest.isEmpty(),
+        request.progress());
+  }
+
+  /** A chain whose full backup cannot be read is of no use. */
+  private boolean isOld(Catalog catalog, Manifest newest) throws IOException {
+    try {
+      long ageMillis =
+          setup.surroundings().currentTimeMillis() - catalog.fullOf(newest).getMoment().getMillis();
+      return Math.abs(ageMillis) >= setup.settings().fullInterval().toMillis();
+    } catch (UnreadableBackupException e) {
+      return true;
+    }
+  }
+
+  /** No failure here makes a complete backup less so. */
+  private boolean finish(Request request, BackupTarget target, Optional<BackupTask.Result> result) {
+    Optional<Manifest> taken = result.flatMap(BackupTask.Result::manifest);
+    try (target) {
+      taken.ifPresent(backup -> log(request, Manifests.describe(backup)));
+      if (request.isScheduled()) {
+        taken.ifPresent(backup -> lastScheduled = backup);
+        deleteOld(target, taken);
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("Old backups could not be deleted, or the target not be closed: {}", reasonOf(e));
+    }
+    return true;
+  }
+
+  private static void log(Request request, Backup backup) {
+    String line = "Backup {} is complete: {} records in {} bytes";
+    if (backup.isFull() || !request.isScheduled()) {
+      LOG.info(line, backup.id(), backup.records(), backup.bytes());
+    } else {
+      LOG.debug(line, backup.id(), backup.records(), backup.bytes());
+    }
+  }
+
+  /** Runs at once after a full backup, and after a first failure, as the target may be full. */
+  private void deleteOld(BackupTarget target, Optional<Manifest> taken) throws IOException {
+    long nowNanos = steps.clock().getAsLong();
+    boolean isUrgent = taken.map(backup -> backup.getNumber() == 0).orElse(hasStored);
+    hasStored = taken.isPresent();
+    if (isUrgent || nowNanos - retentionDueNanos >= 0) {
+      retentionDueNanos = nowNanos + RETENTION_NANOS;
+      List<String> deleted =
+          Retention.apply(
+              target,
+              setup.store(),
+              setup.settings().keep(),
+              setup.surroundings().currentTimeMillis());
+      if (!deleted.isEmpty()) {
+        LOG.info("The backups of {} are older than troupe.sharding.backup.keep: deleted", deleted);
+      }
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.troupe.sharding.internal.data.backup;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.sharding.internal.data.backup.cut.CutSettings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The schedule of backups, from {@code troupe.sharding.backup}.
+ *
+ * @param target empty if there is no schedule
+ * @param fullInterval a chain that is older gets no more increments
+ * @param keep a chain is deleted so long after its last backup
+ * @param overdueAfter so long after it was due, a missing backup is a problem
+ */
+public record BackupSettings(
+    Optional<URI> target,
+    Duration interval,
+    Duration fullInterval,
+    Duration keep,
+    Duration overdueAfter) {
+  private static final String PREFIX = "troupe.sharding.backup.";
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration LONGEST = Duration.ofDays(36_500);
+
+  public static BackupSettings read(Config system) {
+    return new BackupSettings(
+        target(system.getString(PREFIX + "target")),
+        duration(system, "interval"),
+        duration(system, "full-interval"),
+        duration(system, "keep"),
+        duration(system, "overdue-after"));
+  }
+
+  /** The message leaves the text out, which may hold a secret. */
+  private static Optional<URI> target(String text) {
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(new URI(text));
+    } catch (URISyntaxException e) {
+      throw new TroupeConfigurationException(
+          ("%starget is no URI (%s at index %d): write it as file:///var/backups or"
+                  + " s3://bucket/prefix, with %%20 for a space")
+              .formatted(PREFIX, e.getReason(), e.getIndex()));
+    }
+  }
+
+  private static Duration duration(Config system, String key) {
+    Duration value = system.getDuration(PREFIX + key);
+    if (value.compareTo(SHORTEST) < 0 || value.compareTo(LONGEST) > 0) {
+      throw CutSettings.wrong(system, key, "use a duration from 1 second to 36500 days");
+    }
+    return value;
+  }
+}

@@ -1,0 +1,97 @@
+package io.troupe.sharding.internal.data.backup.cut;
+
+import io.troupe.persistence.JournalException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Scheduler;
+import scala.concurrent.ExecutionContextExecutor;
+
+/**
+ * Runs the steps of long work without a thread that waits between them.
+ *
+ * @param clock monotonic, in nanoseconds
+ * @param executor for steps that do not block
+ * @param io for those that do
+ * @param isStopped whether the node has stopped; further steps fail then
+ */
+public record Steps(
+    LongSupplier clock,
+    Scheduler scheduler,
+    ExecutionContextExecutor executor,
+    Executor io,
+    BooleanSupplier isStopped) {
+  /** Completes after a delay, with true. */
+  public CompletionStage<Boolean> pause(Duration delay) {
+    requireRunning();
+    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    scheduler.scheduleOnce(delay, () -> end.complete(true), executor);
+    return end;
+  }
+
+  /** Runs code that blocks on a file or a target. */
+  public <T> CompletionStage<T> blocking(Callable<T> code) {
+    requireRunning();
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return code.call();
+          } catch (Exception e) {
+            throw new CompletionException(e);
+          }
+        },
+        io);
+  }
+
+  private void requireRunning() {
+    if (isStopped.getAsBoolean()) {
+      throw new JournalException.Unavailable("this node has stopped");
+    }
+  }
+
+  /** Repeats a step while it returns true, and completes with false or the step's failure. */
+  public CompletionStage<Boolean> repeat(Supplier<CompletionStage<Boolean>> step) {
+    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    repeat(step, end);
+    return end;
+  }
+
+  /** All rounds complete the same future: a chain of them would grow without a bound. */
+  private void repeat(Supplier<CompletionStage<Boolean>> step, CompletableFuture<Boolean> end) {
+    CompletionStage<Supplier<CompletionStage<Boolean>>> next =
+        CompletableFuture.completedStage(step);
+    next.thenComposeAsync(Supplier::get, executor)
+        .whenComplete(
+            (goesOn, failure) -> {
+              if (failure != null) {
+                end.completeExceptionally(failure);
+              } else if (goesOn) {
+                repeat(step, end);
+              } else {
+                end.complete(false);
+              }
+            });
+  }
+
+  /** Returns the results of steps that run at once, in their order. */
+  public static <T> CompletionStage<List<T>> all(Stream<CompletionStage<T>> steps) {
+    List<CompletableFuture<T>> futures = steps.map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+  }
+
+  /** Returns the exception that a step threw. */
+  public static Throwable causeOf(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? causeOf(failure.getCause())
+        : failure;
+  }
+}

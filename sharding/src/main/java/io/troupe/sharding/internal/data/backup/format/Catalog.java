@@ -1,0 +1,275 @@
+package io.troupe.sharding.internal.data.backup.format;
+
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.BackupRecords;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.Piece;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Finds and reads the backups in a target. Objects with other names are ignored. All methods block.
+ * Thread-safe.
+ */
+public final class Catalog {
+  private static final int MAX_MANIFEST_BYTES = 64 << 20;
+
+  private final BackupTarget target;
+
+  public Catalog(BackupTarget target) {
+    this.target = target;
+  }
+
+  /**
+   * Returns the backup on which the next increment of a store builds. Empty if a full backup is
+   * needed: there is none, or the newest chain has an unreadable manifest, or a piece that is
+   * missing or has another size. This reads all manifests of that chain.
+   */
+  public Optional<Manifest> newest(long store) throws IOException {
+    List<BackupTarget.Entry> entries = target.list(BackupId.prefixOf(store));
+    NavigableSet<BackupId> ids = idsIn(entries);
+    if (ids.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      Manifest last = manifest(ids.last());
+      return firstLost(chainTo(last), entries).isEmpty() ? Optional.of(last) : Optional.empty();
+    } catch (UnreadableBackupException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the first piece of some backups that a listing lacks, or has with another size. */
+  static Optional<String> firstLost(List<Manifest> backups, List<BackupTarget.Entry> listing) {
+    Map<String, Long> sizes = new HashMap<>();
+    listing.forEach(entry -> sizes.put(entry.name(), entry.bytes()));
+    for (Manifest backup : backups) {
+      for (int index = 0; index < backup.getPiecesCount(); index++) {
+        String piece = Manifests.attempt(backup).piece(index);
+        if (sizes.getOrDefault(piece, 0L) != backup.getPieces(index).getBytes()) {
+          return Optional.of(piece);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns what {@link #newest(long)} does. While the backup that the caller knows is still the
+   * newest, this takes three reads, however many backups there are.
+   */
+  public Optional<Manifest> newest(Manifest known) throws IOException {
+    BackupId id = BackupId.of(known);
+    try {
+      if (!exists(id.withNumber(id.number() + 1))
+          && !exists(new BackupId(id.store(), id.chain() + 1, 0))
+          && manifest(id).equals(known)) {
+        return Optional.of(known);
+      }
+    } catch (UnreadableBackupException e) {
+      // The listing tells what is left.
+    }
+    return newest(known.getStore());
+  }
+
+  /** Returns the full backup of a backup's chain. */
+  public Manifest fullOf(Manifest backup) throws IOException {
+    return backup.getNumber() == 0 ? backup : manifest(BackupId.of(backup).withNumber(0));
+  }
+
+  boolean exists(BackupId id) throws IOException {
+    Optional<InputStream> manifest = target.read(id.manifest());
+    if (manifest.isPresent()) {
+      manifest.get().close();
+    }
+    return manifest.isPresent();
+  }
+
+  /**
+   * Returns all backups that have a readable manifest, by store, and the oldest first.
+   *
+   * @param unreadable gets a message for each other manifest
+   */
+  public List<Backup> list(Consumer<String> unreadable) throws IOException {
+    List<Backup> found = new ArrayList<>();
+    for (BackupId id : ids("")) {
+      try {
+        found.add(Manifests.describe(manifest(id)));
+      } catch (UnreadableBackupException e) {
+        unreadable.accept(e.getMessage());
+      }
+    }
+    return found;
+  }
+
+  /** Returns the ids of the backups that have pieces but no manifest, in their order. */
+  public List<String> incomplete() throws IOException {
+    List<BackupTarget.Entry> entries = target.list("");
+    NavigableSet<BackupId> ids = new TreeSet<>();
+    entries.forEach(entry -> BackupId.ofPiece(entry.name()).ifPresent(it -> ids.add(it.backup())));
+    idsIn(entries).forEach(ids::remove);
+    return ids.stream().map(BackupId::toString).toList();
+  }
+
+  /** Returns the backup with an id. */
+  public Manifest find(String id) throws IOException {
+    return manifest(existing(id));
+  }
+
+  BackupId existing(String id) throws IOException {
+    Optional<BackupId> parsed = BackupId.parse(id);
+    if (parsed.isEmpty() || !exists(parsed.get())) {
+      throw new IOException(
+          target
+              + " has no backup with the id '"
+              + id
+              + "': `troupe backup list TARGET` shows the ids");
+    }
+    return parsed.get();
+  }
+
+  /**
+   * Returns the last backup before a time. Fails if several stores have one, and rather than pass
+   * over an unreadable manifest that may be the right one.
+   */
+  public Manifest lastBefore(Instant time) throws IOException {
+    NavigableSet<BackupId> ids = ids("");
+    Map<Long, Manifest> ofStores = new TreeMap<>();
+    for (BackupId id : ids.descendingSet()) {
+      if (!ofStores.containsKey(id.store())) {
+        Manifest manifest = manifest(id);
+        if (Instant.ofEpochMilli(manifest.getMoment().getMillis()).isBefore(time)) {
+          ofStores.put(id.store(), manifest);
+        }
+      }
+    }
+    if (ofStores.isEmpty()) {
+      throw new IOException(target + " has no backup" + (ids.isEmpty() ? "" : " before " + time));
+    } else if (ofStores.size() > 1) {
+      throw new IOException(
+          target
+              + " has backups of "
+              + ofStores.size()
+              + " clusters: name one by its id, such as "
+              + ofStores.values().stream()
+                  .map(Manifests::describe)
+                  .map(backup -> backup.id() + " of " + backup.time())
+                  .collect(Collectors.joining(" or ")));
+    }
+    return ofStores.values().iterator().next();
+  }
+
+  /**
+   * Returns the last readable backup of a backup's store, and that of each store that was founded
+   * later, and so may have been restored from it.
+   */
+  public List<Manifest> lastSince(Manifest backup) throws IOException {
+    Map<Long, Manifest> ofStores = new TreeMap<>();
+    for (BackupId id : ids("").tailSet(BackupId.of(backup), false).descendingSet()) {
+      try {
+        if (!ofStores.containsKey(id.store())) {
+          ofStores.put(id.store(), manifest(id));
+        }
+      } catch (UnreadableBackupException e) {
+        // It may be the reason why an earlier one is restored.
+      }
+    }
+    return List.copyOf(ofStores.values());
+  }
+
+  /** Returns the manifests that a restore of a backup needs, from the full backup to that one. */
+  public List<Manifest> chainTo(Manifest last) throws IOException {
+    List<Manifest> chain = new ArrayList<>(List.of(last));
+    while (chain.get(chain.size() - 1).getNumber() > 0) {
+      chain.add(parentOf(chain.get(chain.size() - 1)));
+    }
+    Collections.reverse(chain);
+    return chain;
+  }
+
+  Manifest parentOf(Manifest increment) throws IOException {
+    Manifest parent = manifest(BackupId.of(increment).withNumber(increment.getNumber() - 1));
+    requireParent(parent, increment);
+    return parent;
+  }
+
+  static void requireParent(Manifest parent, Manifest increment) throws UnreadableBackupException {
+    if (!Manifests.hash(parent).equals(increment.getParent())) {
+      throw new UnreadableBackupException(
+          BackupId.of(increment).manifest(),
+          "does not continue "
+              + BackupId.of(parent).manifest()
+              + ": one of them belongs to another chain");
+    }
+  }
+
+  /** Reads a piece of a backup, and checks it. */
+  public List<BackupRecord> records(Manifest manifest, int index) throws IOException {
+    Piece piece = manifest.getPieces(index);
+    String name = Manifests.attempt(manifest).piece(index);
+    byte[] object = read(name, piece.getBytes() + 1);
+    if (object.length > piece.getBytes()) {
+      throw new UnreadableBackupException(
+          name, "is longer than its manifest says: it is damaged, or belongs to another backup");
+    }
+    List<BackupRecord> records =
+        Envelope.open(name, object, BackupRecords.parser()).getRecordsList();
+    if (Envelope.checksum(object) != piece.getChecksum() || records.size() != piece.getRecords()) {
+      throw new UnreadableBackupException(name, "belongs to another backup");
+    }
+    for (BackupRecord record : records) {
+      if (record.getBodyCase() == BackupRecord.BodyCase.BODY_NOT_SET) {
+        throw new UnreadableBackupException(
+            name, "has a record that this release does not know: use a later release of Troupe");
+      }
+    }
+    return records;
+  }
+
+  NavigableSet<BackupId> ids(String prefix) throws IOException {
+    return idsIn(target.list(prefix));
+  }
+
+  static NavigableSet<BackupId> idsIn(List<BackupTarget.Entry> entries) {
+    NavigableSet<BackupId> ids = new TreeSet<>();
+    entries.forEach(entry -> BackupId.ofManifest(entry.name()).ifPresent(ids::add));
+    return ids;
+  }
+
+  Manifest manifest(BackupId id) throws IOException {
+    String name = id.manifest();
+    Manifest manifest = Envelope.open(name, read(name, MAX_MANIFEST_BYTES), Manifest.parser());
+    if (!BackupId.of(manifest).equals(id)) {
+      throw new UnreadableBackupException(
+          name, "belongs to another backup, " + BackupId.of(manifest));
+    }
+    if (!Manifests.isWellFormed(manifest)) {
+      throw new UnreadableBackupException(name, "is damaged: it has impossible values");
+    }
+    return manifest;
+  }
+
+  byte[] read(String name, int maxBytes) throws IOException {
+    InputStream in =
+        target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"));
+    try (in) {
+      return in.readNBytes(maxBytes);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + name + " in " + target + ": " + e.getMessage(), e);
+    }
+  }
+}

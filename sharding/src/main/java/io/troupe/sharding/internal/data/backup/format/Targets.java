@@ -1,0 +1,60 @@
+package io.troupe.sharding.internal.data.backup.format;
+
+import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.sharding.spi.BackupTargetProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Opens a target by the scheme of its URI. */
+public final class Targets {
+  private static final String FILE = "file";
+
+  private Targets() {}
+
+  /** Opens a target, which the caller closes. A URI without a scheme is a directory. */
+  public static BackupTarget open(URI target) throws IOException {
+    String scheme = Objects.requireNonNullElse(target.getScheme(), FILE).toLowerCase(Locale.ROOT);
+    if (scheme.equals(FILE)) {
+      return new DirectoryTarget(directoryOf(target));
+    }
+    Set<String> known = new TreeSet<>(Set.of(FILE));
+    for (BackupTargetProvider provider :
+        ServiceLoader.load(BackupTargetProvider.class, Targets.class.getClassLoader())) {
+      if (provider.scheme().equals(scheme)) {
+        return provider.open(target);
+      }
+      known.add(provider.scheme());
+    }
+    throw new IOException(
+        "no target has the scheme '"
+            + scheme
+            + "': "
+            + (scheme.equals("s3")
+                ? "add the artifact troupe-s3 to the class path"
+                : "use " + String.join(" or ", known)));
+  }
+
+  private static Path directoryOf(URI target) throws IOException {
+    String path = target.getPath();
+    if (path == null
+        || path.isEmpty()
+        || target.getRawAuthority() != null
+        || target.getRawQuery() != null
+        || target.getRawFragment() != null) {
+      throw new IOException(
+          "the target does not name a directory: write it as file:///var/backups, with three"
+              + " slashes and without ? or #");
+    }
+    try {
+      return (target.isAbsolute() ? Path.of(target) : Path.of(path)).toAbsolutePath().normalize();
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the target does not name a directory: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.troupe.sharding.internal.data.export;
+
+import io.troupe.persistence.Directories;
+import io.troupe.persistence.FreeNames;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** A file that gets its name when it is complete, and replaces none. Only its owner can read it. */
+final class ExportFile implements Closeable {
+  private final Path file;
+  private final Path directory;
+  private final Path partial;
+  private final FileChannel channel;
+
+  /**
+   * @param file an absolute path
+   */
+  ExportFile(Path file) throws IOException {
+    Path parent = file.getParent();
+    if (parent == null || Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw taken(file);
+    } else if (!Files.isDirectory(parent)) {
+      throw new IOException(parent + " is no directory on this node");
+    }
+    this.file = file;
+    this.directory = parent;
+    this.partial = Files.createTempFile(parent, "troupe-export-", ".partial");
+    this.channel = FileChannel.open(partial, StandardOpenOption.WRITE);
+  }
+
+  /** Returns a stream that the caller flushes, and does not close. */
+  OutputStream content() {
+    return new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+  }
+
+  void complete() throws IOException {
+    channel.force(true);
+    if (!FreeNames.give(partial, file)) {
+      throw taken(file);
+    }
+    Files.deleteIfExists(partial);
+    Directories.sync(directory);
+  }
+
+  private static IOException taken(Path file) {
+    return new IOException(file + " exists: name a new file");
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+    Files.deleteIfExists(partial);
+  }
+}

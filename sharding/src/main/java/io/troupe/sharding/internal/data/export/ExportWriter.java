@@ -1,0 +1,142 @@
+package io.troupe.sharding.internal.data.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Writes records as JSON Lines; {@code docs/export.md} has the format. */
+final class ExportWriter {
+  static final String FORMAT = "troupe-export";
+  static final int VERSION = 1;
+  static final String END = "end";
+
+  private final OutputStream out;
+  private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
+  private @Nullable String openHistory;
+
+  /** Writes the first line. */
+  ExportWriter(OutputStream out) throws IOException {
+    this.out = out;
+    write(new JsonLine().text("format", FORMAT).number("version", VERSION));
+  }
+
+  /** The parts of one id's history must follow each other. */
+  void add(BackupRecord record) throws IOException {
+    switch (record.getBodyCase()) {
+      case HISTORY -> add(record.getHistory());
+      case SNAPSHOT -> write(lineOf(record.getSnapshot()));
+      case STATE ->
+          write(lineOf(record.getState().getPersistenceId(), record.getState().getState()));
+      case REMEMBERED ->
+          write(
+              begin(LineKind.REMEMBERED)
+                  .text("type", record.getRemembered().getType())
+                  .text("entityId", record.getRemembered().getEntityId()));
+      default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
+    }
+    openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
+  }
+
+  private void add(History history) throws IOException {
+    String id = history.getPersistenceId();
+    if (!id.equals(openHistory)) {
+      write(
+          begin(LineKind.HISTORY)
+              .text("id", id)
+              .number("deletedTo", history.getDeletedTo())
+              .number("highest", history.getHighest()));
+    }
+    for (EventRecord event : history.getEventsList()) {
+      write(lineOf(id, event));
+    }
+  }
+
+  private JsonLine lineOf(String id, EventRecord record) {
+    Event event = record.getEvent();
+    JsonLine line =
+        begin(LineKind.EVENT)
+            .text("id", id)
+            .number("sequenceNr", event.getSequenceNr())
+            .number("timestamp", event.getTimestamp())
+            .text("offset", Long.toString(record.getOffset()))
+            .textUnlessEmpty("writer", record.getWriter())
+            .textUnlessEmpty("adapterManifest", event.getManifest())
+            .texts("tags", event.getTagsList())
+            .verbatim("payload", Payloads.write(event.getEvent()));
+    return event.hasMetadata()
+        ? line.verbatim("metadata", Payloads.write(event.getMetadata()))
+        : line;
+  }
+
+  private JsonLine lineOf(SavedSnapshot saved) {
+    Snapshot snapshot = saved.getSnapshot();
+    JsonLine line =
+        begin(LineKind.SNAPSHOT)
+            .text("id", saved.getPersistenceId())
+            .number("sequenceNr", snapshot.getSequenceNr())
+            .number("timestamp", snapshot.getTimestamp())
+            .verbatim("payload", Payloads.write(snapshot.getState()));
+    return snapshot.hasMetadata()
+        ? line.verbatim("metadata", Payloads.write(snapshot.getMetadata()))
+        : line;
+  }
+
+  private JsonLine lineOf(String id, StateRecord state) {
+    JsonLine line =
+        begin(LineKind.STATE)
+            .text("id", id)
+            .number("revision", state.getRevision())
+            .number("timestamp", state.getTimestamp())
+            .textUnlessEmpty("tag", state.getTag());
+    return state.hasState()
+        ? line.verbatim("payload", Payloads.write(state.getState()))
+        : line.verbatim("deleted", "true");
+  }
+
+  private JsonLine begin(LineKind kind) {
+    counts.merge(kind, 1L, Long::sum);
+    return new JsonLine().text("kind", kind.word());
+  }
+
+  boolean isEmpty() {
+    return counts.isEmpty();
+  }
+
+  /** Writes the last line, and flushes. */
+  Copied end() throws IOException {
+    JsonLine line = new JsonLine().text("kind", END);
+    for (LineKind kind : LineKind.values()) {
+      line.number(kind.plural(), count(kind));
+    }
+    write(line);
+    out.flush();
+    return new Copied(
+        count(LineKind.HISTORY),
+        count(LineKind.EVENT),
+        count(LineKind.SNAPSHOT),
+        count(LineKind.STATE),
+        new TreeMap<>());
+  }
+
+  private long count(LineKind kind) {
+    return counts.getOrDefault(kind, 0L);
+  }
+
+  private void write(JsonLine line) throws IOException {
+    out.write(line.toString().getBytes(UTF_8));
+    out.write('\n');
+  }
+}

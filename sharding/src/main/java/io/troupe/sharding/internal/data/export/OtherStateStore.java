@@ -1,0 +1,85 @@
+package io.troupe.sharding.internal.data.export;
+
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
+import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
+import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
+import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+
+/** The durable state store of another plugin. A state with a lower revision there is replaced. */
+final class OtherStateStore {
+  private final String pluginId;
+  private final DurableStateUpdateStore<Object> store;
+  private final StoredObjects objects;
+
+  @SuppressWarnings("unchecked") // a store takes any object
+  OtherStateStore(ActorSystem system, String pluginId, StoredObjects objects) {
+    DurableStateStore<Object> plugin =
+        DurableStateStoreRegistry.get(system)
+            .getDurableStateStoreFor(DurableStateStore.class, pluginId);
+    if (!(plugin instanceof DurableStateUpdateStore<Object> writable)) {
+      throw new IllegalArgumentException(pluginId + " cannot store durable states");
+    }
+    this.pluginId = pluginId;
+    this.store = writable;
+    this.objects = objects;
+  }
+
+  /** Returns whether the store was changed. */
+  boolean save(String id, StateRecord state) {
+    GetObjectResult<Object> stored = await(store.getObject(id));
+    boolean isBehind =
+        state.hasState()
+            ? stored.revision() < state.getRevision()
+            : stored.value().isPresent() && stored.revision() < state.getRevision();
+    if (isBehind) {
+      write(id, state, stored.revision());
+      stored = await(store.getObject(id));
+    }
+    boolean isSame =
+        state.hasState()
+            ? stored.revision() == state.getRevision()
+                && stored
+                    .value()
+                    .filter(
+                        value -> objects.areSame(value, objects.payload("state", state.getState())))
+                    .isPresent()
+            : stored.value().isEmpty();
+    if (!isSame) {
+      throw new RefusedIdException(
+          pluginId + " has another state, at revision " + stored.revision());
+    }
+    return isBehind;
+  }
+
+  /** Plugins disagree on the revision that a deletion names; all know the call without one. */
+  @SuppressWarnings("deprecation")
+  private void write(String id, StateRecord state, long stored) {
+    if (!state.hasState()) {
+      await(store.deleteObject(id));
+      return;
+    }
+    Object value = objects.payload("state", state.getState());
+    if (stored + 1 < state.getRevision() && jumps(id, state, value)) {
+      return;
+    }
+    for (long revision = stored + 1; revision <= state.getRevision(); revision++) {
+      await(store.upsertObject(id, revision, value, state.getTag()));
+    }
+  }
+
+  /** Returns false if the store takes each revision only after the one before it. */
+  private boolean jumps(String id, StateRecord state, Object value) {
+    await(
+        store
+            .upsertObject(id, state.getRevision(), value, state.getTag())
+            .handle((done, failure) -> true));
+    return await(store.getObject(id)).revision() == state.getRevision();
+  }
+
+  private <T> T await(CompletionStage<T> stage) {
+    return Blocking.await(stage, PluginDestination.TIMEOUT, pluginId + " does not answer");
+  }
+}

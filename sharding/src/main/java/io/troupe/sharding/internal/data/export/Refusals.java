@@ -1,0 +1,46 @@
+package io.troupe.sharding.internal.data.export;
+
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The ids that a copy leaves alone, and why. Thread-safe. */
+final class Refusals {
+  /** With more of them, the destination is probably the wrong one. */
+  private static final int MAX_IDS = 1_000;
+
+  private final TreeMap<String, String> reasons = new TreeMap<>();
+
+  /**
+   * Does some work for an id, and notes if that refuses it.
+   *
+   * @throws IllegalStateException if too many ids are refused
+   */
+  void unlessRefused(String id, Runnable work) {
+    try {
+      if (!has(id)) {
+        work.run();
+      }
+    } catch (RefusedIdException refused) {
+      add(id, String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private synchronized boolean has(String id) {
+    return reasons.containsKey(id);
+  }
+
+  private synchronized void add(String id, String why) {
+    if (reasons.size() == MAX_IDS) {
+      Map.Entry<String, String> first = reasons.firstEntry();
+      throw new IllegalStateException(
+          "more than %d ids are refused, such as %s: %s"
+              .formatted(MAX_IDS, JsonFields.shown(first.getKey()), first.getValue()));
+    }
+    reasons.put(id, why);
+  }
+
+  synchronized SortedMap<String, String> all() {
+    return new TreeMap<>(reasons);
+  }
+}

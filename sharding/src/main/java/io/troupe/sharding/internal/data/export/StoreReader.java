@@ -1,0 +1,82 @@
+package io.troupe.sharding.internal.data.export;
+
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.data.backup.cut.Cut;
+import io.troupe.sharding.internal.data.backup.cut.Cuts;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Reads the store at one moment, from a cut as a backup does. All methods block. */
+final class StoreReader {
+  private static final Duration MAX_START_WAIT = Duration.ofSeconds(30);
+  private static final int MAX_CUTS = 3;
+
+  /** Work that calls {@link #read}, and can begin again if that fails. */
+  interface Attempt {
+    Copied run() throws IOException;
+  }
+
+  private final StoreNode store;
+
+  StoreReader(StoreNode store) {
+    this.store = store;
+  }
+
+  /** Waits until the store is open and all nodes have compatibility level 2. */
+  StoreNode.Shards shards() {
+    Blocking.await(cuts().awaitLevel());
+    return whenOpen(store.shards());
+  }
+
+  private Cuts cuts() {
+    return whenOpen(store.backups().cuts());
+  }
+
+  private static <T> T whenOpen(CompletionStage<T> part) {
+    return Blocking.await(
+        part, MAX_START_WAIT, "the store is not open on this node: see `troupe status`");
+  }
+
+  /** Repeats work whose cut is lost, as by an erasure. */
+  Copied onLatestCut(Attempt attempt) throws IOException {
+    for (int cuts = 1; ; cuts++) {
+      try {
+        return attempt.run();
+      } catch (Cut.Lost lost) {
+        if (cuts == MAX_CUTS) {
+          throw new IOException(lost.getMessage(), lost);
+        }
+      }
+    }
+  }
+
+  void read(Scope scope, RecordSink sink, Consumer<Progress> progress) throws IOException {
+    StoreNode.Shards shards = shards();
+    Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
+    try (Cut cut = Blocking.await(cuts().take())) {
+      for (int shard = 0; shard < cut.shards(); shard++) {
+        progress.accept(new Progress("reading shards", shard, cut.shards()));
+        if (only.orElse(shard) == shard) {
+          read(cut.records(shard), scope, sink);
+        }
+      }
+      progress.accept(new Progress("reading shards", cut.shards(), cut.shards()));
+    }
+  }
+
+  private static void read(Cut.Pages pages, Scope scope, RecordSink sink) throws IOException {
+    while (pages.hasNext()) {
+      for (BackupRecord record : Blocking.await(pages.next())) {
+        if (scope.contains(record)) {
+          sink.add(record);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.troupe.sharding.internal.data.export;
+
+import io.troupe.sharding.internal.plugins.journal.EventCodec;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Serialized;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.PersistentRepr;
+
+/** Turns records into the objects that other plugins take, and compares such objects. */
+final class StoredObjects {
+  private final EventCodec events;
+  private final PayloadCodec payloads;
+
+  StoredObjects(ActorSystem system) {
+    this.events = new EventCodec(system);
+    this.payloads = new PayloadCodec(system);
+  }
+
+  /** Returns an event as it is stored, without any adapter. */
+  PersistentRepr event(String id, EventRecord record) {
+    return orRefuse(
+        "event " + record.getEvent().getSequenceNr(),
+        () -> events.decode(id, record.toByteString()));
+  }
+
+  /**
+   * @param what names it in the refusal, such as "state"
+   */
+  Object payload(String what, Serialized serialized) {
+    return orRefuse(what, () -> payloads.deserialize(serialized));
+  }
+
+  /** Runs the application's serializers or adapters, which may throw anything. */
+  static <T> T orRefuse(String what, Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (Exception e) {
+      throw new RefusedIdException("this node cannot read its " + what + ": " + e);
+    }
+  }
+
+  /**
+   * Not all classes have {@code equals}, and those that an adapter makes may have no serializer.
+   */
+  boolean areSame(Object one, Object other) {
+    if (Objects.deepEquals(one, other)) {
+      return true;
+    }
+    try {
+      return payloads.serialize(one).equals(payloads.serialize(other));
+    } catch (Exception noSerializer) {
+      return one.getClass() == other.getClass() && !hasEquals(one.getClass());
+    }
+  }
+
+  private static boolean hasEquals(Class<?> type) {
+    try {
+      return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.troupe.sharding.internal.data.restore;
+
+import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Says which backup of a target is to be restored. */
+public interface BackupChoice {
+  /**
+   * Returns its manifest.
+   *
+   * @param begun the id of the backup whose restore was interrupted
+   */
+  Manifest in(Catalog catalog, Optional<String> begun) throws IOException;
+
+  /** The old cluster may have added increments since a restore began, so that one goes on. */
+  static BackupChoice newest() {
+    return (catalog, begun) ->
+        begun.isPresent() ? catalog.find(begun.get()) : catalog.lastBefore(Instant.MAX);
+  }
+
+  static BackupChoice withId(String id) {
+    return (catalog, begun) -> catalog.find(id);
+  }
+
+  static BackupChoice lastBefore(Instant time) {
+    return (catalog, begun) -> catalog.lastBefore(time);
+  }
+}

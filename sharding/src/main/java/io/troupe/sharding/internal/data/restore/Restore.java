@@ -1,0 +1,211 @@
+package io.troupe.sharding.internal.data.restore;
+
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.data.backup.format.Manifests;
+import io.troupe.sharding.internal.node.RestoreGate;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
+import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.shard.machine.RestoredOffsets;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * One call of a restore. It verifies the backup, closes all shards, loads them, compares what they
+ * have, and opens them. All progress is stored in the shards, so any node can go on with it, and
+ * two calls at once do no harm. Blocks.
+ */
+public final class Restore {
+  private static final String START_AGAIN =
+      "start a new cluster, with empty data directories and "
+          + RestoreGate.KEY
+          + " = on on all nodes";
+
+  private final Destination destination;
+  private final Catalog catalog;
+  private final LongSupplier nowMillis;
+  private final Consumer<Progress> progress;
+  private boolean mayHaveChanged;
+
+  /**
+   * Prepares the call.
+   *
+   * @param nowMillis the time of day
+   */
+  public Restore(
+      Destination destination,
+      BackupTarget source,
+      LongSupplier nowMillis,
+      Consumer<Progress> progress) {
+    this.destination = destination;
+    this.catalog = new Catalog(source);
+    this.nowMillis = nowMillis;
+    this.progress = progress;
+  }
+
+  /**
+   * Restores a backup, or goes on with that.
+   *
+   * @param mayBegin whether the application is kept from the store, so that it has not seen it
+   *     empty
+   */
+  public AdminResult<Backup> run(BackupChoice choice, boolean mayBegin) {
+    try {
+      return new AdminResult.Done<>(Manifests.describe(restore(choice, mayBegin)));
+    } catch (Refusal e) {
+      return new AdminResult.Refused<>(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      return failed(String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return failed("this node is shutting down");
+    }
+  }
+
+  private AdminResult<Backup> failed(String why) {
+    return mayHaveChanged
+        ? new AdminResult.Unknown<>(
+            "the restore was interrupted: "
+                + why
+                + ". Run `troupe restore SOURCE` again, on any node, to go on")
+        : new AdminResult.Refused<>(why);
+  }
+
+  private Manifest restore(BackupChoice choice, boolean mayBegin)
+      throws IOException, InterruptedException, Refusal {
+    List<LoadStatus> before = statuses();
+    requireUnused(before);
+    Optional<LoadStatus> begun =
+        before.stream().filter(status -> status.getStage() != Stage.EMPTY).findFirst();
+    if (begun.isEmpty() && !mayBegin) {
+      throw new Refusal(
+          "the application on this node may have seen the store empty: " + START_AGAIN);
+    }
+    Manifest backup = choice.in(catalog, begun.map(LoadStatus::getBackupId));
+    if (begun.isPresent()) {
+      requireSame(backup, begun.get());
+    }
+    List<Manifest> later = catalog.lastSince(backup);
+    opening(backup, later); // refuses now what could not be opened
+    ChainReader records = ChainReader.verified(catalog, backup, progress);
+
+    mayHaveChanged = true;
+    Batches batches = new Batches(destination, Manifests.hash(backup), close(backup));
+    records.readInto(batches);
+    batches.finish();
+    List<LoadStatus> loaded = statuses();
+    for (int shard = 0; shard < loaded.size(); shard++) {
+      if (!batches.isComplete(shard, loaded.get(shard))) {
+        throw new IOException(
+            "shard "
+                + shard
+                + " has other records than the backup, and stays closed. If this happens again, "
+                + START_AGAIN);
+      }
+    }
+    open(backup, opening(backup, later));
+    return backup;
+  }
+
+  private List<LoadStatus> statuses() throws IOException, InterruptedException {
+    return Answers.ofAll(destination.shards(), destination::status);
+  }
+
+  /** A node that does not wait for the restore may have written while shards were being closed. */
+  private void requireUnused(List<LoadStatus> statuses)
+      throws IOException, InterruptedException, Refusal {
+    if (statuses.stream().allMatch(status -> status.getStage() == Stage.RESTORED)) {
+      throw new Refusal(
+          "this cluster was restored from backup "
+              + statuses.get(0).getBackupId()
+              + " already, and is in use. To restore again, "
+              + START_AGAIN);
+    } else if (statuses.stream().anyMatch(status -> status.getStage() == Stage.IN_USE)) {
+      Answers.ofAll(statuses.size(), shard -> cancel(shard, statuses.get(shard)));
+      throw new Refusal(
+          "this cluster is not empty, and a restore overwrites nothing: " + START_AGAIN);
+    }
+  }
+
+  private CompletionStage<LoadStatus> cancel(int shard, LoadStatus status) {
+    return status.getStage() == Stage.LOADING
+        ? destination.load(
+            shard, Load.newBuilder().setBackup(status.getBackup()).setCancel(true).build())
+        : CompletableFuture.completedStage(status);
+  }
+
+  private static void requireSame(Manifest backup, LoadStatus status) throws Refusal {
+    if (status.getStage() != Stage.IN_USE && !status.getBackup().equals(Manifests.hash(backup))) {
+      throw new Refusal(
+          "the restore of another backup, "
+              + status.getBackupId()
+              + ", has begun in this cluster: restore that one from the same source, or "
+              + START_AGAIN);
+    }
+  }
+
+  /** The first shard decides between two restores of different backups. */
+  private List<LoadStatus> close(Manifest backup)
+      throws IOException, InterruptedException, Refusal {
+    Load begin =
+        Load.newBuilder()
+            .setBackup(Manifests.hash(backup))
+            .setBegin(Manifests.describe(backup).id())
+            .build();
+    requireSame(backup, Answers.await(destination.load(0, begin)));
+    List<LoadStatus> closed =
+        Answers.ofAll(destination.shards(), shard -> destination.load(shard, begin));
+    requireUnused(closed);
+    return closed;
+  }
+
+  /** The first shard decides the offsets for all. */
+  private void open(Manifest backup, Opening opening) throws IOException, InterruptedException {
+    Load.Builder open = Load.newBuilder().setBackup(Manifests.hash(backup));
+    LoadStatus first = Answers.await(destination.load(0, open.setOpen(opening).build()));
+    Load same = open.setOpen(first.getOpening()).build();
+    if (!first.hasOpening()
+        || !Answers.ofAll(destination.shards(), shard -> destination.load(shard, same)).stream()
+            .allMatch(LoadStatus::hasOpening)) {
+      throw new IOException("a shard has lost what it had loaded");
+    }
+  }
+
+  /** Later backups know more of the offsets that were given out, such as after a clock's jump. */
+  private Opening opening(Manifest backup, List<Manifest> later) throws Refusal {
+    long now = nowMillis.getAsLong();
+    try {
+      return Stream.concat(Stream.of(backup), later.stream())
+          .map(each -> RestoredOffsets.of(each.getMoment(), destination.shards(), now))
+          .max(Comparator.comparingLong(Opening::getPassedOffset))
+          .orElseThrow();
+    } catch (ArithmeticException e) {
+      throw new Refusal(
+          "the offsets of this backup, or of a later one in its target, are too large for "
+              + destination.shards()
+              + " shards: restore it into a cluster with a lower troupe.sharding.shards");
+    }
+  }
+
+  /** Ends a restore that has loaded nothing. */
+  private static final class Refusal extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private Refusal(String message) {
+      super(message);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.troupe.sharding.internal.entity.daemon;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.spi.ConfigLists;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.node.StoreNode;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
+import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import scala.jdk.javaapi.DurationConverters;
+import scala.jdk.javaapi.OptionConverters;
+
+/** The workers of one daemon process: entities whose ids are their numbers, and never passivate. */
+public record DaemonProcess<T>(
+    Class<T> messageClass,
+    String name,
+    int workers,
+    IntFunction<Behavior<T>> behavior,
+    ShardedDaemonProcessSettings settings,
+    Optional<T> stopMessage,
+    Optional<ShardAllocationStrategy> strategy) {
+
+  /** Starts the entity type, and the actor that keeps the workers of this node running. */
+  public void start(ActorSystem<?> system) {
+    Turns turns = new Turns(system, name);
+    Entity<T, ShardingEnvelope<T>> entity = entity(system, turns);
+    ActorRef region = Adapter.toClassic(Regions.get(system).init(entity));
+    Regions.get(system).differences().checkDaemonProcess(name);
+    SystemActors.start(
+        system,
+        KeepAliveActor.create(
+            new KeepAliveActor.Setup(
+                entity.typeKey().name(),
+                workers,
+                DurationConverters.toJava(settings.keepAliveInterval()),
+                region,
+                StoreNode.get(system))),
+        "troupe-daemon-" + URLEncoder.encode(name, UTF_8),
+        ShardingDispatcher.SELECTOR);
+    turns.register(system);
+  }
+
+  private Entity<T, ShardingEnvelope<T>> entity(ActorSystem<?> system, Turns turns) {
+    Config entities = system.settings().config().getConfig("troupe.sharding.entities");
+    boolean isQuick = ConfigLists.strings(entities, "quick-takeover").contains(name);
+    Duration stopTimeout = entities.getDuration("stop-timeout");
+    String type = "sharded-daemon-process-" + name;
+    Entity<T, ShardingEnvelope<T>> entity =
+        Entity.of(
+                EntityTypeKey.create(messageClass, type),
+                context -> {
+                  String id = context.getEntityId();
+                  return isQuick
+                      ? worker(id, () -> {})
+                      : WaitingWorker.create(
+                          new WaitingWorker.Setup<>(
+                              () -> turns.take(type + "|" + id),
+                              onForced -> worker(id, onForced),
+                              stopMessage,
+                              stopTimeout));
+                })
+            .withSettings(sharding(system).withRememberEntities(false).withNoPassivationStrategy());
+    entity = stopMessage.map(entity::withStopMessage).orElse(entity);
+    entity = strategy.map(entity::withAllocationStrategy).orElse(entity);
+    return OptionConverters.toJava(settings.role()).map(entity::withRole).orElse(entity);
+  }
+
+  private Behavior<T> worker(String id, Runnable onForced) {
+    Behavior<T> worker = behavior.apply(Integer.parseInt(id));
+    return stopMessage
+        .map(stop -> StopMessageInterceptor.around(worker, stop, onForced))
+        .orElse(worker);
+  }
+
+  private ClusterShardingSettings sharding(ActorSystem<?> system) {
+    return OptionConverters.toJava(settings.shardingSettings())
+        .orElseGet(
+            () ->
+                ClusterShardingSettings.fromConfig(
+                    system
+                        .settings()
+                        .config()
+                        .getConfig("pekko.cluster.sharded-daemon-process.sharding")));
+  }
+}

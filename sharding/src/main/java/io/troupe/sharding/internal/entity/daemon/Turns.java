@@ -1,0 +1,84 @@
+package io.troupe.sharding.internal.entity.daemon;
+
+import io.troupe.sharding.internal.node.StoreNode;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The latest {@link Turn} of each worker of one daemon process on this node. Thread-safe. */
+final class Turns {
+  /** A node that ends takes so long to tell the shards that its workers have stopped. */
+  private static final Duration LAST_RELEASE = Duration.ofSeconds(1);
+
+  private final String name;
+  private final StoreNode store;
+  private final Predecessors predecessors;
+  private final Map<String, Turn> latest = new HashMap<>();
+
+  Turns(ActorSystem<?> system, String name) {
+    this.name = name;
+    this.store = StoreNode.get(system);
+    this.predecessors = new Predecessors(system, store);
+  }
+
+  /** Adds the waits to the node's health, and the releases to its shutdown. Call it once. */
+  void register(ActorSystem<?> system) {
+    store.problems().add("the daemon process " + name, this::problems);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterLeave(),
+            "troupe-daemon-" + name,
+            () -> awaitReleases(system));
+  }
+
+  /**
+   * Returns a new turn, which follows this node's previous one.
+   *
+   * @param worker its entity type and id
+   */
+  synchronized Turn take(String worker) {
+    RunnerList runners = new RunnerList(store.shardsNow().orElseThrow().of(worker), worker);
+    Turn turn = new Turn(runners, predecessors, store.clock());
+    Turn previous = latest.put(worker, turn);
+    if (previous == null) {
+      turn.begin();
+    } else {
+      previous.released().thenRun(turn::begin);
+    }
+    return turn;
+  }
+
+  private synchronized List<String> problems() {
+    return latest.values().stream()
+        .flatMap(turn -> turn.awaited().stream())
+        .distinct()
+        .sorted()
+        .map(
+            node ->
+                ("workers of the daemon process %s wait, because node %s may still run them. They"
+                     + " start when it has stopped them, has been restarted, or is removed from the"
+                     + " Pekko Cluster. If it is gone and no downing provider removes it, down it"
+                     + " yourself; without Pekko Cluster, remove it from the store")
+                    .formatted(name, node))
+        .toList();
+  }
+
+  private synchronized CompletionStage<Done> awaitReleases(ActorSystem<?> system) {
+    CompletableFuture<Done> done = new CompletableFuture<>();
+    CompletionStage<Void> all =
+        CompletableFuture.allOf(
+            latest.values().stream()
+                .map(turn -> turn.released().toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    Runnable finish = () -> done.complete(Done.getInstance());
+    all.thenRun(finish);
+    store.scheduler().scheduleOnce(LAST_RELEASE, finish, system.executionContext());
+    return done;
+  }
+}

@@ -1,5 +1,0 @@
-/** Export and import as JSON Lines, and the copy into other plugins of Pekko Persistence. */
-@NullMarked
-package io.troupe.sharding.internal.export;
-
-import org.jspecify.annotations.NullMarked;

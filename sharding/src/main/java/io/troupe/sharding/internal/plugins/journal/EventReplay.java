@@ -1,0 +1,90 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.persistence.PersistentRepr;
+
+/**
+ * Reads the events of one id page by page, and fails if some are deleted between two pages.
+ *
+ * @param consumer gets the events where users' code runs; if it throws, the replay fails
+ * @param room is asked after each page, and completes when the next one may be read
+ */
+record EventReplay(
+    Plugins plugins,
+    EventCodec codec,
+    String id,
+    Consumer<PersistentRepr> consumer,
+    BooleanSupplier isAbandoned,
+    Supplier<CompletionStage<?>> room) {
+  private static final CompletionStage<Done> DONE =
+      CompletableFuture.completedStage(Done.getInstance());
+
+  /**
+   * Reads up to {@code max} events between inclusive bounds.
+   *
+   * @param endsWithEvent whether {@code to} is known to be the number of an event
+   */
+  CompletionStage<Done> read(long from, long to, long max, boolean endsWithEvent) {
+    return read(from, to, max, endsWithEvent, /* isFirst= */ true);
+  }
+
+  private CompletionStage<Done> read(
+      long from, long to, long max, boolean endsWithEvent, boolean isFirst) {
+    if (max <= 0 || from > to || to <= 0) {
+      return DONE;
+    }
+    ReadEvents.Builder which =
+        ReadEvents.newBuilder()
+            .setPersistenceId(id)
+            .setFrom(from)
+            .setTo(to)
+            .setHost(plugins.store().host());
+    return plugins
+        .read(
+            id,
+            Query.newBuilder().setEvents(which),
+            isAbandoned,
+            page -> {
+              if (!isFirst) {
+                requireFollows(page, from - 1, endsWithEvent);
+              }
+              page.getItemsList().stream()
+                  .limit(max)
+                  .takeWhile(item -> !isAbandoned.getAsBoolean())
+                  .forEach(item -> consumer.accept(codec.decode(id, item.getBytes())));
+              return page;
+            })
+        .thenCompose(
+            page -> {
+              if (page.getIsEnd()) {
+                return DONE;
+              }
+              int count = page.getItemsCount();
+              long next = page.getItems(count - 1).getNumber() + 1;
+              return room.get()
+                  .thenCompose(
+                      made -> read(next, to, max - count, endsWithEvent, /* isFirst= */ false));
+            });
+  }
+
+  private void requireFollows(Page page, long lastRead, boolean endsWithEvent) {
+    boolean hasGap =
+        page.getItemsCount() == 0
+            ? endsWithEvent
+            : codec.previous(page.getItems(0).getBytes()) != lastRead;
+    if (hasGap) {
+      throw new JournalException.Unavailable(
+          "events of %s were deleted during its recovery; the actor must start again"
+              .formatted(id));
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import com.typesafe.config.Config;
+import io.troupe.persistence.internal.pekko.JournalAdapters;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.internal.pekko.WriteRequest;
+import io.troupe.persistence.plugin.GuardedReplay;
+import io.troupe.persistence.plugin.Pending;
+import io.troupe.persistence.plugin.Recovery;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.shard.client.HostTerm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.PersistentRepr;
+
+/** Writes, deletes and replays the events of persistent actors. Thread-safe. */
+public final class EventStorage {
+  private static final CompletionStage<Done> DONE =
+      CompletableFuture.completedStage(Done.getInstance());
+
+  private final Plugins plugins;
+  private final EventCodec codec;
+  private final Appends appends;
+  private final Pending pending;
+  private final EventWrite.Setup writing;
+
+  private EventStorage(ActorSystem system) {
+    this.plugins = Plugins.get(system);
+    this.codec = new EventCodec(system);
+    this.appends = new Appends(plugins.store(), codec);
+    this.pending = new Pending(plugins.executor());
+    this.writing = new EventWrite.Setup(plugins.store(), appends, pending, plugins.claims());
+  }
+
+  /** Returns the storage of the journal with this section and id. */
+  public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
+    Plugins.get(system).ids().starts(config, id, "pekko.persistence.journal.plugin");
+    return new EventStorage(system);
+  }
+
+  /** Returns the storage for a writer that uses no journal. */
+  public static EventStorage direct(ActorSystem system) {
+    return new EventStorage(system);
+  }
+
+  /**
+   * Stores the events of a persistent actor, and answers it.
+   *
+   * @param adapter is applied to each event, where users' code runs
+   */
+  public void write(WriteRequest request, UnaryOperator<PersistentRepr> adapter) {
+    if (request.isOfOneId()) {
+      pending.add(
+          new EventWrite(writing, request.writes(), adapter) {
+            @Override
+            void succeed(List<Optional<Exception>> rejections) {
+              request.succeed(rejections);
+            }
+
+            @Override
+            void fail(Throwable cause) {
+              request.fail(cause);
+            }
+          });
+      return;
+    }
+    write(request.writes(), adapter)
+        .whenComplete(
+            (rejections, failure) -> {
+              if (failure == null) {
+                request.succeed(rejections);
+              } else {
+                request.fail(Results.causeOf(failure));
+              }
+            });
+  }
+
+  /**
+   * Stores events, and returns for each write why it was rejected.
+   *
+   * @param adapter is applied to each event, where users' code runs
+   */
+  public CompletionStage<List<Optional<Exception>>> write(
+      Iterable<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
+    CompletionStage<List<Optional<Exception>>> all = CompletableFuture.completedStage(List.of());
+    for (List<AtomicWrite> run : runsOfOneId(writes)) {
+      CompletableFuture<List<Optional<Exception>>> written = new CompletableFuture<>();
+      pending.add(
+          new EventWrite(writing, run, adapter) {
+            @Override
+            void succeed(List<Optional<Exception>> rejections) {
+              written.complete(rejections);
+            }
+
+            @Override
+            void fail(Throwable cause) {
+              written.completeExceptionally(cause);
+            }
+          });
+      all =
+          all.thenCombine(
+              written, (before, now) -> Stream.concat(before.stream(), now.stream()).toList());
+    }
+    return all;
+  }
+
+  private static List<List<AtomicWrite>> runsOfOneId(Iterable<AtomicWrite> writes) {
+    List<List<AtomicWrite>> runs = new ArrayList<>();
+    String id = null;
+    for (AtomicWrite write : writes) {
+      if (!write.persistenceId().equals(id)) {
+        id = write.persistenceId();
+        runs.add(new ArrayList<>());
+      }
+      runs.get(runs.size() - 1).add(write);
+    }
+    return runs;
+  }
+
+  /** Deletes events, after the writes that are under way. */
+  public CompletionStage<Done> delete(String id, long toSequenceNr) {
+    DeleteEvents.Builder delete =
+        DeleteEvents.newBuilder()
+            .setPersistenceId(id)
+            .setTo(toSequenceNr)
+            .setHost(plugins.store().host());
+    CompletionStage<Done> deleted =
+        pending.nowOrAfter(
+            id, () -> plugins.write(id, Command.newBuilder().setDeleteEvents(delete)));
+    return plugins.claims().noteDeletion(id, deleted);
+  }
+
+  /**
+   * Takes a persistence id over, as every recovery does, and returns its highest sequence number.
+   */
+  public CompletionStage<Long> claim(String id) {
+    return highest(id, Optional.empty(), 0, Optional.empty(), () -> false);
+  }
+
+  /**
+   * Returns the highest sequence number, after the writes of an earlier incarnation have ended.
+   *
+   * @param takeover that was made for the actor's snapshot; without one, it is made now
+   * @param snapshotNr the sequence number of that snapshot; 0 if there is none
+   */
+  private CompletionStage<Long> highest(
+      String id,
+      Optional<Recovery.Takeover> takeover,
+      long snapshotNr,
+      Optional<HostTerm> entity,
+      BooleanSupplier isAbandoned) {
+    Claims claims = plugins.claims();
+    CompletionStage<Done> deleted = takeover.isPresent() ? DONE : claims.afterDeletions(id);
+    return pending.nowOrAfter(
+        id,
+        () -> {
+          appends.forgetRejected(id);
+          CompletionStage<Claims.Taken> taken =
+              takeover.isPresent()
+                  ? claims.confirm(id, (Claims.Taken) takeover.get(), snapshotNr)
+                  : deleted.thenCompose(done -> claims.take(id, entity, isAbandoned));
+          return taken.thenCompose(it -> claims.newest(id, it, snapshotNr, isAbandoned));
+        });
+  }
+
+  /**
+   * Sends an actor its events.
+   *
+   * @param eventTimeout the journal's {@code recovery-event-timeout}
+   */
+  public void recover(
+      RecoveryMessages.Replay request, JournalAdapters adapters, Duration eventTimeout) {
+    GuardedReplay replay =
+        new GuardedReplay(
+            plugins.recoveries(),
+            request,
+            eventTimeout,
+            plugins.store().clock(),
+            plugins.executor());
+    if (replay.isAbandoned()) {
+      return;
+    }
+    String id = request.persistenceId();
+    Consumer<PersistentRepr> send =
+        event ->
+            adapters.fromJournal(event).forEach(it -> replay.send(RecoveryMessages.replayed(it)));
+    ActorPath actor = request.actor().path();
+    Optional<Recovery.Takeover> takeover = replay.takeover();
+    Optional<HostTerm> entity = takeover.isPresent() ? Optional.empty() : HostTerm.of(actor);
+    DONE.thenRun(() -> plugins.idsFromPaths().check(id, actor))
+        .thenCompose(done -> highest(id, takeover, request.from() - 1, entity, replay::isAbandoned))
+        .thenCompose(
+            highest -> {
+              long to = Math.min(request.to(), highest);
+              return new EventReplay(
+                      plugins, codec, id, send, replay::isAbandoned, replay::whenRoom)
+                  .read(request.from(), to, request.max(), to == highest)
+                  .thenApply(done -> RecoveryMessages.replayEnded(highest));
+            })
+        .exceptionally(failure -> RecoveryMessages.replayFailed(Results.causeOf(failure)))
+        .thenAccept(replay::send);
+  }
+
+  /** Passes events to a consumer, where users' code runs. Fails if the consumer throws. */
+  public CompletionStage<Done> replay(
+      String id,
+      long from,
+      long to,
+      long max,
+      Consumer<PersistentRepr> consumer,
+      BooleanSupplier isAbandoned) {
+    return new EventReplay(plugins, codec, id, consumer, isAbandoned, () -> DONE)
+        .read(from, to, max, /* endsWithEvent= */ false);
+  }
+}

@@ -1,0 +1,137 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import io.troupe.persistence.plugin.Pending;
+import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.WriteCallback;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Some atomic writes of one persistence id on their way to its shard. They wait for the earlier
+ * requests of that id, are encoded where users' code runs, and are sent as one command, or as
+ * several one after the other if they are large.
+ */
+abstract class EventWrite extends Pending.Request implements WriteCallback {
+  /** The parts that all writes of one journal share. */
+  record Setup(StoreNode store, Appends appends, Pending pending, Claims claims) {}
+
+  private final Setup setup;
+  private final List<AtomicWrite> writes;
+  private final UnaryOperator<PersistentRepr> adapter;
+  private final boolean isMeasured;
+  private final long startNanos;
+  private List<Append.Builder> commands = List.of();
+  private List<Optional<Exception>> rejections = List.of();
+  private @Nullable Shard shard;
+  private int sent;
+
+  /**
+   * @param writes at least one
+   */
+  EventWrite(Setup setup, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
+    super(writes.get(0).persistenceId());
+    this.setup = setup;
+    this.writes = writes;
+    this.adapter = adapter;
+    this.isMeasured = setup.store().measurements().hasListeners();
+    this.startNanos = isMeasured ? setup.store().clock().getAsLong() : 0;
+  }
+
+  /**
+   * The events are stored. This may be called on a thread of consensus.
+   *
+   * @param rejections for each atomic write, why it was left out
+   */
+  abstract void succeed(List<Optional<Exception>> rejections);
+
+  /** The events may not be stored. This may be called on a thread of consensus. */
+  abstract void fail(Throwable cause);
+
+  @Override
+  public final void run() {
+    try {
+      Appends.Encoded encoded = setup.appends().encode(persistenceId(), writes, adapter);
+      commands = encoded.commands();
+      rejections = encoded.rejections();
+      if (!commands.isEmpty()) {
+        Names.require("persistence id", persistenceId());
+      }
+    } catch (Throwable thrown) { // whatever a serializer throws, the next write must get its turn
+      onFailure(thrown);
+      return;
+    }
+    sendNext();
+  }
+
+  private void sendNext() {
+    if (sent == commands.size()) {
+      end(null);
+      return;
+    }
+    if (shard == null) {
+      StoreNode.Shards shards = setup.store().shards().toCompletableFuture().getNow(null);
+      if (shards == null) {
+        setup.store().shards().thenRun(this::sendNext);
+        return;
+      }
+      shard = shards.of(persistenceId());
+    }
+    shard.write(Command.newBuilder().setAppend(commands.get(sent++)).build(), this);
+  }
+
+  @Override
+  public final void onReply(Reply reply) {
+    if (reply.hasRefused()) {
+      end(Results.refusal(reply));
+    } else {
+      sendNext();
+    }
+  }
+
+  @Override
+  public final void onFailure(Throwable failure) {
+    end(failure);
+  }
+
+  /** The answer comes before the next write begins, so that answers keep their order. */
+  private void end(@Nullable Throwable failure) {
+    setup.claims().noteEndedWrite(persistenceId());
+    try {
+      if (isMeasured) {
+        measure(failure == null);
+      }
+      if (failure == null) {
+        succeed(rejections);
+      } else {
+        fail(failure);
+      }
+    } finally {
+      setup.pending().end(this);
+    }
+  }
+
+  private void measure(boolean hasSucceeded) {
+    int events = 0;
+    int stored = 0;
+    for (int i = 0; i < writes.size(); i++) {
+      events += writes.get(i).size();
+      stored += hasSucceeded && rejections.get(i).isEmpty() ? writes.get(i).size() : 0;
+    }
+    Measurements.OfType type = setup.store().measurements().ofPersistenceId(persistenceId());
+    if (stored > 0) {
+      type.persisted(stored, setup.store().clock().getAsLong() - startNanos);
+    }
+    if (stored < events) {
+      type.persistFailed();
+    }
+  }
+}

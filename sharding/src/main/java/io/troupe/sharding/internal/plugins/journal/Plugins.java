@@ -1,0 +1,140 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.plugin.Recoveries;
+import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+
+/** The Pekko extension with what the plugins of one ActorSystem share. Thread-safe. */
+public final class Plugins implements Extension {
+  /** Runs the plugins, and users' serializers and event adapters. */
+  private static final String DISPATCHER = "troupe.sharding.plugin-dispatcher";
+
+  private static final ExtensionId<Plugins> ID =
+      new ExtensionId<>() {
+        @Override
+        public Plugins createExtension(ActorSystem<?> system) {
+          return new Plugins(system);
+        }
+      };
+
+  private final StoreNode store;
+  private final Executor executor;
+  private final Recoveries recoveries = new Recoveries();
+  private final IdsFromPaths idsFromPaths = new IdsFromPaths();
+  private final BlockedCallers callers;
+  private final PluginIds ids;
+  private final Claims claims;
+
+  private Plugins(ActorSystem<?> system) {
+    this.store = StoreNode.get(system);
+    this.callers = new BlockedCallers(system.scheduler());
+    this.ids = new PluginIds(system.settings().config());
+    this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    this.claims = new Claims(this);
+  }
+
+  public static Plugins get(org.apache.pekko.actor.ActorSystem system) {
+    return ID.apply(Adapter.toTyped(system));
+  }
+
+  public StoreNode store() {
+    return store;
+  }
+
+  /**
+   * Returns where users' code runs. It may block there, which it may not on a thread of consensus.
+   */
+  Executor executor() {
+    return executor;
+  }
+
+  /** Runs users' code on a caller's thread. If it blocks, another works for that dispatcher. */
+  public <T> T mayBlock(Supplier<T> code) {
+    return callers.run(code);
+  }
+
+  /** Returns a result to which callers may attach their code, and which fails with the cause. */
+  public <T> CompletionStage<T> forCaller(CompletionStage<T> result) {
+    return Results.unwrapped(result, executor);
+  }
+
+  PluginIds ids() {
+    return ids;
+  }
+
+  IdsFromPaths idsFromPaths() {
+    return idsFromPaths;
+  }
+
+  Recoveries recoveries() {
+    return recoveries;
+  }
+
+  Claims claims() {
+    return claims;
+  }
+
+  /** Returns the shard of a persistence id. Fails if {@link Names} refuses the id. */
+  public CompletionStage<Shard> shardOf(String persistenceId) {
+    try {
+      Names.require("persistence id", persistenceId);
+    } catch (IllegalArgumentException refused) {
+      return CompletableFuture.failedFuture(refused);
+    }
+    return store.shards().thenApply(shards -> shards.of(persistenceId));
+  }
+
+  /** Fails with {@link JournalException.NotContiguous} if the shard refuses the command. */
+  public CompletionStage<Done> write(String persistenceId, Command.Builder command) {
+    Command built = command.build();
+    return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
+  }
+
+  /** Makes a change of a durable state, and measures it as one event if anybody listens. */
+  CompletionStage<Done> measured(String persistenceId, Supplier<CompletionStage<Done>> write) {
+    if (!store.measurements().hasListeners()) {
+      return write.get();
+    }
+    long startNanos = store.clock().getAsLong();
+    CompletionStage<Done> written = write.get();
+    written.whenComplete(
+        (done, failure) -> {
+          Measurements.OfType type = store.measurements().ofPersistenceId(persistenceId);
+          if (failure == null) {
+            type.persisted(1, store.clock().getAsLong() - startNanos);
+          } else {
+            type.persistFailed();
+          }
+        });
+    return written;
+  }
+
+  /** Reads a page, and decodes it where users' code runs. */
+  public <T> CompletionStage<T> read(
+      String persistenceId,
+      Query.Builder query,
+      BooleanSupplier isAbandoned,
+      Function<Page, T> decode) {
+    Query built = query.build();
+    return shardOf(persistenceId)
+        .thenCompose(shard -> shard.read(built, isAbandoned))
+        .thenApplyAsync(decode, executor);
+  }
+}

@@ -1,0 +1,159 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import com.typesafe.config.Config;
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.plugin.Pending;
+import io.troupe.persistence.plugin.Recovery;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Criteria;
+import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.SaveSnapshot;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.shard.client.HostTerm;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import scala.jdk.javaapi.OptionConverters;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+
+/** Saves, deletes and loads the snapshots of persistent actors. Thread-safe. */
+public final class SnapshotStorage {
+  private final Plugins plugins;
+  private final PayloadCodec payloads;
+  private final Pending pending;
+
+  /** Makes the storage of the snapshot store with this section and id. */
+  public SnapshotStorage(ActorSystem system, Config config, String id) {
+    this.plugins = Plugins.get(system);
+    plugins.ids().starts(config, id, "pekko.persistence.snapshot-store.plugin");
+    this.payloads = new PayloadCodec(system);
+    this.pending = new Pending(plugins.executor());
+  }
+
+  /**
+   * Sends an actor its snapshot, for which it asks first when it recovers. The events after the
+   * snapshot must still be there when they are read, so the id is taken over before.
+   */
+  public void recover(RecoveryMessages.Load load, ActorRef actor) {
+    String id = load.persistenceId();
+    Recovery recovery = plugins.recoveries().beginSnapshot(actor, id);
+    if (load.wantsNone()) {
+      recovery.tell(RecoveryMessages.loaded(load, Optional.empty()));
+      return;
+    }
+    Claims claims = plugins.claims();
+    claims
+        .afterDeletions(id)
+        .thenCompose(done -> claims.take(id, HostTerm.of(actor.path()), recovery::isAbandoned))
+        .thenCompose(taken -> send(load, taken, recovery))
+        .exceptionally(
+            failure -> {
+              recovery.tell(RecoveryMessages.loadFailed(Results.causeOf(failure)));
+              return null;
+            });
+  }
+
+  private CompletionStage<?> send(
+      RecoveryMessages.Load load, Claims.Taken taken, Recovery recovery) {
+    CompletionStage<Optional<SelectedSnapshot>> snapshot =
+        taken.hasNoSnapshot()
+            ? CompletableFuture.completedStage(Optional.empty())
+            : load(load.persistenceId(), load.limited(), recovery::isAbandoned);
+    return snapshot.thenAccept(
+        found ->
+            recovery.tell(
+                RecoveryMessages.loaded(load, found),
+                new Recovery.LoadedSnapshot(
+                    taken, found.map(it -> it.metadata().sequenceNr()).orElse(0L))));
+  }
+
+  /** Returns the newest snapshot that fulfils the criteria. */
+  public CompletionStage<Optional<SelectedSnapshot>> load(
+      String persistenceId, SnapshotSelectionCriteria criteria, BooleanSupplier isAbandoned) {
+    ReadSnapshot.Builder which =
+        ReadSnapshot.newBuilder().setPersistenceId(persistenceId).setCriteria(encoded(criteria));
+    return plugins.read(
+        persistenceId,
+        Query.newBuilder().setSnapshot(which),
+        isAbandoned,
+        page -> page.getItemsList().stream().findFirst().map(item -> decode(persistenceId, item)));
+  }
+
+  private SelectedSnapshot decode(String persistenceId, Item item) {
+    Snapshot snapshot;
+    try {
+      snapshot = Snapshot.parseFrom(item.getBytes());
+    } catch (InvalidProtocolBufferException e) {
+      throw new JournalException.Damaged("a snapshot is not readable", e);
+    }
+    SnapshotMetadata metadata =
+        new SnapshotMetadata(persistenceId, snapshot.getSequenceNr(), snapshot.getTimestamp());
+    return SelectedSnapshot.create(
+        snapshot.hasMetadata()
+            ? metadata.withMetadata(payloads.deserialize(snapshot.getMetadata()))
+            : metadata,
+        payloads.deserialize(snapshot.getState()));
+  }
+
+  public CompletionStage<Done> save(SnapshotMetadata metadata, Object state) {
+    String id = metadata.persistenceId();
+    return pending.after(id, () -> plugins.write(id, saving(metadata, state)));
+  }
+
+  private Command.Builder saving(SnapshotMetadata metadata, Object state) {
+    Snapshot.Builder snapshot =
+        Snapshot.newBuilder()
+            .setSequenceNr(metadata.sequenceNr())
+            .setTimestamp(metadata.timestamp())
+            .setState(payloads.serialize(state));
+    OptionConverters.toJava(metadata.metadata())
+        .ifPresent(extra -> snapshot.setMetadata(payloads.serialize(extra)));
+    return Command.newBuilder()
+        .setSaveSnapshot(
+            SaveSnapshot.newBuilder()
+                .setPersistenceId(metadata.persistenceId())
+                .setSnapshot(snapshot)
+                .setHost(plugins.store().host()));
+  }
+
+  /** Deletes one snapshot; with a timestamp of 0, whichever has that sequence number. */
+  public CompletionStage<Done> delete(SnapshotMetadata metadata) {
+    long number = metadata.sequenceNr();
+    long timestamp = metadata.timestamp();
+    return delete(
+        metadata.persistenceId(),
+        new SnapshotSelectionCriteria(
+            number, timestamp == 0 ? Long.MAX_VALUE : timestamp, number, timestamp));
+  }
+
+  public CompletionStage<Done> delete(String id, SnapshotSelectionCriteria criteria) {
+    DeleteSnapshots.Builder delete =
+        DeleteSnapshots.newBuilder()
+            .setPersistenceId(id)
+            .setCriteria(encoded(criteria))
+            .setHost(plugins.store().host());
+    CompletionStage<Done> deleted =
+        pending.nowOrAfter(
+            id, () -> plugins.write(id, Command.newBuilder().setDeleteSnapshots(delete)));
+    return plugins.claims().noteDeletion(id, deleted);
+  }
+
+  private static Criteria.Builder encoded(SnapshotSelectionCriteria criteria) {
+    return Criteria.newBuilder()
+        .setMinSequenceNr(criteria.minSequenceNr())
+        .setMaxSequenceNr(criteria.maxSequenceNr())
+        .setMinTimestamp(criteria.minTimestamp())
+        .setMaxTimestamp(criteria.maxTimestamp());
+  }
+}

@@ -1,0 +1,165 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import com.typesafe.config.Config;
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.plugin.Pending;
+import io.troupe.sharding.internal.pekko.RecoveringActor;
+import io.troupe.sharding.internal.proto.store.ChangeState;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadState;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.HostTerm;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
+import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+
+/**
+ * Reads and changes durable states. Its stages may complete on a thread of consensus. Thread-safe.
+ */
+public final class StateStorage {
+  private final Plugins plugins;
+  private final PayloadCodec payloads;
+  private final StateOwners owners;
+  private final Pending pending;
+
+  /** Only the changes among what is pending: reads wait for them, and not for each other. */
+  private final Pending changes;
+
+  /** Makes the storage of the state store with this section and id. */
+  public StateStorage(ActorSystem system, Config config, String id) {
+    this.plugins = Plugins.get(system);
+    plugins.ids().starts(config, id, "pekko.persistence.state.plugin");
+    this.payloads = new PayloadCodec(system);
+    this.owners = new StateOwners(plugins.store().hosted());
+    this.pending = new Pending(plugins.executor());
+    this.changes = new Pending(plugins.executor());
+  }
+
+  /**
+   * Returns the newest state. An entity, or a descendant of one, first takes the id over.
+   *
+   * @param actor the behavior that recovers, if one asks
+   */
+  public CompletionStage<GetObjectResult<Object>> get(String id, Optional<RecoveringActor> actor) {
+    Optional<HostTerm> entity =
+        actor.isPresent() ? owners.recovers(id, actor.get()) : owners.ofEntity(id);
+    // An actor does not wait for its deletion, and its next incarnation must see it.
+    CompletionStage<?> changed =
+        changes
+            .nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()))
+            .thenRun(
+                () -> actor.ifPresent(it -> plugins.idsFromPaths().check(id, it.ref().path())));
+    CompletionStage<?> claimed =
+        entity.isEmpty()
+            ? changed
+            : changed.thenCompose(done -> plugins.claims().take(id, entity, () -> false));
+    // Changes wait for this read. Else its result could reach a later incarnation of the actor,
+    // after that one has changed the state.
+    return pending.beside(id, claimed.thenCompose(done -> read(id)));
+  }
+
+  private CompletionStage<GetObjectResult<Object>> read(String id) {
+    return plugins.read(
+        id,
+        Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)),
+        () -> false,
+        page -> {
+          StateRecord stored =
+              page.getItemsCount() == 0
+                  ? StateRecord.getDefaultInstance()
+                  : parse(page.getItems(0));
+          return new GetObjectResult<>(
+              stored.hasState()
+                  ? Optional.of(payloads.deserialize(stored.getState()))
+                  : Optional.empty(),
+              stored.getRevision());
+        });
+  }
+
+  /** Returns the record in an item that was read. */
+  public static StateRecord parse(Item item) {
+    try {
+      return StateRecord.parseFrom(item.getBytes());
+    } catch (InvalidProtocolBufferException e) {
+      throw new JournalException.Damaged("a durable state is not readable", e);
+    }
+  }
+
+  /** Replaces a state. It is serialized on this thread, before the caller can alter it. */
+  public CompletionStage<Done> upsert(String id, long revision, Object value, String tag) {
+    if (revision < 1) {
+      return refused(id, revision);
+    }
+    try {
+      return write(
+          change(id, revision)
+              .setTag(Names.require("tag", tag))
+              .setState(plugins.mayBlock(() -> payloads.serialize(value))));
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Deletes whichever revision is the newest. */
+  public CompletionStage<Done> delete(String id) {
+    return write(change(id, 0));
+  }
+
+  public CompletionStage<Done> delete(String id, long revision) {
+    CompletionStage<Done> deleted =
+        revision < 1 ? refused(id, revision) : write(change(id, revision));
+    return deleted.exceptionally(
+        failure -> {
+          Throwable cause = Results.causeOf(failure);
+          throw cause instanceof JournalException.NotContiguous
+              ? new DeleteRevisionException(cause.getMessage())
+              : new CompletionException(cause);
+        });
+  }
+
+  private static CompletionStage<Done> refused(String id, long revision) {
+    return CompletableFuture.failedFuture(
+        new JournalException.NotContiguous(
+            "revision "
+                + revision
+                + " of the state of "
+                + id
+                + " is refused: revisions start at 1"));
+  }
+
+  private ChangeState.Builder change(String id, long revision) {
+    return ChangeState.newBuilder()
+        .setPersistenceId(id)
+        .setRevision(revision)
+        .setChange(plugins.store().newRequest())
+        .setTimestamp(TimeUnit.MICROSECONDS.toMillis(plugins.store().currentMicros()));
+  }
+
+  private CompletionStage<Done> write(ChangeState.Builder change) {
+    String id = change.getPersistenceId();
+    Optional<HostTerm> entity = owners.of(id);
+    Supplier<CompletionStage<Done>> write =
+        () -> plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity));
+    return changes.beside(id, plugins.measured(id, () -> pending.nowOrAfter(id, write)));
+  }
+
+  private static CompletionStage<Done> write(
+      Shard shard, ChangeState.Builder change, Optional<HostTerm> entity) {
+    Fence fence = Fence.of(entity, shard);
+    change.setTerm(fence.term()).setTermShard(fence.termShard());
+    return shard
+        .write(Command.newBuilder().setChangeState(change).build())
+        .thenApply(Results::done);
+  }
+}

@@ -1,0 +1,274 @@
+package io.troupe.sharding.internal.plugins.query;
+
+import io.troupe.sharding.internal.proto.store.ChangedTopics;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.pekko.Done;
+
+/**
+ * Follows one shard for all live queries of this node, so that an idle query reads nothing. It
+ * hears of changes from this node's replica at once, and asks the shard for them at each refresh.
+ * It knows up to which offset it has heard of all changes. Thread-safe.
+ */
+final class ChangeFeed {
+  /** A shard is told to pass an offset only if it has not moved for so long, or is still behind. */
+  private static final Duration PASS_INTERVAL = Duration.ofMillis(50);
+
+  private record Waiter(long offset, CompletableFuture<Done> passed) {}
+
+  private final Shard shard;
+  private final Function<Integer, Set<Subscription>> subscribersOf;
+  private final LongSupplier clock;
+  private final Set<Cursor> cursors = new HashSet<>();
+
+  /** At most one for each live query. */
+  private final List<Waiter> waiters = new ArrayList<>();
+
+  private long passed;
+  private long movedAtNanos;
+  private boolean isRefreshing;
+  private boolean isPassing;
+
+  /**
+   * @param subscribersOf the queries of this node that wait for a topic
+   */
+  ChangeFeed(Shard shard, Function<Integer, Set<Subscription>> subscribersOf, LongSupplier clock) {
+    this.shard = shard;
+    this.subscribersOf = subscribersOf;
+    this.clock = clock;
+    this.movedAtNanos = clock.getAsLong() - PASS_INTERVAL.toNanos();
+  }
+
+  /** The progress of one query in this shard. Its fields are guarded by the feed's lock. */
+  final class Cursor {
+    private final Subscription query;
+
+    /** The query has read all that it wants up to this offset. */
+    private long readTo;
+
+    /** Between this offset and {@link #passed}, nothing was written that the query wants. */
+    private long changedTo;
+
+    /** Whether the last page was not the end, or none was read yet. */
+    private boolean hasMore = true;
+
+    Cursor(Subscription query, long after) {
+      this.query = query;
+      this.readTo = after;
+    }
+
+    /**
+     * Begins to follow. The query's topics must be registered before, or a change could be missed.
+     */
+    void open() {
+      synchronized (ChangeFeed.this) {
+        changedTo = Math.max(changedTo, passed);
+        cursors.add(this);
+        shard.link().watch(ChangeFeed.this::onChanges);
+        if (isRefreshing) {
+          return;
+        }
+        isRefreshing = true;
+      }
+      refresh();
+    }
+
+    void close() {
+      synchronized (ChangeFeed.this) {
+        cursors.remove(this);
+        if (cursors.isEmpty()) {
+          shard.link().watch(null);
+        }
+      }
+    }
+
+    /** Returns whether the shard may have something that the query has not read. */
+    boolean isBehind() {
+      synchronized (ChangeFeed.this) {
+        return hasMore || readTo < changedTo;
+      }
+    }
+
+    /** Returns the offset up to which the shard has nothing more for the query, and never will. */
+    long completeTo() {
+      synchronized (ChangeFeed.this) {
+        return isBehind() ? readTo : Math.max(readTo, passed);
+      }
+    }
+
+    /** Completes when the feed has heard of all changes up to an offset. */
+    CompletionStage<Done> awaitPassed(long offset) {
+      return ChangeFeed.this.awaitPassed(offset);
+    }
+
+    /**
+     * Reads the next page: from this node's replica, unless that lacks what the feed has heard of.
+     */
+    CompletionStage<Page> read(Query next) {
+      long wanted;
+      synchronized (ChangeFeed.this) {
+        wanted = changedTo;
+      }
+      CompletionStage<Page> page =
+          !shard.isHere()
+              ? shard.read(next)
+              : shard
+                  .readHere(next)
+                  .thenCompose(
+                      here ->
+                          here.getPassed() >= wanted
+                              ? CompletableFuture.completedStage(here)
+                              : shard.read(next));
+      return page.thenApply(it -> advance(it, wanted, next.hasByOffset()));
+    }
+
+    private Page advance(Page page, long wanted, boolean isByOffset) {
+      synchronized (ChangeFeed.this) {
+        hasMore = !page.getIsEnd();
+        if (isByOffset) {
+          readTo = Math.max(readTo, page.getCompleteTo());
+        } else if (!hasMore) {
+          readTo = Math.max(readTo, Math.max(wanted, page.getPassed()));
+        }
+      }
+      return page;
+    }
+
+    /** Something for the query may lie between {@link #passed} and an offset. */
+    private void changed(long to, Set<Subscription> toWake) {
+      readTo = completeTo();
+      changedTo = Math.max(changedTo, to);
+      if (isBehind()) {
+        toWake.add(query);
+      }
+    }
+  }
+
+  private void onChanges(ChangedTopics changes) {
+    Set<Subscription> toWake = new HashSet<>();
+    List<Waiter> served = new ArrayList<>();
+    synchronized (this) {
+      if (changes.getTo() <= passed) {
+        return;
+      }
+      if (changes.getAfter() > passed) { // nobody knows any more what was written in between
+        cursors.forEach(cursor -> cursor.changed(changes.getAfter(), toWake));
+      }
+      for (int i = 0; i < changes.getTopicsCount(); i++) {
+        for (Subscription query : subscribersOf.apply(changes.getTopics(i))) {
+          query.cursorOf(shard).ifPresent(cursor -> cursor.changed(changes.getTo(), toWake));
+        }
+      }
+      passed = changes.getTo();
+      movedAtNanos = clock.getAsLong();
+      waiters.removeIf(waiter -> waiter.offset() <= passed && served.add(waiter));
+    }
+    toWake.forEach(Subscription::wake);
+    served.forEach(waiter -> waiter.passed().complete(Done.getInstance()));
+  }
+
+  private synchronized long passed() {
+    return passed;
+  }
+
+  private CompletionStage<Void> ask(boolean mayBeStale) {
+    return shard.changesAfter(passed(), mayBeStale).thenAccept(this::onChanges);
+  }
+
+  private void refresh() {
+    Optional<Duration> interval;
+    synchronized (this) {
+      interval = cursors.stream().map(it -> it.query.refreshInterval()).min(Duration::compareTo);
+      isRefreshing = interval.isPresent();
+    }
+    interval.ifPresent(
+        pause ->
+            ask(true)
+                .whenComplete(
+                    (done, failure) -> {
+                      if (failure != null) {
+                        haveAllRead();
+                      }
+                      shard.schedule(pause, this::refresh);
+                    }));
+  }
+
+  /** The shard does not answer. Each query finds that out by itself, and fails if it lasts. */
+  private void haveAllRead() {
+    Set<Subscription> toWake = new HashSet<>();
+    synchronized (this) {
+      for (Cursor cursor : cursors) {
+        cursor.changed(passed, toWake);
+        cursor.hasMore = true;
+        toWake.add(cursor.query);
+      }
+    }
+    toWake.forEach(Subscription::wake);
+  }
+
+  /** A busy shard passes an offset by itself. To an idle one, a single write is sent for all. */
+  private CompletionStage<Done> awaitPassed(long offset) {
+    Waiter waiter = new Waiter(offset, new CompletableFuture<>());
+    long pauseNanos;
+    synchronized (this) {
+      if (offset <= passed) {
+        return CompletableFuture.completedStage(Done.getInstance());
+      }
+      waiters.add(waiter);
+      if (isPassing) {
+        return waiter.passed();
+      }
+      isPassing = true;
+      pauseNanos = movedAtNanos + PASS_INTERVAL.toNanos() - clock.getAsLong();
+    }
+    if (pauseNanos > 0) {
+      shard.schedule(Duration.ofNanos(pauseNanos), this::pass);
+    } else {
+      pass();
+    }
+    return waiter.passed();
+  }
+
+  private void pass() {
+    long needed;
+    synchronized (this) {
+      needed = waiters.stream().mapToLong(Waiter::offset).max().orElse(0);
+      isPassing = needed > 0;
+    }
+    if (needed == 0) {
+      return;
+    }
+    CompletionStage<Void> known = CompletableFuture.allOf();
+    (shard.isHere() ? known : ask(false))
+        .thenCompose(
+            asked ->
+                passed() >= needed ? known : shard.pass(needed).thenCompose(done -> ask(false)))
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                failWaiters(failure);
+              }
+              shard.schedule(PASS_INTERVAL, this::pass);
+            });
+  }
+
+  private void failWaiters(Throwable failure) {
+    List<Waiter> failed;
+    synchronized (this) {
+      failed = List.copyOf(waiters);
+      waiters.clear();
+    }
+    failed.forEach(waiter -> waiter.passed().completeExceptionally(failure));
+  }
+}

@@ -1,5 +1,0 @@
-/** Starts, moves and deletes this node's replica of a group: of a shard, or of the ring group. */
-@NullMarked
-package io.troupe.sharding.internal.replica;
-
-import org.jspecify.annotations.NullMarked;

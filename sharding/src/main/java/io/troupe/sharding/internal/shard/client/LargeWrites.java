@@ -1,0 +1,112 @@
+package io.troupe.sharding.internal.shard.client;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Part;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.Uploads;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Sends the commands that are too large for one message to one shard, in pieces. The shard's side
+ * is {@link Uploads}. Thread-safe.
+ */
+final class LargeWrites {
+  /** The largest command: with its frame and envelope it fits into a message between nodes. */
+  static final int PIECE_BYTES = 96 << 10;
+
+  /** At a time from one node: the shard has room for those of many nodes. */
+  private static final int MAX_UNDER_WAY = 4;
+
+  /** The shard drops the pieces of an upload only while very many others are under way. */
+  private static final int MAX_ATTEMPTS = 10;
+
+  private final Function<Command, CompletionStage<Reply>> send;
+  private final Semaphore waitingBytes;
+  private final ConcurrencyLimit limit;
+
+  /**
+   * @param send has a command of ordinary size carried out
+   * @param waitingBytes bounds the large writes of all shards of this node
+   */
+  LargeWrites(
+      Function<Command, CompletionStage<Reply>> send, Semaphore waitingBytes, Executor executor) {
+    this.send = send;
+    this.waitingBytes = waitingBytes;
+    this.limit = new ConcurrencyLimit(MAX_UNDER_WAY, executor);
+  }
+
+  /** Fails with {@link JournalException.Overloaded}, at once, if too many bytes wait already. */
+  CompletionStage<Reply> write(Command command) {
+    int bytes = command.getSerializedSize();
+    if (!waitingBytes.tryAcquire(bytes)) {
+      return CompletableFuture.failedFuture(
+          new JournalException.Overloaded(
+              "a write of "
+                  + bytes
+                  + " bytes is refused: the large writes that wait on this node take "
+                  + StoreSettings.MAX_LARGE_WRITES
+                  + " times troupe.sharding.max-object-bytes already"));
+    }
+    ByteString encoded = command.toByteString();
+    return limit
+        .take(() -> upload(encoded, 1))
+        .whenComplete((reply, failure) -> waitingBytes.release(bytes));
+  }
+
+  private CompletionStage<Reply> upload(ByteString encoded, int attempt) {
+    UUID random = UUID.randomUUID();
+    byte[] id =
+        ByteBuffer.allocate(2 * Long.BYTES)
+            .putLong(random.getMostSignificantBits())
+            .putLong(random.getLeastSignificantBits())
+            .array();
+    return sendFrom(0, encoded, ByteString.copyFrom(id))
+        .thenCompose(
+            reply -> {
+              if (!isLost(reply)) {
+                return CompletableFuture.completedStage(reply);
+              } else if (attempt < MAX_ATTEMPTS) {
+                return upload(encoded, attempt + 1);
+              }
+              throw new JournalException.Unavailable(
+                  "a large write was given up: more than "
+                      + Uploads.MAX_OPEN
+                      + " others were under way to its shard, "
+                      + MAX_ATTEMPTS
+                      + " times");
+            });
+  }
+
+  /** Sends a piece and those after it, each when the one before is committed. */
+  private CompletionStage<Reply> sendFrom(int piece, ByteString encoded, ByteString id) {
+    int from = piece * PIECE_BYTES;
+    int to = Math.min(from + PIECE_BYTES, encoded.size());
+    boolean isLast = to == encoded.size();
+    Part.Builder part =
+        Part.newBuilder()
+            .setUpload(id)
+            .setNumber(piece)
+            .setLast(isLast)
+            .setBytes(encoded.substring(from, to));
+    return send.apply(Command.newBuilder().setPart(part).build())
+        .thenCompose(
+            reply ->
+                isLast || isLost(reply)
+                    ? CompletableFuture.completedStage(reply)
+                    : sendFrom(piece + 1, encoded, id));
+  }
+
+  private static boolean isLost(Reply reply) {
+    return reply.getRefused().getReason() == Refused.Reason.UPLOAD_LOST;
+  }
+}

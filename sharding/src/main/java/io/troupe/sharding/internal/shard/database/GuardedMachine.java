@@ -1,0 +1,145 @@
+package io.troupe.sharding.internal.shard.database;
+
+import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.FrozenState;
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.ShardMachine;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.Consumer;
+
+/**
+ * A shard's machine, bound to one {@link Opening} of the database. It tells the {@link
+ * ShardDatabase} of each failure that it meets, and does nothing more once the disk has failed.
+ */
+final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
+  private final ShardDatabase database;
+  private final Opening opening;
+  private final int shard;
+  private final ShardMachine machine;
+  private volatile Consumer<RuntimeException> onFailure = failed -> {};
+
+  GuardedMachine(ShardDatabase database, Opening opening, int shard, ShardMachine machine) {
+    this.database = database;
+    this.opening = opening;
+    this.shard = shard;
+    this.machine = machine;
+  }
+
+  @Override
+  public void watch(Consumer<RuntimeException> onFailure) {
+    this.onFailure = onFailure;
+    opening.watch(shard, onFailure);
+  }
+
+  @Override
+  public Reply apply(Command command, long index) {
+    return database.guarded(opening, shard, true, () -> machine.apply(command, index));
+  }
+
+  /** The only replica goes on with what it can read: only who asks for the rest is told. */
+  @Override
+  public Reply query(Query query) {
+    try {
+      return database.guarded(opening, shard, false, () -> machine.query(query));
+    } catch (JournalException failed) {
+      boolean goesOn = database.isOnlyCopy(shard) && opening.failure().isEmpty();
+      throw goesOn ? new IllegalStateException(failed.getMessage(), failed) : failed;
+    }
+  }
+
+  @Override
+  public long appliedIndex() {
+    return machine.appliedIndex();
+  }
+
+  @Override
+  public void commit(long index) {
+    run(() -> machine.commit(index));
+  }
+
+  @Override
+  public long durableIndex() {
+    return database.guarded(opening, shard, true, machine::durableIndex);
+  }
+
+  @Override
+  public void destroy() {
+    run(machine::destroy);
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    database.guarded(
+        opening,
+        shard,
+        true,
+        () -> {
+          machine.restore(snapshot);
+          return true;
+        });
+  }
+
+  @Override
+  public FrozenState freeze() {
+    FrozenState frozen = database.guarded(opening, shard, true, machine::freeze);
+    return new FrozenState() {
+      @Override
+      public InputStream newStream() throws IOException {
+        return new GuardedStream(frozen.newStream());
+      }
+
+      @Override
+      public void close() {
+        frozen.close();
+      }
+    };
+  }
+
+  private void run(Runnable call) {
+    database.guarded(
+        opening,
+        shard,
+        true,
+        () -> {
+          call.run();
+          return true;
+        });
+  }
+
+  /** A frozen state on its way to another replica. */
+  private final class GuardedStream extends FilterInputStream {
+    private GuardedStream(InputStream state) {
+      super(state);
+    }
+
+    /** A leader that cannot send its state stops, so that another one can. */
+    private <T> T guarded(ShardDatabase.Use<T, IOException> read) throws IOException {
+      try {
+        return database.guarded(opening, shard, false, read);
+      } catch (JournalException.Unavailable failed) {
+        onFailure.accept(failed);
+        throw failed;
+      }
+    }
+
+    @Override
+    public int read() throws IOException {
+      return guarded(() -> in.read());
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      return guarded(() -> in.read(into, offset, length));
+    }
+
+    @Override
+    public long skip(long bytes) throws IOException {
+      return guarded(() -> in.skip(bytes));
+    }
+  }
+}

@@ -1,0 +1,423 @@
+package io.troupe.sharding.internal.shard.database;
+
+import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.Directories;
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.JournalDamage;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.Durability;
+import io.troupe.sharding.internal.shard.machine.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.ShardMachine;
+import io.troupe.sharding.internal.shard.machine.Transfer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one database that holds all shards of this node.
+ *
+ * <ul>
+ *   <li>When its disk fails, the replicas of all shards stop, and the first that starts again opens
+ *       it again. Each replica applies from its log what was not durable.
+ *   <li>Damage stops only the replica that meets it, and is left to the {@link Repair}.
+ * </ul>
+ *
+ * <p>Thread-safe. It has no thread of its own: it blocks those who start a machine.
+ */
+public final class ShardDatabase implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ShardDatabase.class);
+
+  /** Replicas that start within so long after a failed attempt to open do not try again. */
+  private static final long RETRY_NANOS = Duration.ofMillis(250).toNanos();
+
+  /** Code that uses the database. */
+  @FunctionalInterface
+  interface Use<T, E extends Exception> {
+    T get() throws E;
+  }
+
+  private final Surroundings surroundings;
+  private final Path directory;
+  private final StoreSettings settings;
+  private final DamageRecord damage = new DamageRecord();
+
+  /** The newest opening, which may have failed; none if the database was damaged at the start. */
+  private volatile @Nullable Opening opening;
+
+  /** Whether other nodes have the shards, too. */
+  private volatile boolean hasOtherReplicas;
+
+  private volatile boolean isRebuilding;
+  private volatile List<Path> copies;
+
+  /** The failure of the last attempt to open, until one succeeds. */
+  private volatile @Nullable Exception notOpened;
+
+  private long attemptNanos;
+  private boolean isClosed;
+
+  /**
+   * Opens the database.
+   *
+   * @param hasOtherReplicas as far as is known yet
+   * @throws UncheckedIOException if the directory cannot be used
+   * @throws JournalException.Damaged if it is damaged, and nothing of it can be put into service
+   */
+  public ShardDatabase(
+      Surroundings surroundings, Path directory, StoreSettings settings, boolean hasOtherReplicas) {
+    this.surroundings = surroundings;
+    this.directory = directory;
+    this.settings = settings;
+    this.hasOtherReplicas = hasOtherReplicas;
+    this.attemptNanos = surroundings.nanoTime();
+    try {
+      this.copies = DamagedCopies.in(directory);
+      try {
+        this.opening = open();
+      } catch (JournalException.Damaged found) {
+        Optional<String> objection = whyKept().or(this::whyAllIsLost);
+        if (objection.isPresent()) {
+          throw new JournalException.Damaged(found.getMessage() + ". " + objection.get(), found);
+        }
+        damage.note(found);
+        this.notOpened = found;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A prefix that no shard has can be read unless the list of tables is damaged. */
+  private Optional<String> whyAllIsLost() {
+    try {
+      if (!hasOtherReplicas) {
+        surroundings.verifyStates(directory, new ShardKeys(Integer.MAX_VALUE).all());
+      }
+      return Optional.empty();
+    } catch (JournalException.Damaged | IOException unknown) {
+      return Optional.of(
+          "No other node has these shards, so it is kept as it is: restore this node's data"
+              + " directory from a backup");
+    }
+  }
+
+  private Opening open() throws IOException {
+    try {
+      return new Opening(
+          surroundings.openStates(directory, settings.useNative(), settings.writeBufferBytes()));
+    } catch (JournalException.Damaged found) {
+      throw JournalDamage.withoutFix(found);
+    }
+  }
+
+  /** Takes note whether every shard is on another node, too. */
+  public void setReplicated(boolean isReplicated) {
+    hasOtherReplicas = isReplicated;
+  }
+
+  /** Returns whether there may be no other node that can answer in the place of this one. */
+  boolean isOnlyCopy(int shard) {
+    return !hasOtherReplicas || damage.lastCopies().contains(shard);
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  DamageRecord damageRecord() {
+    return damage;
+  }
+
+  /**
+   * Returns a new machine of a shard, which stops when the database fails.
+   *
+   * @throws JournalException.Unavailable if the database cannot be used now
+   * @throws JournalException.Damaged if it is damaged, and will not be repaired
+   */
+  public DiskStateMachine<Command, Query, Reply> machine(
+      int shard, BiFunction<StateDatabase, Durability, ShardMachine> create) {
+    if (damage.cannotRun(shard)) {
+      return new MachineWithoutState(shard, restart -> damage.restartLater(shard, restart));
+    }
+    Opening now;
+    try {
+      now = usable();
+    } catch (JournalException.Damaged found) {
+      throw onDamage(shard, found, /* isStopped= */ true);
+    }
+    ShardMachine machine =
+        guarded(now, shard, true, () -> create.apply(now.database(), now.durability(shard)));
+    return new GuardedMachine(this, now, shard, machine);
+  }
+
+  /** Returns the opening that is in use; empty while there is none. Does not block. */
+  public Optional<Opening> inUse() {
+    return Optional.ofNullable(opening).filter(now -> now.failure().isEmpty());
+  }
+
+  /** Returns whether the database has anything of a shard; false if it cannot be read now. */
+  public boolean hasState(int shard) {
+    try {
+      return inUse()
+          .filter(
+              now ->
+                  guarded(now, () -> new Transfer(new ShardKeys(shard), now.database()).hasState()))
+          .isPresent();
+    } catch (JournalException unreadable) {
+      return false;
+    }
+  }
+
+  /**
+   * Runs code of a shard's machine.
+   *
+   * @param isNeeded whether the machine cannot go on without this code
+   * @throws JournalException.Unavailable if the machine must start again
+   * @throws JournalException.Damaged if the code meets damage that will not be repaired
+   */
+  <T, E extends Exception> T guarded(Opening used, int shard, boolean isNeeded, Use<T, E> code)
+      throws E {
+    try {
+      return guarded(used, code);
+    } catch (JournalException.Damaged found) {
+      throw onDamage(shard, found, isNeeded);
+    }
+  }
+
+  /**
+   * Runs code that uses an opening. It ends that opening if the disk fails, and takes note of
+   * damage. Damage that is met after the opening has ended is left for the next opening to find.
+   */
+  <T, E extends Exception> T guarded(Opening used, Use<T, E> code) throws E {
+    used.requireUsable();
+    try {
+      return code.get();
+    } catch (JournalException.Damaged found) {
+      used.requireUsable();
+      JournalException.Damaged plain = JournalDamage.withoutFix(found);
+      damage.note(plain);
+      throw plain;
+    } catch (JournalException.Unavailable | UncheckedIOException failed) {
+      if (used.fail(failed)) {
+        LOG.error(
+            "The shards' database in {} has failed. Nothing is lost. The replicas on this node"
+                + " stop, and go on as soon as the disk works",
+            directory,
+            failed);
+      }
+      throw Opening.unavailable(failed);
+    }
+  }
+
+  private JournalException onDamage(int shard, JournalException.Damaged found, boolean isStopped) {
+    damage.met(shard, found, isStopped);
+    return whyKept().isPresent() ? found : Opening.unavailable(found);
+  }
+
+  /** Returns why a damaged database must stay in its place, and the fix; empty if it need not. */
+  Optional<String> whyKept() {
+    if (!settings.refills()) {
+      return Optional.of(
+          "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to"
+              + " have it filled from the other replicas");
+    } else if (copies.size() >= DamagedCopies.MAX) {
+      return Optional.of(
+          "It was damaged again and again while it was filled (" + copies + "): replace the disk");
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the last attempt to open the database has met damage. */
+  boolean isUnopenable() {
+    return notOpened instanceof JournalException.Damaged;
+  }
+
+  /** Closes the database, which restarts all replicas, and returns whether it opens again. */
+  synchronized boolean reopen() {
+    endOpening();
+    notOpened = null;
+    try {
+      usable();
+      return true;
+    } catch (JournalException failed) {
+      return false;
+    }
+  }
+
+  /** Sets the database aside, and puts a new one with these shards in its place. */
+  synchronized void rebuild(List<Integer> shards) throws IOException {
+    if (isClosed) {
+      throw new IOException("the node has ended");
+    }
+    isRebuilding = true;
+    try {
+      endOpening();
+      surroundings.rebuildStates(
+          directory,
+          DamagedCopies.nextName(directory),
+          prefixes(shards),
+          settings.useNative(),
+          settings.writeBufferBytes());
+      copies = DamagedCopies.in(directory);
+      notOpened = null;
+      damage.clear();
+    } finally {
+      isRebuilding = false;
+    }
+  }
+
+  private void endOpening() {
+    Opening used = opening;
+    if (used != null) {
+      used.fail(new JournalException.Damaged("it is being repaired"));
+      close(used);
+    }
+  }
+
+  private static List<byte[]> prefixes(List<Integer> shards) {
+    return shards.stream().map(shard -> new ShardKeys(shard).all()).toList();
+  }
+
+  /** Returns whether this node knows of nothing that is wrong with its state of a shard. */
+  public boolean isWhole(int shard) {
+    return inUse().isPresent()
+        && (damage.sign().isEmpty()
+            || damage.damage().filter(found -> !found.shards().contains(shard)).isPresent());
+  }
+
+  /**
+   * Completes when no file has what was deleted from these shards. Fails while the database cannot
+   * be used, or a damaged one is kept.
+   */
+  public CompletionStage<Void> scrub(List<Integer> shards) {
+    return inUse()
+        .filter(now -> !isRefilled())
+        .map(now -> now.database().scrub(prefixes(shards)))
+        .orElseGet(
+            () -> CompletableFuture.failedStage(new IOException(String.join("; ", problems()))));
+  }
+
+  /** Returns whether damage was found, and not all replicas have a state again. */
+  public boolean isRefilled() {
+    return damage.sign().isPresent() || !copies.isEmpty();
+  }
+
+  /** Returns what is wrong with the database, for the operator. Does not block. */
+  public List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    damage
+        .sign()
+        .map(sign -> "the state on this node is damaged: " + sign + ". " + whatHappens())
+        .ifPresent(problems::add);
+    Optional.ofNullable(opening)
+        .flatMap(Opening::failure)
+        .filter(cause -> !(cause instanceof JournalException.Damaged))
+        .ifPresent(
+            cause ->
+                problems.add(
+                    "the disk of this node fails or is full, and its replicas wait for it: "
+                        + cause.getMessage()));
+    List<Path> kept = copies;
+    if (!kept.isEmpty()) {
+      problems.add(
+          "the damaged state of this node is kept in "
+              + kept
+              + " until the other replicas have filled this one; they must run for that");
+    }
+    return problems;
+  }
+
+  private String whatHappens() {
+    List<Integer> lastCopies = damage.lastCopies();
+    if (whyKept().isPresent() || lastCopies.isEmpty()) {
+      return whyKept().orElse("It is being repaired");
+    }
+    return hasOtherReplicas
+        ? "It stays in place until another node has confirmed a whole state of the shards "
+            + lastCopies
+            + ": start the nodes that are away"
+        : "No other node has these shards, so it stays in place: "
+            + lastCopies
+            + ". Restore a backup";
+  }
+
+  /** All replicas of this node have a state in this opening: deletes the damaged copies. */
+  public void deleteCopies(Opening checked) throws IOException {
+    if (copies.isEmpty()) {
+      return;
+    }
+    synchronized (this) {
+      if (inUse().equals(Optional.of(checked)) && damage.sign().isEmpty()) {
+        for (Path copy : copies) {
+          Directories.deleteAll(copy);
+        }
+        copies = List.of();
+      }
+    }
+  }
+
+  /** Does not wait for a rebuild, which takes as long as the shards are large. */
+  private Opening usable() {
+    if (isRebuilding) {
+      throw new JournalException.Unavailable("the shards' database is being repaired");
+    }
+    return openIfNeeded();
+  }
+
+  private synchronized Opening openIfNeeded() {
+    Optional<Opening> now = inUse();
+    Exception failed = notOpened;
+    if (isClosed) {
+      throw new JournalException.Unavailable("the node has ended");
+    } else if (now.isPresent()) {
+      return now.get();
+    } else if (failed == null || surroundings.nanoTime() - attemptNanos >= RETRY_NANOS) {
+      try {
+        Optional.ofNullable(opening).ifPresent(this::close);
+        Opening next = open();
+        opening = next;
+        notOpened = null;
+        LOG.info("The shards' database in {} is open again", directory);
+        return next;
+      } catch (IOException
+          | UncheckedIOException
+          | JournalException.Unavailable
+          | JournalException.Damaged e) {
+        failed = e;
+        notOpened = e;
+        attemptNanos = surroundings.nanoTime();
+      }
+    }
+    throw failed instanceof JournalException.Damaged found ? found : Opening.unavailable(failed);
+  }
+
+  /** Waits for those who still use the opening; their later calls fail. */
+  private void close(Opening used) {
+    try {
+      used.close();
+    } catch (RuntimeException failed) {
+      LOG.warn("The shards' database in {} was not closed cleanly", directory, failed);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    Optional.ofNullable(opening).ifPresent(this::close);
+  }
+}

@@ -1,0 +1,94 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import io.troupe.sharding.internal.proto.store.ChangedTopics;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a shard's {@link ShardMachine} with the rest of its node. It lives as long as the node.
+ * Thread-safe.
+ */
+public final class ReplicaLink {
+  /**
+   * The work that a replica has for the actor that maintains it.
+   *
+   * @param hasErasedEvents whether events of an erased id are still in the database
+   * @param hasChanged whether it has applied commands after its last checkpoint
+   * @param checkpointIndex the place of that checkpoint in the log; 0 if there was none
+   */
+  public record Status(
+      boolean hasSpaceToFree,
+      boolean hasErasedEvents,
+      boolean hasChanged,
+      long checkpointIndex,
+      long checkpointDigest) {}
+
+  private final LargeItems largeItems;
+  private final FrozenCuts cuts = new FrozenCuts();
+  private volatile Status status = new Status(false, false, false, 0, 0);
+  private volatile @Nullable Consumer<ChangedTopics> watcher;
+
+  /** One for each entity type, while this node leads the shard. */
+  private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
+
+  public ReplicaLink(LargeItems largeItems) {
+    this.largeItems = largeItems;
+  }
+
+  /**
+   * Sets who is told of the changes that the replica applies from now on, on its thread.
+   *
+   * @param watcher must return at once; null for nobody
+   */
+  public void watch(@Nullable Consumer<ChangedTopics> watcher) {
+    this.watcher = watcher;
+  }
+
+  /**
+   * Adds one who is told, on the replica's thread, of each entity that is erased.
+   *
+   * @param watcher gets the type and the id, and must return at once
+   */
+  public void watchErasures(BiConsumer<String, String> watcher) {
+    erasureWatchers.add(watcher);
+  }
+
+  public void unwatchErasures(BiConsumer<String, String> watcher) {
+    erasureWatchers.remove(watcher);
+  }
+
+  void erased(String type, String entityId) {
+    erasureWatchers.forEach(each -> each.accept(type, entityId));
+  }
+
+  boolean isWatched() {
+    return watcher != null;
+  }
+
+  void announce(ChangedTopics changes) {
+    Consumer<ChangedTopics> now = watcher;
+    if (now != null) {
+      now.accept(changes);
+    }
+  }
+
+  LargeItems largeItems() {
+    return largeItems;
+  }
+
+  /** Returns the states that the replica has frozen for cuts. */
+  public FrozenCuts cuts() {
+    return cuts;
+  }
+
+  void publish(Status now) {
+    status = now;
+  }
+
+  public Status status() {
+    return status;
+  }
+}

@@ -1,0 +1,332 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.FrozenState;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Part;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Request;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * The state machine of a shard's group. Its state lies in a database that all shards of the node
+ * share, and says up to which index of the group's log it is complete.
+ *
+ * <p>What was applied is written when it has become much, or when somebody is to read it. Until
+ * then it is in memory and in the group's log, which is kept from the last durable index on.
+ */
+public final class ShardMachine implements DiskStateMachine<Command, Query, Reply> {
+  private static final Reply UPLOAD_LOST =
+      Replies.refused(Refused.Reason.UPLOAD_LOST, "pieces of the command are missing");
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Counters counters;
+  private final Streams streams;
+  private final OffsetIndex offsetIndex;
+  private final RecentChanges recent;
+  private final ChangeIndex changes;
+  private final Holds holds;
+  private final Events events;
+  private final Snapshots snapshots;
+  private final States states;
+  private final Remembered remembered;
+  private final Uploads uploads;
+  private final FreedSpace space;
+  private final Purge purge;
+  private final ErasedEvents erasedEvents;
+  private final Eraser eraser;
+  private final Loading loading;
+  private final ShardReader reader;
+  private final Durability durability;
+  private final Transfer transfer;
+  private final Sessions sessions;
+  private final Digest digest;
+  private final ReplicaLink link;
+  private final int maxUnwrittenBytes;
+  private long announcedOffset;
+  private long applied;
+  private long written;
+
+  /**
+   * The state as the database has it.
+   *
+   * @param shard from 0
+   * @param shards how many there are in all
+   * @param durability of this shard, the same for all its machines
+   * @param maxUnwrittenBytes when so many bytes are in memory only, they are written
+   * @param cacheBytes of memory for what is known of persistence ids
+   */
+  public ShardMachine(
+      StateDatabase database,
+      int shard,
+      int shards,
+      Durability durability,
+      int maxUnwrittenBytes,
+      int cacheBytes,
+      ReplicaLink link) {
+    this.keys = new ShardKeys(shard);
+    this.overlay = new Overlay(database);
+    this.counters = new Counters(keys, shards, overlay);
+    this.streams = new Streams(keys, database, overlay, cacheBytes);
+    this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);
+    this.digest = new Digest(keys, overlay);
+    this.sessions = new Sessions(keys, overlay);
+    this.recent = new RecentChanges(counters, shards);
+    StateIndex stateIndex = new StateIndex(keys, overlay, database);
+    this.changes = new ChangeIndex(keys, overlay);
+    this.holds = new Holds(keys, overlay, counters, changes, link.cuts());
+    this.events =
+        new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
+    this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
+    this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent, changes);
+    this.remembered = new Remembered(keys, overlay, changes);
+    this.uploads = new Uploads(keys, overlay);
+    this.space = new FreedSpace(keys, database, overlay, digest);
+    this.purge = new Purge(keys, database, overlay, events, offsetIndex, space);
+    this.loading =
+        new Loading(
+            keys,
+            overlay,
+            counters,
+            digest,
+            recent,
+            new LoadedRecords(
+                keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge, streams));
+    this.erasedEvents = new ErasedEvents(keys, database, overlay, offsetIndex);
+    this.eraser =
+        new Eraser(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);
+    this.reader =
+        new ShardReader(
+            keys,
+            database,
+            overlay,
+            this::write,
+            events,
+            streams,
+            counters,
+            offsetIndex,
+            stateIndex);
+    this.transfer = new Transfer(keys, database);
+    this.durability = durability;
+    this.link = link;
+    this.maxUnwrittenBytes = maxUnwrittenBytes;
+    if (storedIndex() == 0) {
+      transfer.deleteAll(); // what a deletion or a restoration that was interrupted has left
+    }
+    readState();
+  }
+
+  /** Takes from the database what is kept in memory, too. */
+  private void readState() {
+    counters.read();
+    streams.reset();
+    offsetIndex.reset();
+    recent.stop();
+    announcedOffset = 0;
+    loading.read();
+    sessions.read();
+    events.read();
+    digest.read();
+    space.read();
+    erasedEvents.read();
+    changes.read();
+    holds.read();
+    applied = storedIndex();
+    written = applied;
+    purge.wake();
+    publishStatus();
+  }
+
+  private void publishStatus() {
+    link.publish(
+        new ReplicaLink.Status(
+            applied > 0 && hasSpaceToFree(), // without a state, its leader would be asked
+            erasedEvents.hasWork(),
+            digest.hasChanged(),
+            digest.checkpointIndex(),
+            digest.checkpointDigest()));
+  }
+
+  private boolean hasSpaceToFree() {
+    return purge.hasWork() || erasedEvents.hasWork();
+  }
+
+  private long storedIndex() {
+    return Durability.indexIn(overlay.get(keys.applied()));
+  }
+
+  @Override
+  public Reply apply(Command command, long index) {
+    Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
+    Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
+    if (!inner.hasCheckpoint() && !inner.hasDigestReport()) { // or a shard would never rest
+      digest.decided(reply);
+    }
+    return reply;
+  }
+
+  private Reply carryOut(Command command, long index) {
+    if (loading.defers(command)) { // before a session notes it, so that it can be sent again
+      return loading.refusal();
+    }
+    return switch (command.getBodyCase()) {
+      case LOAD -> loading.apply(command.getLoad());
+      case CLAIM -> events.claim(command.getClaim());
+      case CLAIM_TYPE -> events.claim(command.getClaimType());
+      case APPEND -> events.append(command.getAppend());
+      case DELETE_EVENTS -> {
+        purge.wake();
+        yield events.delete(command.getDeleteEvents());
+      }
+      case SAVE_SNAPSHOT -> snapshots.save(command.getSaveSnapshot());
+      case DELETE_SNAPSHOTS -> snapshots.delete(command.getDeleteSnapshots());
+      case CHANGE_STATE -> states.change(command.getChangeState());
+      case INDEX_STATES -> states.indexOlder();
+      case PASS_OFFSET -> {
+        counters.pass(command.getPassOffset().getOffset());
+        yield Replies.DONE;
+      }
+      case REMEMBER -> remembered.change(command.getRemember());
+      case CUT_STEP -> holds.apply(command.getCutStep());
+      case ERASE -> eraser.erase(command.getErase().getPersistenceId());
+      case ERASE_ENTITY -> {
+        link.erased(command.getEraseEntity().getType(), command.getEraseEntity().getEntityId());
+        yield eraser.forget(command.getEraseEntity());
+      }
+      case PART -> apply(command.getPart(), index);
+      case REQUEST -> apply(command.getRequest(), index);
+      case CHECKPOINT -> {
+        digest.checkpoint(command.getCheckpoint(), index);
+        yield Replies.DONE;
+      }
+      case DIGEST_REPORT -> {
+        digest.compare(command.getDigestReport());
+        yield Replies.DONE;
+      }
+      case BODY_NOT_SET ->
+          throw new IllegalStateException(
+              "a command of a later release of Troupe: upgrade this node");
+    };
+  }
+
+  private Reply apply(Request request, long index) {
+    digest.begin();
+    Command command = request.getCommand();
+    return sessions.answer(request, index, () -> carryOut(command, index), () -> repeated(command));
+  }
+
+  /** Answers a command that was carried out before. */
+  private Reply repeated(Command command) {
+    return switch (command.getBodyCase()) {
+      case CLAIM -> events.repeatedClaim(command.getClaim());
+      case LOAD -> loading.status();
+      case ERASE -> eraser.wasErased(command.getErase().getPersistenceId());
+      default -> Replies.DONE;
+    };
+  }
+
+  private Reply apply(Part part, long index) {
+    if (!uploads.put(part)) {
+      return UPLOAD_LOST;
+    }
+    return part.getLast()
+        ? uploads.finish(part).map(whole -> carryOut(whole, index)).orElse(UPLOAD_LOST)
+        : Replies.DONE;
+  }
+
+  @Override
+  public Reply query(Query query) {
+    if (loading.defers(query)) {
+      return loading.refusal();
+    } else if (query.hasLoadStatus()) {
+      return loading.status();
+    } else if (query.hasChanges()) {
+      return Reply.newBuilder().setChanges(recent.after(query.getChanges().getAfter())).build();
+    } else if (query.hasHold()) {
+      return holds.status();
+    } else if (!query.hasFreeSpace()) {
+      return reader.answer(query, link.largeItems());
+    }
+    if (erasedEvents.hasWork()) {
+      erasedEvents.step(this::write);
+    } else {
+      purge.step(this::write);
+    }
+    publishStatus();
+    return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
+  }
+
+  @Override
+  public long appliedIndex() {
+    return applied;
+  }
+
+  @Override
+  public void commit(long index) {
+    applied = index;
+    if (overlay.bytes() >= maxUnwrittenBytes) {
+      write();
+    }
+    announceChanges();
+    publishStatus();
+  }
+
+  private void announceChanges() {
+    if (link.isWatched() && counters.passed() > announcedOffset) {
+      link.announce(recent.after(announcedOffset));
+    }
+    announcedOffset = counters.passed();
+  }
+
+  private void write() {
+    if (written < applied || overlay.bytes() > 0) {
+      counters.store();
+      sessions.store();
+      digest.store();
+      space.store();
+      overlay.putLongs(keys.applied(), applied);
+      overlay.write();
+      written = applied;
+    }
+  }
+
+  @Override
+  public long durableIndex() {
+    write();
+    return durability.upTo(written);
+  }
+
+  @Override
+  public void destroy() {
+    link.cuts().endAll();
+    overlay.forget();
+    streams.reset();
+    offsetIndex.reset();
+    durability.begin();
+    transfer.deleteAll();
+  }
+
+  @Override
+  public FrozenState freeze() {
+    while (erasedEvents.hasWork()) { // the receiver may have scrubbed its files already
+      erasedEvents.step(this::write);
+    }
+    write();
+    return transfer.freeze();
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    overlay.forget();
+    durability.begin();
+    transfer.restore(snapshot);
+    readState();
+    announceChanges();
+  }
+}

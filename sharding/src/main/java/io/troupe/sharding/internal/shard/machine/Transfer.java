@@ -1,0 +1,120 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import io.troupe.actors.FrozenState;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import io.troupe.persistence.database.StateDatabase.Frozen;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A shard's whole state on its way to another replica: all its keys, without the shard's number,
+ * and values, each with its length before it; a length of -1 ends them.
+ */
+public final class Transfer {
+  private static final int BATCH_BYTES = 1 << 20;
+  private static final int END = -1;
+
+  private final ShardKeys keys;
+  private final StateDatabase database;
+
+  public Transfer(ShardKeys keys, StateDatabase database) {
+    this.keys = keys;
+    this.database = database;
+  }
+
+  /** Returns the state as it is now. */
+  FrozenState freeze() {
+    Frozen frozen = database.freeze();
+    return new FrozenState() {
+      @Override
+      public InputStream newStream() {
+        return new ShardStream(keys.all(), frozen);
+      }
+
+      @Override
+      public void close() {
+        frozen.close();
+      }
+    };
+  }
+
+  /**
+   * Replaces the state. How far it was applied is deleted first and comes last: after a crash in
+   * between the state counts as empty, and is restored again.
+   */
+  void restore(InputStream snapshot) throws IOException {
+    deleteAll();
+    DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, BATCH_BYTES));
+    Changes last = new Changes();
+    Changes batch = new Changes();
+    for (int length = in.readInt(); length != END; length = in.readInt()) {
+      byte[] inShard = read(in, length);
+      byte[] key = ByteBuffer.allocate(Integer.BYTES + length).put(keys.all()).put(inShard).array();
+      byte[] value = read(in, in.readInt());
+      if (Arrays.equals(key, keys.applied())) {
+        last.put(key, value);
+      } else {
+        batch.put(key, value);
+      }
+      batch = writeIfLarge(batch);
+    }
+    database.write(batch);
+    database.write(last);
+  }
+
+  /** Takes memory only for bytes that are there, whatever the length says. */
+  private byte[] read(InputStream in, int length) throws IOException {
+    byte[] bytes = in.readNBytes(Math.max(0, length));
+    if (bytes.length != length) {
+      throw new EOFException(
+          "a snapshot of shard "
+              + keys.shard()
+              + " is damaged: it has no entry of "
+              + length
+              + " bytes");
+    }
+    return bytes;
+  }
+
+  /** Returns whether there is anything, be it what a deletion that was interrupted has left. */
+  public boolean hasState() {
+    boolean[] found = new boolean[1];
+    database.scan(
+        keys.all(),
+        (key, value) -> {
+          found[0] = ShardKeys.hasPrefix(key, keys.all());
+          return false;
+        });
+    return found[0];
+  }
+
+  /** Deletes the state. */
+  void deleteAll() {
+    database.write(new Changes().delete(keys.applied()));
+    Changes[] batch = {new Changes()};
+    database.scan(
+        keys.all(),
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, keys.all());
+          if (belongs) {
+            batch[0] = writeIfLarge(batch[0].delete(key));
+          }
+          return belongs;
+        });
+    database.write(batch[0]);
+  }
+
+  private Changes writeIfLarge(Changes batch) {
+    if (batch.bytes() < BATCH_BYTES) {
+      return batch;
+    }
+    database.writePatiently(batch);
+    return new Changes();
+  }
+}

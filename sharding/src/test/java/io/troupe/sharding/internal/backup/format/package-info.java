@@ -1,4 +1,0 @@
-@NullMarked
-package io.troupe.sharding.internal.backup.format;
-
-import org.jspecify.annotations.NullMarked;

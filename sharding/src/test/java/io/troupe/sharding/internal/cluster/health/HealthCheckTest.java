@@ -1,0 +1,153 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import static io.troupe.sharding.internal.cluster.health.Reports.id;
+import static io.troupe.sharding.internal.cluster.health.Reports.ids;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
+import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.spi.NodeHealth;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HealthCheckTest {
+  private static final Survey WELL = new Reports().survey();
+
+  private static HealthCheck check(Survey earlier, Reports now) {
+    return new HealthCheck(id("a"), now.survey(), earlier, node -> true);
+  }
+
+  private static Health health(Survey earlier, Reports now) {
+    return check(earlier, now).health(false, List.of("the backup is late"));
+  }
+
+  @Test
+  void a_lost_log_is_named_at_once() {
+    Reports reports = new Reports().with("c", c -> c.condition = Condition.LOST_LOG);
+
+    assertThat(health(WELL, reports).ofNodes())
+        .singleElement()
+        .asString()
+        .contains("`troupe replace c`");
+    assertThat(health(WELL, reports).degraded()).containsExactly(0, 1);
+    assertThat(check(WELL, reports).nodes()).map(NodeHealth::notCounting).containsExactly(0, 0, 3);
+  }
+
+  @Test
+  void empty_replicas_are_named_only_if_they_stay_so_and_then_cost_the_majority() {
+    Reports reports =
+        new Reports()
+            .with("b", b -> b.condition = Condition.EMPTY)
+            .with("c", c -> c.condition = Condition.EMPTY);
+
+    assertThat(health(WELL, reports).ofNodes()).isEmpty();
+    assertThat(health(reports.survey(), reports).ofNodes()).hasSize(3);
+    assertThat(health(reports.survey(), reports).unavailable()).containsExactly(0, 1);
+    assertThat(health(reports.survey(), reports).canMove()).isFalse();
+  }
+
+  @Test
+  void a_slow_first_start_is_not_taken_for_a_lost_disk() {
+    Survey starting = new Reports().with("c", c -> c.hasReplicas = false).survey();
+    Reports started = new Reports().with("c", c -> c.condition = Condition.EMPTY);
+    Reports unelected = new Reports();
+    for (Reports.Node node : unelected.nodes.values()) {
+      node.condition = Condition.EMPTY;
+      node.index = 0;
+    }
+
+    for (List<String> lines :
+        List.of(
+            health(starting, started).ofNodes(),
+            health(unelected.survey(), unelected).ofNodes(),
+            new StopCheck(id("a"), unelected.survey(), unelected.survey()).obstacles(),
+            StopCheck.harm(id("a"), started.survey(), node -> true))) {
+      assertThat(lines)
+          .anyMatch(it -> it.contains("empty"))
+          .noneMatch(it -> it.contains("replace"));
+    }
+    assertThat(health(started.survey(), started).ofNodes().get(0)).contains("`troupe replace c`");
+  }
+
+  @Test
+  void a_replica_is_behind_if_it_lacks_what_was_committed_seconds_ago() {
+    Reports reports = new Reports().with("a", a -> a.index += 50);
+    assertThat(health(WELL, reports).ofNodes()).isEmpty();
+
+    reports.node("c").index--;
+    assertThat(health(WELL, reports).ofNodes())
+        .singleElement()
+        .asString()
+        .contains("c has not caught up");
+    assertThat(check(WELL, reports).nodes())
+        .map(NodeHealth::lagEntries)
+        .containsExactly(0L, 50L, 51L);
+  }
+
+  @Test
+  void a_group_that_stays_without_a_leader_is_not_served() {
+    Reports reports = new Reports();
+    reports.nodes.values().forEach(node -> node.leader = "");
+
+    assertThat(health(WELL, reports).unavailable()).isEmpty();
+    assertThat(health(reports.survey(), reports).unavailable()).containsExactly(0, 1);
+  }
+
+  @Test
+  void the_problems_of_other_nodes_are_named_once() {
+    Reports reports =
+        new Reports()
+            .with("b", b -> b.problems = List.of("the backup is late", "its disk fails"))
+            .with("c", c -> c.disk = new Disk(1 << 30, 100L << 30));
+
+    assertThat(health(WELL, reports).problems())
+        .containsExactly(
+            "the backup is late", "node b says: its disk fails", HealthCheck.shortOfDisk(id("c")));
+  }
+
+  @Test
+  void a_node_that_starts_waits_for_its_replicas_and_only_for_a_time_for_others() {
+    Reports reports =
+        new Reports().without("b").with("c", c -> c.types = List.of()).with("c", c -> c.index--);
+
+    assertThat(ReadinessCheck.ofStart(id("c"), WELL, WELL, node -> true, true)).isEmpty();
+    assertThat(ReadinessCheck.ofStart(id("c"), reports.survey(), WELL, ids("abc")::contains, true))
+        .containsExactly(
+            Trouble.BEHIND.of(id("c")),
+            "the nodes [b] do not reach node c yet",
+            "node c has not started the entity types [Account] yet");
+    assertThat(ReadinessCheck.ofStart(id("c"), reports.survey(), WELL, node -> true, false))
+        .containsExactly(Trouble.BEHIND.of(id("c")));
+  }
+
+  @Test
+  void messages_keep_their_bytes() {
+    HealthMessage.Origin origin = new HealthMessage.Origin(id("a"), 1, 2);
+    Stop stop = new Stop(id("c"), 3);
+    Reports reports = new Reports().with("a", a -> a.reserved = List.of(stop));
+    reports.node("a").unreachable = "b";
+    reports.node("a").problems = List.of("late");
+    reports.majorities = List.of("abc", "abd");
+    HealthSerializer serializer = new HealthSerializer();
+    List<String> lines = new ArrayList<>();
+    for (HealthMessage message :
+        List.of(
+            new HealthMessage.Question(origin, Optional.empty()),
+            new HealthMessage.Question(origin, Optional.of(stop)),
+            new HealthMessage.Answer(2, reports.report("a"), 0),
+            new HealthMessage.Release(origin))) {
+      byte[] bytes = serializer.toBinary(message);
+      assertThat(serializer.fromBinary(bytes, serializer.manifest(message))).isEqualTo(message);
+      lines.add(serializer.manifest(message) + " " + HexFormat.of().formatHex(bytes));
+    }
+
+    assertThat(Path.of("src/test/resources/golden/health-level-2.txt"))
+        .hasContent(String.join("\n", lines));
+  }
+}

@@ -1,5 +1,0 @@
-/** Tests of the workers of daemon processes. */
-@NullMarked
-package io.troupe.sharding.internal.daemon;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Entities that start by the claim of their type, on one node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TypeClaimsTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final EntityTypeKey<Add> TYPE = EntityTypeKey.create(Add.class, "Text");
+
+  /** Adds a text, unless it is empty, and answers with the whole. */
+  record Add(String text, ActorRef<String> replyTo) {}
+
+  private static final class Text extends EventSourcedBehavior<Add, String, String> {
+    Text(String id) {
+      super(PersistenceId.of(TYPE.name(), id));
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<Add, String, String> commandHandler() {
+      return (state, add) ->
+          add.text().isEmpty()
+              ? Effect().reply(add.replyTo(), state)
+              : Effect().persist(add.text()).thenReply(add.replyTo(), now -> now);
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return String::concat;
+    }
+  }
+
+  private ActorSystem<Void> system;
+  private ClusterSharding sharding;
+  private StoreNode store;
+  private StoreNode.Shards shards;
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    String settings =
+        """
+        pekko.actor.provider = cluster
+        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+        pekko.persistence.journal.plugin = troupe.sharding.journal
+        pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
+        pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
+        troupe { node-id = node-1, data-dir = "%s" }
+        troupe.sharding { shards = 3, founding-nodes = [node-1] }
+        """
+            .formatted(directory);
+    system =
+        ActorSystem.create(
+            Behaviors.empty(), "types", ConfigFactory.load(ConfigFactory.parseString(settings)));
+    var cluster = org.apache.pekko.cluster.Cluster.get(system);
+    cluster.join(cluster.selfAddress());
+    sharding = ReplicatedSharding.get(system);
+    sharding.init(Entity.of(TYPE, entity -> new Text(entity.getEntityId())));
+    store = StoreNode.get(system);
+    shards = get(store.shards());
+    get(shards.all().get(0).awaitLevel2());
+  }
+
+  @AfterAll
+  void stop() {
+    system.terminate();
+    get(system.getWhenTerminated());
+  }
+
+  private static <T> T get(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  private String add(String entity, String text) {
+    return get(sharding.entityRefFor(TYPE, entity).ask(to -> new Add(text, to), TIMEOUT));
+  }
+
+  @Test
+  void new_entities_start_and_write_without_a_claim_of_their_own() {
+    Claims claims = Plugins.get(Adapter.toClassic(system)).claims();
+    for (int entity = 0; entity < 20; entity++) {
+      assertThat(add("new-" + entity, "a")).isEqualTo("a");
+
+      String id = "Text|new-" + entity;
+      long term = store.hosted().termOf(id).orElseThrow().term();
+      ReadNewest.Builder unclaimed = ReadNewest.newBuilder().setPersistenceId(id).setTerm(term);
+      assertThat(get(shards.of(id).newest(unclaimed)).getDone().getNewest()).isEqualTo(1);
+      assertThat(get(claims.take(id, store.hosted().termOf(id), () -> false)).hasNoSnapshot())
+          .isTrue();
+    }
+  }
+
+  @Test
+  void an_entity_whose_snapshot_is_beyond_its_events_goes_on_after_it() {
+    String plugin = "troupe.sharding.snapshot-store";
+    SnapshotStorage snapshots =
+        new SnapshotStorage(
+            Adapter.toClassic(system), system.settings().config().getConfig(plugin), plugin);
+    get(snapshots.save(new SnapshotMetadata("Text|ahead", 5, 1), "saved"));
+
+    assertThat(add("ahead", "+")).isEqualTo("saved+");
+  }
+
+  @Test
+  void a_type_is_not_claimed_while_a_deletion_of_an_earlier_term_is_under_way() {
+    TypeClaims types = new TypeClaims(store);
+    String id = "Deleting|1";
+    CompletableFuture<Done> deletion = new CompletableFuture<>();
+    types.noteDeletion(id, deletion);
+    assertThat(get(types.newest(shards.of(id), id, 1)).hasRefused()).isTrue();
+
+    deletion.complete(Done.getInstance());
+    assertThat(get(types.newest(shards.of(id), id, 1)).hasDone()).isTrue();
+
+    types.noteDeletion(id, new CompletableFuture<>());
+    assertThat(get(types.newest(shards.of(id), id, 1)).hasDone()).isTrue();
+    assertThat(get(types.newest(shards.of(id), id, 2)).hasRefused()).isTrue();
+  }
+
+  @Test
+  void a_read_is_repeated_if_a_write_of_the_id_has_ended_since() {
+    assertThat(add("late", "")).isEmpty();
+    String id = "Text|late";
+    Claims claims = Plugins.get(Adapter.toClassic(system)).claims();
+    Claims.Taken taken = get(claims.take(id, store.hosted().termOf(id), () -> false));
+
+    add("late", "a");
+
+    assertThat(taken.newest()).isZero();
+    assertThat(get(claims.confirm(id, taken, 0)).newest()).isEqualTo(1);
+  }
+}

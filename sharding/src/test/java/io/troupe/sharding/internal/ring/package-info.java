@@ -1,5 +1,0 @@
-/** Tests of who holds which shard. */
-@NullMarked
-package io.troupe.sharding.internal.ring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,179 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import static io.troupe.sharding.internal.shard.machine.Commands.claim;
+import static io.troupe.sharding.internal.shard.machine.Commands.deleteEvents;
+import static io.troupe.sharding.internal.shard.machine.Commands.putState;
+import static io.troupe.sharding.internal.shard.machine.Commands.request;
+import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Criteria;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.ReadState;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
+import io.troupe.sharding.internal.shard.client.PageRead;
+import io.troupe.sharding.internal.shard.machine.Commands.Writer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The work of a shard, counted in bytes to and from its database, follows what it is asked. */
+class CostTest {
+  private static final Writer WRITER = new Writer("writer", 1);
+  private static final int LARGE = 4 << 20;
+
+  private final OneShard shard;
+  private long requests;
+
+  CostTest(@TempDir Path directory) throws IOException {
+    shard = new OneShard(directory, 7);
+  }
+
+  @AfterEach
+  void close() {
+    shard.close();
+  }
+
+  private void write(Command command) {
+    requests++;
+    assertThat(shard.apply(request(1, requests, requests, command)).hasDone()).isTrue();
+  }
+
+  private CompletionStage<Reply> answer(Query query) {
+    return CompletableFuture.completedStage(shard.machine().query(query));
+  }
+
+  private static Page read(Query.Builder query, Function<Query, CompletionStage<Reply>> reader) {
+    return new PageRead(query.build(), reader, new ConcurrencyLimit(1, Runnable::run))
+        .whole()
+        .toCompletableFuture()
+        .join();
+  }
+
+  private static Query.Builder snapshot() {
+    Criteria.Builder any = Criteria.newBuilder().setMaxSequenceNr(9).setMaxTimestamp(9);
+    return Query.newBuilder()
+        .setSnapshot(ReadSnapshot.newBuilder().setPersistenceId("a").setCriteria(any));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"snapshot", "state", "event", "tagged event"})
+  void a_large_object_is_not_read_from_the_disk_again_for_each_piece(String kind) {
+    String large = "x".repeat(LARGE);
+    Command.Builder event = WRITER.append("a", 1, 1, "red").toBuilder();
+    event.getAppendBuilder().getEventsBuilder(0).setEvent(Commands.object(large));
+    write(
+        switch (kind) {
+          case "snapshot" -> saveSnapshot("a", 1, 1, large);
+          case "state" -> putState("a", 1, 1, large);
+          default -> event.build();
+        });
+    Query.Builder query =
+        switch (kind) {
+          case "snapshot" -> snapshot();
+          case "state" -> Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId("a"));
+          case "event" ->
+              Query.newBuilder().setEvents(ReadEvents.newBuilder().setPersistenceId("a").setTo(1));
+          default ->
+              Query.newBuilder()
+                  .setByOffset(ReadByOffset.newBuilder().setTag("red").setTo(Long.MAX_VALUE));
+        };
+
+    long cost =
+        shard.costOf(
+            () ->
+                assertThat(
+                        read(query, this::answer)
+                            .getItems(0)
+                            .getBytes()
+                            .toStringUtf8()
+                            .contains(large))
+                    .isTrue());
+
+    assertThat(cost).isLessThan(5L * LARGE);
+  }
+
+  @Test
+  void a_large_snapshot_that_is_replaced_while_it_is_read_is_not_mixed_with_the_next() {
+    write(saveSnapshot("a", 1, 1, "x".repeat(LARGE)));
+
+    Page page =
+        read(
+            snapshot(),
+            query -> {
+              if (query.getSkip() > 0 && requests == 1) {
+                write(saveSnapshot("a", 1, 1, "y".repeat(LARGE)));
+              }
+              return answer(query);
+            });
+
+    assertThat(page.getItems(0).getBytes().toStringUtf8().contains("y".repeat(LARGE))).isTrue();
+  }
+
+  @Test
+  void writes_cost_as_before_after_a_clock_was_a_day_ahead() {
+    Command.Builder ahead = WRITER.append("a", 1, 1, "red").toBuilder();
+    ahead.getAppendBuilder().setClock(ahead.getAppend().getClock() + 86_400_000_000L);
+    write(ahead.build());
+    write(WRITER.append("a", 2, 10_000, "red"));
+
+    long cost =
+        shard.costOf(
+            () ->
+                LongStream.rangeClosed(10_001, 10_100)
+                    .forEach(number -> write(WRITER.append("a", number, number, "red"))));
+
+    assertThat(cost / 100).isLessThan(10_000);
+    List<Long> offsets = shard.offsets("red", 0);
+    assertThat(offsets).hasSize(10_100).isSorted().doesNotHaveDuplicates();
+    for (int seen : List.of(100, 255, 256, 5_000)) {
+      assertThat(shard.offsets("red", offsets.get(seen)))
+          .isEqualTo(offsets.subList(seen + 1, 10_100));
+    }
+    write(deleteEvents("a", 10_099));
+    shard.freeSpace();
+    assertThat(shard.offsets("red", 0)).containsExactly(offsets.get(10_099));
+    assertThat(shard.bytes()).isLessThan(500);
+  }
+
+  @Test
+  void a_write_costs_the_same_however_many_deletions_wait() {
+    for (int entity = 0; entity < 2_000; entity++) {
+      write(WRITER.append("id " + entity, 1, 2));
+    }
+    long before = shard.costOf(() -> write(WRITER.append("a", 1, 20)));
+    shard.applyAll(
+        IntStream.range(0, 2_000).mapToObj(entity -> deleteEvents("id " + entity, 2)).toList());
+
+    assertThat(shard.costOf(() -> write(WRITER.append("b", 1, 20)))).isLessThan(2 * before);
+
+    shard.freeSpace();
+    assertThat(shard.content().keySet()).filteredOn(key -> key.get(0) == 'e').hasSize(40);
+  }
+
+  @Test
+  void a_gap_in_the_sequence_numbers_of_deleted_events_costs_no_step_for_each_number() {
+    write(claim("a", 1, WRITER.host()));
+    write(WRITER.appendAfter(0, "a", 1_000_000_000, 1_000_000_009));
+    write(deleteEvents("a", Long.MAX_VALUE));
+
+    assertThat(shard.freeSpace()).isLessThan(5);
+    assertThat(shard.content().keySet()).noneMatch(key -> key.get(0) == 'e');
+  }
+}

@@ -1,0 +1,276 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.FreeSpace;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.proto.store.Reply;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/** One replica of a shard, with the log from which it is made again. */
+final class OneShard implements AutoCloseable {
+  static final int SHARDS = 31;
+  private static final int WRITE_BUFFER_BYTES = 64 << 10;
+  private static final int MOST_UNWRITTEN_BYTES = 1_000;
+
+  private final Path directory;
+  private final int number;
+  private final int cacheBytes;
+  private final List<Command> log = new ArrayList<>();
+  private final ReplicaLink link = new ReplicaLink(new LargeItems(64 << 20));
+  private final LongAdder bytesMoved = new LongAdder();
+  private final LongAdder compactions = new LongAdder();
+  private final LongAdder reads = new LongAdder();
+  private StateDatabase database;
+  private Durability durability;
+  private ShardMachine machine;
+
+  OneShard(Path directory, int number) throws IOException {
+    this(directory, number, 1 << 20);
+  }
+
+  OneShard(Path directory, int number, int cacheBytes) throws IOException {
+    this.cacheBytes = cacheBytes;
+    this.directory = directory;
+    this.number = number;
+    this.database = StateDatabase.open(directory, true, WRITE_BUFFER_BYTES);
+    this.durability = Durability.atOpening(database, number);
+    this.machine = newMachine();
+  }
+
+  private ShardMachine newMachine() {
+    return new ShardMachine(
+        metered(), number, SHARDS, durability, MOST_UNWRITTEN_BYTES, cacheBytes, link);
+  }
+
+  /** Starts the machine anew, as a replica does whose journal has failed. */
+  void restartMachine() {
+    machine = newMachine();
+    applyRest();
+  }
+
+  ShardMachine machine() {
+    return machine;
+  }
+
+  /** Returns the database, with a count of the bytes that go in and come out. */
+  private StateDatabase metered() {
+    InvocationHandler meter =
+        (proxy, method, arguments) -> {
+          if (arguments != null && arguments[0] instanceof StateDatabase.Changes changes) {
+            bytesMoved.add(changes.bytes());
+          } else if (method.getName().equals("compact")) {
+            compactions.increment();
+            return null; // as if the node were stopped before it begins
+          } else if (method.getName().equals("scan")) {
+            StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[1];
+            arguments[1] =
+                (StateDatabase.Visitor)
+                    (key, value) -> {
+                      bytesMoved.add(key.length + value.remaining());
+                      return visitor.visit(key, value);
+                    };
+          }
+          if (method.getName().equals("get") || method.getName().equals("scan")) {
+            reads.increment();
+          }
+          Object result;
+          try {
+            result = method.invoke(database, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+          if (result instanceof Optional<?> value) {
+            value.ifPresent(bytes -> bytesMoved.add(((ByteBuffer) bytes).remaining()));
+          }
+          return result;
+        };
+    return (StateDatabase)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {StateDatabase.class}, meter);
+  }
+
+  /** Returns how many bytes the machine reads from its database and writes to it for some work. */
+  long costOf(Runnable work) {
+    long before = bytesMoved.sum();
+    work.run();
+    return bytesMoved.sum() - before;
+  }
+
+  /** Returns how often the machine has read from its database. */
+  long reads() {
+    return reads.sum();
+  }
+
+  /** Removes a key from the database, and so from what the machine finds. */
+  void lose(byte[] key) {
+    machine.durableIndex(); // writes what waits in memory
+    database.write(new StateDatabase.Changes().delete(key));
+    restartMachine(); // without what it has cached
+  }
+
+  /** Returns how often the database was asked to give space back, which it never does here. */
+  long compactions() {
+    return compactions.sum();
+  }
+
+  FrozenCuts cuts() {
+    return link.cuts();
+  }
+
+  ReplicaLink.Status status() {
+    return link.status();
+  }
+
+  /** Has all deleted events removed from the disk; returns in how many steps. */
+  int freeSpace() {
+    int steps = 0;
+    for (; status().hasSpaceToFree(); steps++) {
+      read(Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()));
+    }
+    return steps;
+  }
+
+  /** Has a command committed. */
+  Reply apply(Command command) {
+    return applyAll(List.of(command)).get(0);
+  }
+
+  /** Has commands committed and written together. */
+  List<Reply> applyAll(List<Command> commands) {
+    List<Reply> replies = new ArrayList<>();
+    for (Command command : commands) {
+      log.add(command);
+      replies.add(machine.apply(command, log.size()));
+    }
+    machine.commit(log.size());
+    return replies;
+  }
+
+  /** Starts anew, with what LevelDB had in files, and applies the rest of the log again. */
+  void restart() throws IOException {
+    reopen();
+    applyRest();
+  }
+
+  private void applyRest() {
+    for (int index = (int) machine.appliedIndex() + 1; index <= log.size(); index++) {
+      machine.apply(log.get(index - 1), index);
+    }
+    if (machine.appliedIndex() < log.size()) {
+      machine.commit(log.size());
+    }
+  }
+
+  /** Starts anew with what LevelDB had in files. */
+  void reopen() throws IOException {
+    database.close();
+    database = StateDatabase.open(directory, true, WRITE_BUFFER_BYTES);
+    durability = Durability.atOpening(database, number);
+    machine = newMachine();
+  }
+
+  /** Begins to delete the shard, and starts a new machine without a log on what is left. */
+  void deleteHalf() {
+    machine.durableIndex(); // writes what waits in memory
+    database.write(new StateDatabase.Changes().delete(new ShardKeys(number).applied()));
+    log.clear();
+    machine = newMachine();
+  }
+
+  Page read(Query.Builder query) {
+    return machine.query(query.build()).getPage();
+  }
+
+  /** Returns the numbers of the events of an id that can be read. */
+  List<Long> events(String id) {
+    ReadEvents all = ReadEvents.newBuilder().setPersistenceId(id).setTo(Long.MAX_VALUE).build();
+    return read(Query.newBuilder().setEvents(all)).getItemsList().stream()
+        .map(Item::getNumber)
+        .toList();
+  }
+
+  /** Returns who wrote each event of an id. */
+  List<String> writers(String id) {
+    ReadEvents all = ReadEvents.newBuilder().setPersistenceId(id).setTo(Long.MAX_VALUE).build();
+    return read(Query.newBuilder().setEvents(all)).getItemsList().stream()
+        .map(item -> Overlay.parse(item.getBytes().asReadOnlyByteBuffer(), EventRecord.parser()))
+        .map(EventRecord::getWriter)
+        .toList();
+  }
+
+  /** Answers the persistent actor that made a claim, or anybody for 0. */
+  Reply newest(String id, long claim) {
+    ReadNewest which = ReadNewest.newBuilder().setPersistenceId(id).setClaim(claim).build();
+    return machine.query(Query.newBuilder().setNewest(which).build());
+  }
+
+  /** Returns the offsets of the events with a tag behind an offset, page by page. */
+  List<Long> offsets(String tag, long after) {
+    List<Long> offsets = new ArrayList<>();
+    ReadByOffset.Builder query =
+        ReadByOffset.newBuilder().setTag(tag).setAfter(after).setTo(Long.MAX_VALUE);
+    while (true) {
+      Page page = read(Query.newBuilder().setByOffset(query));
+      page.getItemsList().forEach(item -> offsets.add(item.getOffset()));
+      if (page.getIsEnd()) {
+        return offsets;
+      }
+      query.setAfter(page.getCompleteTo());
+    }
+  }
+
+  /** Returns how many bytes the shard has in the database. */
+  int bytes() {
+    return content().entrySet().stream()
+        .mapToInt(entry -> entry.getKey().remaining() + entry.getValue().remaining())
+        .sum();
+  }
+
+  /**
+   * Returns all that the database has of the shard, but its counts of applied entries and freed
+   * bytes; without the shard's number, so that shards can be compared.
+   */
+  Map<ByteBuffer, ByteBuffer> content() {
+    machine.durableIndex(); // writes what waits in memory
+    ShardKeys keys = new ShardKeys(number);
+    Map<ByteBuffer, ByteBuffer> content = new TreeMap<>();
+    database.scan(
+        keys.all(),
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, keys.all());
+          if (belongs && !Arrays.equals(key, keys.applied()) && !Arrays.equals(key, keys.freed())) {
+            byte[] copy = new byte[value.remaining()];
+            value.get(copy);
+            content.put(
+                ByteBuffer.wrap(key, Integer.BYTES, key.length - Integer.BYTES).slice(),
+                ByteBuffer.wrap(copy));
+          }
+          return belongs;
+        });
+    return content;
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+}

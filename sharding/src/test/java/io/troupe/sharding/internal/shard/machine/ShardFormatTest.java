@@ -1,0 +1,296 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import static io.troupe.sharding.internal.shard.machine.Commands.checkpoint;
+import static io.troupe.sharding.internal.shard.machine.Commands.claim;
+import static io.troupe.sharding.internal.shard.machine.Commands.deleteEvents;
+import static io.troupe.sharding.internal.shard.machine.Commands.deleteSnapshots;
+import static io.troupe.sharding.internal.shard.machine.Commands.deleteState;
+import static io.troupe.sharding.internal.shard.machine.Commands.inPieces;
+import static io.troupe.sharding.internal.shard.machine.Commands.passOffset;
+import static io.troupe.sharding.internal.shard.machine.Commands.putState;
+import static io.troupe.sharding.internal.shard.machine.Commands.remember;
+import static io.troupe.sharding.internal.shard.machine.Commands.report;
+import static io.troupe.sharding.internal.shard.machine.Commands.request;
+import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DurableState;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.RememberedEntity;
+import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CutStep;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.machine.Commands.Writer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * The bytes of commands, and what a replica answers and stores for them. Replicas of different
+ * releases apply the same log, so a difference needs a new level of compatibility and a new file.
+ * Release 58752d80 wrote the file of level 1. {@code -Dtroupe.golden.write=true} writes a file that
+ * is missing.
+ */
+class ShardFormatTest {
+  private static final Writer FIRST = new Writer("first", 1);
+  private static final Writer SECOND = new Writer("second", 2);
+
+  @TempDir private Path directory;
+
+  private static List<Command> ofEachKind() {
+    Command.Builder ofEntity = claim("a|1", 2, 2).toBuilder();
+    ofEntity.getClaimBuilder().setTerm(3);
+    Command.Builder outdated = claim("a|1", 3, 1).toBuilder();
+    outdated.getClaimBuilder().setTerm(2);
+    List<Command> commands =
+        new ArrayList<>(
+            List.of(
+                claim("a|1", 1, 1),
+                FIRST.append("a|1", 1, 3, "red"),
+                ofEntity.build(),
+                outdated.build(),
+                FIRST.append("a|1", 4, 4),
+                SECOND.append("a|1", 4, 4, "red", "blue"),
+                SECOND.append("b|1", 1, 260),
+                deleteEvents("b|1", 258),
+                deleteEvents("a|1", 2),
+                saveSnapshot("a|1", 2, 22, "two"),
+                saveSnapshot("a|1", 4, 44, "four"),
+                deleteSnapshots("a|1", 2),
+                putState("c", 1, 1, "state"),
+                putState("d", 1, 2, "state"),
+                deleteState("d", 2, 3),
+                remember("a", false, "1", "2"),
+                remember("a", true, "2"),
+                passOffset(1L << 50)));
+    commands.addAll(inPieces("whole", putState("e", 1, 4, "in pieces"), 12));
+    commands.add(inPieces("begun", putState("f", 1, 5, "in pieces"), 12).get(0));
+    return commands;
+  }
+
+  @Test
+  void a_shard_at_level_1_answers_and_stores_as_in_the_release() throws IOException {
+    requireGolden("shard-level-1.txt", ofEachKind());
+  }
+
+  @Test
+  void a_shard_at_level_2_answers_and_stores_as_ever() throws IOException {
+    Command.Builder ofOtherShard = claim("g", 4, 1).toBuilder();
+    ofOtherShard.getClaimBuilder().setTerm(2).setTermShard(5);
+    List<Command> commands = new ArrayList<>(ofEachKind());
+    commands.addAll(List.of(ofOtherShard.build(), checkpoint("a", "b", "c")));
+    commands.add(report("a", commands.size(), 42));
+    for (int i = 0; i < commands.size(); i++) {
+      if (!commands.get(i).hasPart()) {
+        commands.set(i, request(1, i + 1, Math.min(i + 1, 3), commands.get(i)));
+      }
+    }
+    commands.add(commands.get(0));
+
+    requireGolden("shard-level-2.txt", commands);
+  }
+
+  @Test
+  void so_does_it_with_the_terms_of_remembered_entities() throws IOException {
+    Command.Builder ofLeader = remember("a", false, "1").toBuilder();
+    ofLeader.getRememberBuilder().setTerm(3);
+    Command.Builder outdated = remember("a", true, "1").toBuilder();
+    outdated.getRememberBuilder().setTerm(2);
+
+    requireGolden(
+        "shard-level-2-remembered.txt",
+        List.of(request(1, 1, 1, ofLeader.build()), request(2, 1, 1, outdated.build())));
+  }
+
+  @Test
+  void so_does_it_with_imported_histories_and_states() throws IOException {
+    Command.Builder history = deleteEvents("a|1", 5).toBuilder();
+    history.getDeleteEventsBuilder().setIsStart(true);
+    Command.Builder state = putState("a|1", 7, 1, "state").toBuilder();
+    state.getChangeStateBuilder().setIsStart(true);
+    Command.Builder nextState = putState("a|1", 8, 2, "other").toBuilder();
+    nextState.getChangeStateBuilder().setIsStart(true);
+
+    requireGolden(
+        "shard-level-2-imported.txt",
+        List.of(
+            request(1, 1, 1, history.build()),
+            request(1, 2, 2, FIRST.append("a|1", 6, 6)),
+            request(1, 3, 3, history.build()),
+            request(1, 4, 4, state.build()),
+            request(1, 5, 5, nextState.build())));
+  }
+
+  @Test
+  void so_does_it_with_the_index_of_durable_states() throws IOException {
+    requireGolden(
+        "shard-level-2-states.txt",
+        List.of(
+            Commands.tagged(putState("a|old", 1, 1, "state"), "red"),
+            request(1, 1, 1, Commands.tagged(putState("a|new", 1, 2, "state"), "blue")),
+            request(1, 2, 2, Commands.indexStates()),
+            request(1, 3, 3, deleteState("a|new", 2, 3))));
+  }
+
+  @Test
+  void so_does_it_with_cuts_and_the_index_of_changes() throws IOException {
+    List<Command> commands =
+        List.of(
+            FIRST.append("a|1", 1, 1),
+            Commands.cutStep(CutStep.Kind.HOLD, 11),
+            FIRST.append("a|1", 2, 2),
+            Commands.cutStep(CutStep.Kind.RELEASE, 11),
+            FIRST.append("a|1", 2, 2),
+            saveSnapshot("a|1", 2, 22, "two"),
+            Commands.cutStep(CutStep.Kind.KEEP, 11),
+            Commands.cutStep(CutStep.Kind.END, 11),
+            Commands.cutStep(CutStep.Kind.HOLD, 12),
+            Commands.cutStep(CutStep.Kind.BREAK, 12),
+            Commands.cutStep(CutStep.Kind.RELEASE, 12),
+            putState("a|1", 1, 1, "state"),
+            remember("a", false, "1"),
+            Commands.cutStep(CutStep.Kind.HOLD, 13));
+
+    requireGolden(
+        "shard-level-2-cuts.txt",
+        IntStream.range(0, commands.size())
+            .mapToObj(i -> request(1, i + 1, i + 1, commands.get(i)))
+            .toList());
+  }
+
+  @Test
+  void so_does_it_with_the_claims_of_entity_types() throws IOException {
+    requireGolden(
+        "shard-level-2-types.txt",
+        List.of(
+            request(2, 1, 1, Commands.claimType("a", 2, 3)),
+            request(1, 1, 1, Commands.claimType("a", 1, 2)),
+            request(1, 2, 2, FIRST.append("a|1", 1, 1)),
+            request(2, 2, 2, SECOND.append("a|1", 1, 1))));
+  }
+
+  @Test
+  void so_does_it_with_an_erasure() throws IOException {
+    requireGolden(
+        "shard-level-2-erased.txt",
+        List.of(
+            request(1, 1, 1, FIRST.append("a|1", 1, 2, "red")),
+            request(1, 2, 2, remember("a", false, "1")),
+            request(1, 3, 3, Commands.erase("a|1")),
+            request(1, 4, 4, Commands.eraseEntity("a", "1"))));
+  }
+
+  @Test
+  void so_does_it_in_a_restore() throws IOException {
+    Event.Builder event =
+        Event.newBuilder().setSequenceNr(2).addTags("red").setEvent(Commands.object("event"));
+    Batch.Builder batch = Batch.newBuilder().setIsOfFullBackup(true);
+    Stream.of(
+            BackupRecord.newBuilder()
+                .setHistory(
+                    History.newBuilder()
+                        .setPersistenceId("a|1")
+                        .setHighest(2)
+                        .setDeletedTo(1)
+                        .addEvents(
+                            EventRecord.newBuilder()
+                                .setEvent(event)
+                                .setPrevious(1)
+                                .setWriter("w")
+                                .setOffset(70))),
+            BackupRecord.newBuilder()
+                .setSnapshot(
+                    SavedSnapshot.newBuilder()
+                        .setPersistenceId("a|1")
+                        .setSnapshot(Snapshot.newBuilder().setSequenceNr(1))),
+            BackupRecord.newBuilder()
+                .setState(
+                    DurableState.newBuilder()
+                        .setPersistenceId("b|1")
+                        .setState(StateRecord.newBuilder().setRevision(3).setOffset(71))),
+            BackupRecord.newBuilder()
+                .setRemembered(RememberedEntity.newBuilder().setType("a").setEntityId("1")))
+        .forEach(record -> batch.addRecords(record.build().toByteString()));
+
+    requireGolden(
+        "shard-level-2-restore.txt",
+        List.of(
+            load(1, Load.newBuilder().setBegin("1-1.0")),
+            load(2, Load.newBuilder().setCancel(true)),
+            load(3, Load.newBuilder().setBegin("1-1.1")),
+            load(4, Load.newBuilder().setBatch(batch)),
+            request(1, 5, 5, SECOND.append("a|1", 3, 3)),
+            load(
+                6,
+                Load.newBuilder()
+                    .setOpen(
+                        Opening.newBuilder().setPassedOffset(1L << 40).setClockShift(1L << 36))),
+            request(1, 7, 7, SECOND.append("a|1", 3, 3))));
+  }
+
+  private static Command load(long number, Load.Builder step) {
+    step.setBackup(ByteString.copyFromUtf8("hash"));
+    return request(1, number, number, Command.newBuilder().setLoad(step).build());
+  }
+
+  /** Nodes send each other these hashes. */
+  @Test
+  void topics_have_the_same_hashes_as_ever() {
+    assertThat(
+            List.of(
+                Topics.NEW_ID,
+                Topics.ofId("a|1"),
+                Topics.ofTag(false, "red"),
+                Topics.ofTag(true, "red"),
+                Topics.ofSlice(false, "a|1"),
+                Topics.ofSlice(true, "a|1")))
+        .containsExactly(0, 1202895063, -163018140, -161366525, -226026164, -224374549);
+  }
+
+  private void requireGolden(String name, List<Command> commands) throws IOException {
+    StringBuilder text = new StringBuilder();
+    try (OneShard shard = new OneShard(directory, 7)) {
+      for (Command command : commands) {
+        Reply reply = shard.apply(command);
+        text.append("command ").append(hex(command.toByteString().asReadOnlyByteBuffer()));
+        text.append(" -> ")
+            .append(reply.hasDone() ? reply.getDone().getNewest() : reply.getRefused().getReason())
+            .append('\n');
+      }
+      shard.freeSpace();
+      shard
+          .content()
+          .forEach((key, value) -> text.append("key " + hex(key) + " = " + hex(value) + ".\n"));
+    }
+    Path file = Path.of("src/test/resources/golden", name);
+    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(file)) {
+      Files.writeString(file, text);
+    }
+    assertThat(text.toString().lines()).containsExactlyElementsOf(Files.readAllLines(file));
+  }
+
+  /** The first bytes of a long command stand for the rest, which repeats them. */
+  private static String hex(ByteBuffer bytes) {
+    byte[] first = new byte[Math.min(bytes.remaining(), 200)];
+    bytes.get(bytes.position(), first);
+    return HexFormat.of().formatHex(first);
+  }
+}
