@@ -12,7 +12,7 @@
 
   <artifactId>troupe-testkit</artifactId>
   <name>Troupe :: testkit</name>
-  <description>For tests of what is built on Troupe: a linearizability checker, a certifier for state machines, real processes with faults.</description>
+  <description>For tests of what is built on Troupe: a cluster in one JVM, a linearizability checker, a certifier for state machines, real processes with faults.</description>
 
   <properties>
     <javadoc.internalSources>**/DiskAgent.java</javadoc.internalSources>

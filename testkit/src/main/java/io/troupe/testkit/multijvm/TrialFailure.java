@@ -1,6 +1,6 @@
 package io.troupe.testkit.multijvm;
 
-/** A test with real processes could not continue, or found an error. The message explains which. */
+/** A test with real nodes could not continue, or found an error. The message explains which. */
 public final class TrialFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

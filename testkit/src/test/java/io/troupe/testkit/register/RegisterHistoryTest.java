@@ -1,14 +1,15 @@
 package io.troupe.testkit.register;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Codec;
 import io.troupe.actors.RegisterOutcome;
 import io.troupe.actors.RegisterOutcome.Committed;
 import io.troupe.actors.RegisterSpec;
 import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Troupe;
+import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.linearizability.Bounds;
 import io.troupe.testkit.linearizability.History;
 import io.troupe.testkit.linearizability.HistoryRecorder;
@@ -24,19 +25,13 @@ import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
 import io.troupe.testkit.linearizability.models.KeyValueMap.Put;
 import io.troupe.testkit.linearizability.models.KeyValueMap.Swapped;
 import io.troupe.testkit.linearizability.models.KeyValueMap.Value;
-import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,23 +40,23 @@ class RegisterHistoryTest {
   private static final long SEED = Long.getLong("troupe.seed", 20_261_125);
   private static final int CLIENTS = 6;
   private static final int OPERATIONS = 60;
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final String SETTINGS =
+      """
+      pekko.actor.provider = remote
+      troupe.registers.seats.members = [node-1, node-2, node-3]
+      troupe.paxos.compact-after-events = 100
+      """;
 
   @TempDir Path directory;
 
   private final HistoryRecorder<Input<String, String>, Output<String>> recorder =
       new HistoryRecorder<>();
-  private final List<Integer> ports = FreePorts.take(3);
 
   @Test
-  void p33_p19_the_history_of_clients_on_all_nodes_is_linearizable() throws Exception {
-    List<ActorSystem<Void>> nodes = new ArrayList<>();
-    for (int node = 0; node < 3; node++) {
-      nodes.add(start(node));
-    }
-    try {
+  void p33_p19_the_history_of_clients_on_all_nodes_is_linearizable() {
+    try (TestCluster cluster = TestCluster.in(directory).settings(SETTINGS).start()) {
       List<ReplicatedRegister<String>> registers =
-          nodes.stream().map(RegisterHistoryTest::register).toList();
+          cluster.systems().stream().map(RegisterHistoryTest::register).toList();
       CompletableFuture<?>[] clients = new CompletableFuture<?>[CLIENTS];
       for (int client = 0; client < CLIENTS; client++) {
         // The clients of the node that stops end with it, one third on the way.
@@ -70,18 +65,13 @@ class RegisterHistoryTest {
             work(registers.get(client % 3), client, new Random(SEED + client), operations)
                 .toCompletableFuture();
       }
-      CompletableFuture.allOf(clients[2], clients[5]).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      stop(nodes.get(2));
-      nodes.set(2, start(2));
-      ReplicatedRegister<String> back = register(nodes.get(2));
+      get(CompletableFuture.allOf(clients[2], clients[5]));
+      cluster.stop("node-3");
+      ReplicatedRegister<String> back = register(cluster.start("node-3"));
       CompletableFuture<?> again =
           work(back, 6, new Random(SEED + 6), OPERATIONS).toCompletableFuture();
-      CompletableFuture.allOf(clients).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      again.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    } finally {
-      for (ActorSystem<Void> node : nodes) {
-        stop(node);
-      }
+      get(CompletableFuture.allOf(clients));
+      get(again);
     }
 
     History<Input<String, String>, Output<String>> history = recorder.history();
@@ -150,40 +140,7 @@ class RegisterHistoryTest {
     return new Done<>();
   }
 
-  private static ReplicatedRegister<String> register(ActorSystem<Void> node) {
+  private static ReplicatedRegister<String> register(ActorSystem<?> node) {
     return Troupe.get(node).register(RegisterSpec.of("seats", Codec.utf8()));
-  }
-
-  private ActorSystem<Void> start(int node) {
-    String contacts =
-        ports.stream()
-            .map(port -> "\"pekko://test@127.0.0.1:" + port + "\"")
-            .collect(Collectors.joining(","));
-    return ActorSystem.create(
-        Behaviors.empty(),
-        "test",
-        ConfigFactory.parseString(
-                """
-                pekko.actor.provider = remote
-                pekko.actor.allow-java-serialization = off
-                pekko.remote.artery { transport = tcp, canonical.hostname = "127.0.0.1", canonical.port = %d }
-                pekko.remote.artery.advanced.shutdown-flush-timeout = 100ms
-                pekko.coordinated-shutdown.exit-jvm = off
-                troupe {
-                  node-id = node-%d
-                  data-dir = "%s"
-                  gateway.contact-points = [%s]
-                  registers.seats.members = [node-1, node-2, node-3]
-                  paxos.compact-after-events = 100
-                }
-                """
-                    .formatted(
-                        ports.get(node), node + 1, directory.resolve("node-" + node), contacts))
-            .withFallback(ConfigFactory.load()));
-  }
-
-  private static void stop(ActorSystem<Void> node) throws Exception {
-    node.terminate();
-    node.getWhenTerminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 }

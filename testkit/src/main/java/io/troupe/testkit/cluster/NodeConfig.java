@@ -1,0 +1,71 @@
+package io.troupe.testkit.cluster;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.actor.Address;
+
+/** The settings that a {@link TestCluster} puts in the place of the application's. */
+final class NodeConfig {
+
+  static final String HOST = "127.0.0.1";
+
+  /** The application chooses it; proxies pass TLS on as well as plain TCP. */
+  static final String TRANSPORT = "pekko.remote.artery.transport";
+
+  /** Many nodes share one JVM, and find each other sooner than with Pekko's defaults. */
+  private static final Config IN_ONE_JVM =
+      ConfigFactory.parseString(
+          """
+          pekko.actor.provider = cluster
+          pekko.coordinated-shutdown { exit-jvm = off, run-by-jvm-shutdown-hook = off }
+          pekko.remote.artery.bind { hostname = "", port = "" }
+          pekko.remote.artery.advanced {
+            outbound-restart-backoff = 100ms
+            outbound-max-restarts = 1000000
+            shutdown-flush-timeout = 100ms
+          }
+          pekko.cluster {
+            jmx.enabled = off
+            seed-node-timeout = 1s
+            retry-unsuccessful-join-after = 1s
+            periodic-tasks-initial-delay = 100ms
+            gossip-interval = 100ms
+            leader-actions-interval = 100ms
+          }
+          pekko.management.http { hostname = "127.0.0.1", port = 0 }
+          troupe.gateway { contact-points = [], direct { port = 0, bind-port = "" } }
+          """);
+
+  /** Each shard costs time at the start. Three give each of three nodes one to lead. */
+  private static final int SHARDS = 3;
+
+  private NodeConfig() {}
+
+  /** Returns the settings that are the same on all nodes. */
+  static Config shared(List<String> founders, List<Address> seeds) {
+    Config config =
+        ConfigFactory.parseMap(
+                Map.of("pekko.cluster.seed-nodes", seeds.stream().map(Address::toString).toList()))
+            .withFallback(IN_ONE_JVM);
+    // Troupe refuses the keys of a library that is not on the class path.
+    if (!ConfigFactory.defaultReference().hasPath("troupe.sharding")) {
+      return config;
+    }
+    return ConfigFactory.parseMap(
+            Map.of("troupe.sharding.founding-nodes", founders, "troupe.sharding.shards", SHARDS))
+        .withFallback(config);
+  }
+
+  /** Returns the settings in which a node differs from the others. */
+  static Config own(String node, int port, Path directory) {
+    return ConfigFactory.parseMap(
+        Map.of(
+            "pekko.remote.artery.canonical.hostname", HOST,
+            "pekko.remote.artery.canonical.port", port,
+            "troupe.node-id", node,
+            "troupe.data-dir", directory.toString()));
+  }
+}

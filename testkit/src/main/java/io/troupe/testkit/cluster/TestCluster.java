@@ -1,0 +1,328 @@
+package io.troupe.testkit.cluster;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.multijvm.Link;
+import io.troupe.testkit.multijvm.ProxiedNetwork;
+import io.troupe.testkit.multijvm.TrialFailure;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * A cluster in the JVM of a test. Each node is an ActorSystem, with a free port on the loopback
+ * interface and a data directory of its own.
+ *
+ * <p>The founding nodes are called {@code node-1}, {@code node-2} and so on. They are the seed
+ * nodes of the Pekko Cluster, and with {@code troupe-sharding} they found a store of three shards.
+ * A node's name is its {@code troupe.node-id}.
+ *
+ * <p>A node takes each setting from the first of these sources that has it:
+ *
+ * <ol>
+ *   <li>system properties;
+ *   <li>the settings given to {@link #start(String, String)};
+ *   <li>those given to {@link Builder#settings(String)};
+ *   <li>the cluster's own: names, addresses, directories, shards, and short intervals for joining;
+ *   <li>{@code application.conf} and {@code reference.conf}.
+ * </ol>
+ *
+ * <p>Thread-safe, if only one thread at a time starts or ends the same node. A method that ends
+ * nodes throws {@link TrialFailure} if that takes longer than {@link Waiting#PATIENCE}.
+ */
+public final class TestCluster implements AutoCloseable {
+
+  private final Path directory;
+  private final String systemName;
+  private final Config settings;
+  private final Consumer<ActorSystem<?>> onStart;
+  private final List<String> founders;
+  private final Optional<ProxiedNetwork> proxies;
+
+  /** Guarded by this. Has the founding nodes first, and then the others as they were added. */
+  private final Map<String, Integer> ports = new LinkedHashMap<>();
+
+  /** Guarded by this. Has the latest ActorSystem of each node, also if that has ended. */
+  private final Map<String, ActorSystem<?>> systems = new LinkedHashMap<>();
+
+  /** Describes a {@link TestCluster}. Not thread-safe. */
+  public static final class Builder {
+
+    private final Path directory;
+    private int size = 3;
+    private String systemName = "test";
+    private Config settings = ConfigFactory.empty();
+    private Consumer<ActorSystem<?>> onStart = system -> {};
+    private boolean hasProxies;
+
+    private Builder(Path directory) {
+      this.directory = directory;
+    }
+
+    /** Sets the number of founding nodes, 1 or more. The default is 3. */
+    public Builder size(int size) {
+      if (size < 1) {
+        throw new IllegalArgumentException("a cluster of " + size + " nodes: use 1 or more");
+      }
+      this.size = size;
+      return this;
+    }
+
+    /** Sets the name of the ActorSystems. The default is {@code test}. */
+    public Builder systemName(String systemName) {
+      this.systemName = systemName;
+      return this;
+    }
+
+    /** Adds settings for all nodes, in HOCON. They override those of earlier calls. */
+    public Builder settings(String settings) {
+      return settings(ConfigFactory.parseString(settings));
+    }
+
+    /** Adds settings for all nodes. They override those of earlier calls. */
+    public Builder settings(Config settings) {
+      this.settings = settings.withFallback(this.settings);
+      return this;
+    }
+
+    /**
+     * Adds the application's own start, such as the {@code init} of its entities. It runs on the
+     * caller's thread each time that a node starts, after the actions of earlier calls.
+     */
+    public Builder onStart(Consumer<ActorSystem<?>> action) {
+      this.onStart = onStart.andThen(action);
+      return this;
+    }
+
+    /**
+     * Puts a proxy in front of each node, so that the network can be broken. Proxies need Linux,
+     * and a cluster with proxies cannot get further nodes.
+     */
+    public Builder withProxies() {
+      this.hasProxies = true;
+      return this;
+    }
+
+    /** Returns the cluster with no node running yet. */
+    public TestCluster build() {
+      return new TestCluster(this);
+    }
+
+    /**
+     * Returns the cluster with all founding nodes running. They may not have met yet; Troupe holds
+     * requests until they have. If one node fails to start, the others are ended.
+     */
+    public TestCluster start() {
+      TestCluster cluster = build();
+      try {
+        cluster.founders.forEach(cluster::start);
+      } catch (RuntimeException | Error failed) {
+        cluster.close();
+        throw failed;
+      }
+      return cluster;
+    }
+  }
+
+  private TestCluster(Builder builder) {
+    directory = builder.directory;
+    systemName = builder.systemName;
+    settings = builder.settings;
+    onStart = builder.onStart;
+    founders = IntStream.rangeClosed(1, builder.size).mapToObj(number -> "node-" + number).toList();
+    proxies = builder.hasProxies ? Optional.of(ProxiedNetwork.between(founders)) : Optional.empty();
+    founders.forEach(this::portOf);
+  }
+
+  /**
+   * Begins to describe a cluster.
+   *
+   * @param directory gets a subdirectory for each node; the caller deletes it
+   */
+  public static Builder in(Path directory) {
+    return new Builder(directory);
+  }
+
+  /** Returns the names of all nodes, running or not: the founding nodes, then the added ones. */
+  public synchronized List<String> nodes() {
+    return List.copyOf(ports.keySet());
+  }
+
+  /** Returns the names of the nodes that have started and not ended, in the order of all nodes. */
+  public synchronized List<String> running() {
+    return ports.keySet().stream().filter(this::isRunning).toList();
+  }
+
+  /**
+   * Returns the latest ActorSystem of a node, also if that has ended.
+   *
+   * @throws IllegalArgumentException if the node was never started
+   */
+  public synchronized ActorSystem<?> system(String node) {
+    ActorSystem<?> system = systems.get(node);
+    if (system == null) {
+      throw new IllegalArgumentException(node + " was never started, only " + systems.keySet());
+    }
+    return system;
+  }
+
+  /** Returns the ActorSystems of the running nodes, in the order of all nodes. */
+  public synchronized List<ActorSystem<?>> systems() {
+    return running().stream().<ActorSystem<?>>map(this::system).toList();
+  }
+
+  /**
+   * Returns the address that the cluster has chosen for a node. It stays the same over restarts.
+   *
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public synchronized Address address(String node) {
+    Integer port = ports.get(node);
+    if (port == null) {
+      throw new IllegalArgumentException(node + " is not one of " + ports.keySet());
+    }
+    return new Address("pekko", systemName, NodeConfig.HOST, port);
+  }
+
+  /** Returns the data directory that the cluster has chosen for a node. */
+  public Path directory(String node) {
+    return directory.resolve(node);
+  }
+
+  /** Starts a node without settings of its own; see {@link #start(String, String)}. */
+  public ActorSystem<?> start(String node) {
+    return start(node, "");
+  }
+
+  /**
+   * Starts a node. One that has run before gets its address and its data back. A new name adds a
+   * node, which joins the cluster and takes its share of the shards.
+   *
+   * @param ownSettings in HOCON, for this one start; with {@code troupe.node-id = ""} an added node
+   *     stores nothing
+   * @throws IllegalStateException if the node is running
+   * @throws IllegalArgumentException if the name is new and the cluster has proxies
+   */
+  public ActorSystem<?> start(String node, String ownSettings) {
+    if (isRunning(node)) {
+      throw new IllegalStateException(node + " is running: stop or kill it first");
+    }
+    Config config = ConfigFactory.parseString(ownSettings).withFallback(configOf(node));
+    ActorSystem<?> system =
+        ActorSystem.create(Behaviors.empty(), systemName, ConfigFactory.load(config));
+    synchronized (this) {
+      systems.put(node, system);
+    }
+    try {
+      onStart.accept(system);
+    } catch (RuntimeException | Error failed) {
+      kill(node);
+      throw failed;
+    }
+    return system;
+  }
+
+  /**
+   * Ends a node by its coordinated shutdown, in which it hands over and leaves the Pekko Cluster.
+   * Returns when it has ended.
+   */
+  public void stop(String node) {
+    end(List.of(system(node)), ActorSystem::terminate);
+  }
+
+  /** Stops all running nodes at the same time. Returns when they have ended. */
+  public void stopAll() {
+    end(systems(), ActorSystem::terminate);
+  }
+
+  /**
+   * Ends a node without its coordinated shutdown, so that it hands nothing over. Returns when it
+   * has ended. Unlike a killed process, its actors get {@code PostStop} and its files are closed.
+   */
+  public void kill(String node) {
+    end(List.of(system(node)), TestCluster::stopGuardian);
+  }
+
+  /**
+   * Blocks all traffic between a node and the others, through Artery and through Troupe's direct
+   * connections, until {@link #heal}. Connections stay open, as when a cable is pulled.
+   *
+   * @throws IllegalStateException unless the cluster was built {@link Builder#withProxies}
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public void cutOff(String node) {
+    network().linksOf(network().endpoint(node).node()).forEach(Link::cut);
+  }
+
+  /**
+   * Ends all faults of the network.
+   *
+   * @throws IllegalStateException unless the cluster was built {@link Builder#withProxies}
+   */
+  public void heal() {
+    network().heal();
+  }
+
+  /**
+   * Returns the network, for other faults than {@link #cutOff}: one direction, a delay, a reset.
+   *
+   * @throws IllegalStateException unless the cluster was built {@link Builder#withProxies}
+   */
+  public ProxiedNetwork network() {
+    return proxies.orElseThrow(
+        () -> new IllegalStateException("this cluster has no proxies: build it withProxies()"));
+  }
+
+  /** Kills all running nodes, which is quicker than {@link #stopAll}, and closes the proxies. */
+  @Override
+  public void close() {
+    try {
+      end(systems(), TestCluster::stopGuardian);
+    } finally {
+      proxies.ifPresent(ProxiedNetwork::close);
+    }
+  }
+
+  private synchronized boolean isRunning(String node) {
+    return systems.containsKey(node) && !system(node).whenTerminated().isCompleted();
+  }
+
+  private synchronized int portOf(String node) {
+    return ports.computeIfAbsent(
+        node,
+        name ->
+            proxies
+                .map(network -> network.endpoint(name).publishedPort())
+                .orElseGet(() -> FreePorts.take(1).get(0)));
+  }
+
+  private Config configOf(String node) {
+    String behindProxy = proxies.map(network -> network.endpoint(node).config()).orElse("");
+    return settings
+        .withFallback(ConfigFactory.parseString(behindProxy).withoutPath(NodeConfig.TRANSPORT))
+        .withFallback(NodeConfig.own(node, portOf(node), directory(node)))
+        .withFallback(NodeConfig.shared(founders, founders.stream().map(this::address).toList()))
+        .withFallback(ConfigFactory.defaultApplication());
+  }
+
+  private static void end(List<ActorSystem<?>> systems, Consumer<ActorSystem<?>> how) {
+    systems.forEach(how);
+    systems.forEach(system -> Waiting.get(system.getWhenTerminated()));
+  }
+
+  /** An ActorSystem ends with its guardian. This is the last step of a coordinated shutdown. */
+  private static void stopGuardian(ActorSystem<?> system) {
+    ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+    classic.stop(classic.guardian());
+  }
+}
