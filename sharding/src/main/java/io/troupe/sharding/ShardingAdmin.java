@@ -63,7 +63,7 @@ public final class ShardingAdmin implements Extension {
 
   /** Returns this node's id. */
   public NodeId self() {
-    return store.self();
+    return store.run().self();
   }
 
   /**
@@ -76,7 +76,7 @@ public final class ShardingAdmin implements Extension {
 
   /** Returns what is degraded, as this node sees it; empty before it knows the placement. */
   public Optional<Health> health() {
-    return store.health();
+    return store.health().now();
   }
 
   /**
@@ -86,7 +86,7 @@ public final class ShardingAdmin implements Extension {
    * replicas that do not count, as after the loss of its disk.
    */
   public HealthAnswer readiness() {
-    return store.monitor().readiness();
+    return store.health().readiness();
   }
 
   /**
@@ -94,7 +94,7 @@ public final class ShardingAdmin implements Extension {
    * makes it a no.
    */
   public HealthAnswer liveness() {
-    return store.monitor().liveness();
+    return store.health().liveness();
   }
 
   /**
@@ -110,7 +110,7 @@ public final class ShardingAdmin implements Extension {
    *     not certain, as in a cluster that still has nodes of an older release
    */
   public CompletionStage<HealthAnswer> canStop(NodeId node) {
-    return store.monitor().canStop(Objects.requireNonNull(node), () -> store.ring().read());
+    return store.health().canStop(Objects.requireNonNull(node), () -> store.ring().client().read());
   }
 
   /**

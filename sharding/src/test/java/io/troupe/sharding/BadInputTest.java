@@ -13,8 +13,8 @@ import io.troupe.persistence.DurableFile;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +62,7 @@ class BadInputTest {
               nodes.system(2),
               () -> {
                 init(nodes, 2);
-                return get(StoreNode.get(nodes.system(2)).shards());
+                return get(StoreNode.get(nodes.system(2)).shards().open());
               });
 
       assertThat(get(account(nodes, 2).<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
@@ -95,11 +95,13 @@ class BadInputTest {
   private static <M> Cancellable keepSendingAway(Nodes nodes, EntityTypeKey<M> type, M message) {
     ActorSystem<?> system = nodes.system(0);
     StoreNode store = StoreNode.get(system);
-    Shards shards = get(store.shards());
+    Shards shards = get(store.shards().open());
     String entityId =
         IntStream.range(0, 1_000)
             .mapToObj(String::valueOf)
-            .filter(id -> !shards.of(type.name() + "|" + id).preferredLeader().equals(store.self()))
+            .filter(
+                id ->
+                    !shards.of(type.name() + "|" + id).preferredLeader().equals(store.run().self()))
             .findFirst()
             .orElseThrow();
     EntityRef<M> entity = ReplicatedSharding.get(system).entityRefFor(type, entityId);
@@ -249,7 +251,7 @@ class BadInputTest {
   /** Changes the store that the node knows from its file, so that the ring answers for another. */
   private static void restartInOtherStore(
       Nodes nodes, UnaryOperator<RingState.Builder> change, String consequence) throws IOException {
-    get(StoreNode.get(nodes.system(0)).shards());
+    get(StoreNode.get(nodes.system(0)).shards().open());
     Path file = ReplicaHost.get(nodes.system(0)).directory("ring");
     nodes.stop(0);
     RingState.Builder known = RingState.parseFrom(DurableFile.readAll(file)).toBuilder();
@@ -267,7 +269,7 @@ class BadInputTest {
     String settings = "troupe { node-id = %s, data-dir = \"" + directory.resolve("a") + "\" }";
     Config first = ConfigFactory.parseString(settings.formatted("node-1"));
     ActorTestKit kit = ActorTestKit.create("bank", first.withFallback(ConfigFactory.load()));
-    get(StoreNode.get(kit.system()).shards());
+    get(StoreNode.get(kit.system()).shards().open());
     kit.shutdownTestKit();
 
     Config second = ConfigFactory.parseString(settings.formatted("node-2"));

@@ -49,7 +49,7 @@ class DamagedStateTest {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, NO_SCAN)) {
       accounts.depositUntilCompacted();
       int leader = leaderOf(accounts, accounts.shards(0).get(0));
-      NodeId name = accounts.store(leader).self();
+      NodeId name = accounts.store(leader).run().self();
       int other = (leader + 1) % StoredAccounts.NODES;
 
       flipBits(accounts.stateOf(leader));
@@ -193,7 +193,7 @@ class DamagedStateTest {
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
       accounts.depositUntilCompacted(ALL, 10 * StoredAccounts.ACCOUNTS);
-      NodeId survivor = accounts.store(0).self();
+      NodeId survivor = accounts.store(0).run().self();
       Path state = stopAll(accounts).get(0);
       damageOnly(1, state);
       accounts.restart(0, "");
@@ -219,7 +219,7 @@ class DamagedStateTest {
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
       accounts.depositUntilCompacted();
-      NodeId survivor = accounts.store(0).self();
+      NodeId survivor = accounts.store(0).run().self();
       for (Path table : tables(stopAll(accounts).get(0))) {
         flipBit(table, Files.size(table) - 3);
       }
@@ -290,7 +290,7 @@ class DamagedStateTest {
         new StoredAccounts(directory, true, "troupe.sharding.state.compare-interval = 3s")) {
       accounts.depositUntilCompacted();
       String id = "Account|a7";
-      int leader = leaderOf(accounts, Nodes.get(accounts.store(0).shards()).of(id));
+      int leader = leaderOf(accounts, Nodes.get(accounts.store(0).shards().open()).of(id));
       int follower = (leader + 1) % StoredAccounts.NODES;
       Path state = accounts.stateOf(follower);
       accounts.nodes.stop(follower);
@@ -340,17 +340,17 @@ class DamagedStateTest {
         "the preferred leader leads",
         () -> shard.leader().equals(Optional.of(shard.preferredLeader())));
     return IntStream.range(0, StoredAccounts.NODES)
-        .filter(node -> accounts.store(node).self().equals(shard.preferredLeader()))
+        .filter(node -> accounts.store(node).run().self().equals(shard.preferredLeader()))
         .findFirst()
         .orElseThrow();
   }
 
   private static List<NodeId> refilled(StoredAccounts accounts, int node) {
-    return accounts.store(node).health().orElseThrow().refilled();
+    return accounts.store(node).health().now().orElseThrow().refilled();
   }
 
   private static boolean isRefilled(StoredAccounts accounts, int node) {
-    return refilled(accounts, node).contains(accounts.store(node).self());
+    return refilled(accounts, node).contains(accounts.store(node).run().self());
   }
 
   private static void assertHealed(StoredAccounts accounts) {

@@ -253,7 +253,7 @@ class ErasureTest {
       done(admin.erase("Echo", SECRET, List.of(), progress -> {}));
 
       assertThat(filesWithSecret(idOf(system))).isEmpty();
-      assertThat(StoreNode.get(system).hosted().startingWith("Echo|")).isEmpty();
+      assertThat(StoreNode.get(system).shards().hosted().startingWith("Echo|")).isEmpty();
     }
   }
 
@@ -268,7 +268,7 @@ class ErasureTest {
     String backoff = ", pekko.cluster.sharding.entity-restart-backoff = 5s";
     try (Nodes nodes = new Nodes(directory, 1, SETTINGS + backoff)) {
       ActorSystem<?> system = nodes.system(0);
-      HostedEntities hosted = StoreNode.get(system).hosted();
+      HostedEntities hosted = StoreNode.get(system).shards().hosted();
       init(system);
       fill(system);
       write(system, SECRET, STOP);

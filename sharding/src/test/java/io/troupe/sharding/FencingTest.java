@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -90,14 +91,14 @@ class FencingTest {
       @TempDir Path directory) {
     String settings = "pekko.persistence.state.plugin = troupe.sharding.durable-state";
     try (Nodes nodes = new Nodes(directory, 1, settings)) {
-      StoreNode.Shards first = Nodes.get(StoreNode.get(nodes.system(0)).shards());
+      Shards first = Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
       first.all().forEach(shard -> Nodes.get(shard.findLeader()));
       nodes.stop(0);
       nodes.restart(0); // term 1 is over in every shard
       ClusterSharding sharding = ReplicatedSharding.get(nodes.system(0));
       sharding.init(
           Entity.of(TYPE, entity -> create(entity.getEntityId(), "id-" + entity.getEntityId())));
-      StoreNode.Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards());
+      Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
 
       for (String entityId :
           List.of(

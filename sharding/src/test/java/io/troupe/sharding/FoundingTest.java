@@ -27,7 +27,7 @@ class FoundingTest {
       }
 
       for (int node = 0; node < 3; node++) {
-        assertThat(get(StoreNode.get(nodes.system(node)).shards()).all()).hasSize(7);
+        assertThat(get(StoreNode.get(nodes.system(node)).shards().open()).all()).hasSize(7);
       }
     }
   }
@@ -56,7 +56,7 @@ class FoundingTest {
               });
 
       get(nodes.system(1).getWhenTerminated());
-      assertThat(second.placement()).isEmpty();
+      assertThat(second.ring().placement()).isEmpty();
       assertThat(get(nodes.account(0, "anna").<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
     }
   }
@@ -65,7 +65,7 @@ class FoundingTest {
   @Test
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
-      get(StoreNode.get(nodes.system(0)).shards());
+      get(StoreNode.get(nodes.system(0)).shards().open());
       int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
@@ -73,7 +73,7 @@ class FoundingTest {
               .withCheckExcess(false)
               .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
 
-      assertThat(second.placement()).isEmpty();
+      assertThat(second.ring().placement()).isEmpty();
     }
   }
 
@@ -87,7 +87,7 @@ class FoundingTest {
           "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
         """;
     try (Nodes nodes = new Nodes(directory, 1, untrusted)) {
-      get(StoreNode.get(nodes.system(0)).shards());
+      get(StoreNode.get(nodes.system(0)).shards().open());
       int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
@@ -95,7 +95,7 @@ class FoundingTest {
               .withCheckExcess(false)
               .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
 
-      assertThat(second.placement()).isEmpty();
+      assertThat(second.ring().placement()).isEmpty();
     }
   }
 
@@ -112,7 +112,7 @@ class FoundingTest {
           LoggingTestKit.warn("may-found is off")
               .withCheckExcess(false)
               .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
-      assertThat(empty.placement()).isEmpty();
+      assertThat(empty.ring().placement()).isEmpty();
       nodes.stop(0);
 
       nodes.restart(0, off);

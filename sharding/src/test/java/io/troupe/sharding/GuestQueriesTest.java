@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,7 @@ class GuestQueriesTest {
       @TempDir Path directory) {
     try (Nodes nodes = new Nodes(directory, 1, "")) {
       ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      StoreNode.Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards());
+      Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
       String cart = "ShoppingCartOfCustomer|" + UUID.randomUUID();
       String longest = "x".repeat(120 << 10);
       Nodes.get(shards.of(cart).write(append(cart, 2_000, 1)));

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
@@ -89,8 +90,8 @@ class LiveQueriesTest {
     return new Live<>(query.via(end.flow()), Adapter.toClassic(nodes.system(node)));
   }
 
-  private StoreNode.Shards shards(int node) {
-    return Nodes.get(StoreNode.get(nodes.system(node)).shards());
+  private Shards shards(int node) {
+    return Nodes.get(StoreNode.get(nodes.system(node)).shards().open());
   }
 
   private long reads(int node) {
@@ -111,7 +112,7 @@ class LiveQueriesTest {
         Append.newBuilder()
             .setPersistenceId(id)
             .setAfter(sequenceNr - 1)
-            .setClock(StoreNode.get(nodes.system(HOLDER)).currentMicros())
+            .setClock(StoreNode.get(nodes.system(HOLDER)).run().currentMicros())
             .addEvents(event);
     return shards(HOLDER).of(id).write(Command.newBuilder().setAppend(append).build());
   }

@@ -11,6 +11,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,8 +128,8 @@ class LostDisksTest {
       throws IOException {
     nodes = new Nodes(directory, 4, "troupe.sharding { shards = 5, replicas = 3 }");
     IntStream.range(0, 4).forEach(node -> ids.add(admin(node).self()));
-    StoreNode.Shards shards = get(StoreNode.get(nodes.system(0)).shards());
-    Placement placement = StoreNode.get(nodes.system(0)).placement().orElseThrow();
+    Shards shards = get(StoreNode.get(nodes.system(0)).shards().open());
+    Placement placement = StoreNode.get(nodes.system(0)).ring().placement().orElseThrow();
     int own = shards.of("Account|a").number();
     List<Integer> holders = placement.nodesOf(own).stream().map(ids::indexOf).toList();
     int other = IntStream.range(0, 4).filter(it -> !holders.contains(it)).findAny().orElseThrow();
@@ -169,7 +170,8 @@ class LostDisksTest {
     List<Group<?, ?, ?>> groups = new ArrayList<>();
     two.forEach(
         node ->
-            groups.add(get(StoreNode.get(nodes.system(node)).shards()).all().get(shard).group()));
+            groups.add(
+                get(StoreNode.get(nodes.system(node)).shards().open()).all().get(shard).group()));
     long wanted = get(groups.get(0).status()).term() + 5;
     await(
         "the term has risen",

@@ -42,11 +42,11 @@ class MovingShardsTest {
   }
 
   private static List<Shard> shards(Nodes nodes, int node) {
-    return get(StoreNode.get(nodes.system(node)).shards()).all();
+    return get(StoreNode.get(nodes.system(node)).shards().open()).all();
   }
 
   private static NodeId idOf(Nodes nodes, int node) {
-    return StoreNode.get(nodes.system(node)).self();
+    return StoreNode.get(nodes.system(node)).run().self();
   }
 
   /** Waits until a node knows that the shards lie where they shall. */
@@ -122,7 +122,7 @@ class MovingShardsTest {
           IntStream.range(0, 5).filter(node -> !lost.contains(idOf(nodes, node))).boxed().toList();
       StoreNode store = StoreNode.get(nodes.system(left.get(0)));
 
-      LoggingTestKit.error("node " + store.self() + ": the store is degraded")
+      LoggingTestKit.error("node " + store.run().self() + ": the store is degraded")
           .withCheckExcess(false)
           .expect(
               nodes.system(left.get(0)),
@@ -147,7 +147,9 @@ class MovingShardsTest {
 
   private static Health awaitHealth(StoreNode store, Predicate<Health> wanted) {
     return Waiting.until(
-        "the health that is wanted", PATIENCE.multipliedBy(3), () -> store.health().filter(wanted));
+        "the health that is wanted",
+        PATIENCE.multipliedBy(3),
+        () -> store.health().now().filter(wanted));
   }
 
   private static void assertBalances(Nodes nodes, int node, long cents) {

@@ -97,13 +97,13 @@ class NeighboursTest {
         assertDeposits(nodes, 1);
 
         StoreNode store = StoreNode.get(nodes.system(0));
-        NodeId leaving = StoreNode.get(nodes.system(2)).self();
+        NodeId leaving = StoreNode.get(nodes.system(2)).run().self();
         Nodes.done(ShardingAdmin.get(nodes.system(0)).drain(leaving));
         Waiting.until(
             "no shard on the drained node",
             Nodes.PATIENCE,
             () ->
-                store.shardsNow().orElseThrow().all().stream()
+                store.shards().placedNow().orElseThrow().all().stream()
                         .noneMatch(shard -> shard.nodes().contains(leaving))
                     ? Optional.of(leaving)
                     : Optional.empty());

@@ -189,7 +189,7 @@ class PekkoClusterTest {
   }
 
   private List<String> problems(int node) {
-    return StoreNode.get(systems.get(node)).health().orElseThrow().problems();
+    return StoreNode.get(systems.get(node)).health().now().orElseThrow().problems();
   }
 
   private void found() {

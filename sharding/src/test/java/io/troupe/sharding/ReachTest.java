@@ -107,13 +107,13 @@ class ReachTest {
       EntityRef<Account.Command> account = nodes.account(guest, "anna");
       Nodes.ask(account, to -> new Account.Deposit(5, to));
       Group<?, ?, ?> group =
-          Nodes.get(StoreNode.get(nodes.system(guest)).shards()).of("Account|anna").group();
+          Nodes.get(StoreNode.get(nodes.system(guest)).shards().open()).of("Account|anna").group();
       CompletableFuture<NodeId> known = new CompletableFuture<>();
       group.watchLeader(now -> now.leader().ifPresent(known::complete));
       ActorSystem<?> leader =
           IntStream.range(0, guest)
               .mapToObj(nodes::system)
-              .filter(node -> StoreNode.get(node).self().equals(Nodes.get(known)))
+              .filter(node -> StoreNode.get(node).run().self().equals(Nodes.get(known)))
               .findAny()
               .orElseThrow();
 

@@ -58,7 +58,7 @@ class RefusedMessagesTest {
   static void start(@TempDir Path directory) {
     nodes = new Nodes(directory, 1, UNTRUSTED.formatted("\"/system/troupe-entities\""));
     ReplicatedSharding.get(nodes.system(0));
-    Nodes.get(StoreNode.get(nodes.system(0)).shards());
+    Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
     ReplicatedSharding.get(nodes.system(nodes.startGuest()));
     TestProbe.create(nodes.system(0))
         .awaitAssert(PATIENCE, () -> assertThat(host(1).compatibility().level()).isGreaterThan(1));
@@ -77,6 +77,7 @@ class RefusedMessagesTest {
   private static Queue<String> droppedOn(int node) {
     Queue<String> types = new ConcurrentLinkedQueue<>();
     StoreNode.get(nodes.system(node))
+        .run()
         .measurements()
         .addListener(
             new StoreListener() {

@@ -5,13 +5,13 @@ import static io.troupe.sharding.Nodes.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,7 +109,7 @@ class RememberedEntitiesTest {
   void one_that_is_passivated_is_forgotten() {
     try (Nodes nodes = new Nodes(directory, 3, REMEMBER)) {
       init(nodes);
-      Shards shards = get(StoreNode.get(nodes.system(1)).shards());
+      Shards shards = get(StoreNode.get(nodes.system(1)).shards().open());
       Shard shard = shards.all().get(shards.numberOf(TYPE.name() + "|a"));
       tell(nodes, "a", "begin");
       awaitStart("a", 0);
@@ -134,7 +134,7 @@ class RememberedEntitiesTest {
       nodes.restart(0); // term 1 is over
       init(nodes, 1);
       awaitStart("a", 1);
-      Shard shard = get(StoreNode.get(nodes.system(0)).shards()).of(TYPE.name() + "|a");
+      Shard shard = get(StoreNode.get(nodes.system(0)).shards().open()).of(TYPE.name() + "|a");
       Remember.Builder late =
           Remember.newBuilder().setType(TYPE.name()).addEntityIds("a").setForget(true).setTerm(1);
 

@@ -201,7 +201,7 @@ class RestoreTest {
           .contains("a restore is running");
       int careless = nodes.startGuest("troupe.sharding.await-restore = off");
       CompletionStage<Long> seenByCareless = countIds(nodes, careless);
-      get(StoreNode.get(nodes.system(careless)).shards());
+      get(StoreNode.get(nodes.system(careless)).shards().open());
       nodes.stop(1);
       assertThat(get(first)).isInstanceOf(AdminResult.Unknown.class);
       awaitProblem(nodes, 2, "If that was interrupted");
@@ -218,7 +218,7 @@ class RestoreTest {
   @Tag("soak")
   void shards_that_the_caller_left_closed_are_opened_by_the_waiting_nodes() {
     try (Nodes nodes = new Nodes(directory.resolve("new"), 1, AWAIT)) {
-      List<Shard> shards = get(StoreNode.get(nodes.system(0)).placedShards()).all();
+      List<Shard> shards = get(StoreNode.get(nodes.system(0)).shards().placed()).all();
       get(shards.get(0).loadStatus());
       shards.forEach(shard -> get(shard.load(Load.newBuilder().setBegin("1-1.0").build())));
       get(
@@ -241,7 +241,7 @@ class RestoreTest {
     try (Nodes nodes =
         new Nodes(directory.resolve("new"), 3, AWAIT + "troupe.sharding.shards = 31")) {
       List.of(0, 1, 2).forEach(node -> admin(nodes, node));
-      get(StoreNode.get(nodes.system(0)).placedShards())
+      get(StoreNode.get(nodes.system(0)).shards().placed())
           .all()
           .forEach(shard -> get(shard.loadStatus()));
       long began = System.nanoTime();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ class ShardLeadersTest {
       for (int node = 0; node <= guest; node++) {
         Sender sender = senders.get(node);
         ask(nodes.account(node, "anna"), Account.GetBalance::new);
-        get(StoreNode.get(nodes.system(node)).shards())
+        get(StoreNode.get(nodes.system(node)).shards().open())
             .of("Account|anna")
             .group()
             .watchLeader(
@@ -112,8 +112,8 @@ class ShardLeadersTest {
         """;
     try (Nodes nodes = new Nodes(directory, 1, shutdown)) {
       ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      get(StoreNode.get(nodes.system(0)).shards());
-      get(StoreNode.get(guest).shards());
+      get(StoreNode.get(nodes.system(0)).shards().open());
+      get(StoreNode.get(guest).shards().open());
       ReplicatedSharding.get(guest).init(Entity.of(type, context -> counter));
       for (int i = 0; i < messages; i++) {
         ReplicatedSharding.get(guest).entityRefFor(type, "one").tell("count");
@@ -142,7 +142,7 @@ class ShardLeadersTest {
 
   private static void moveLeader(Nodes nodes, String persistenceId) {
     for (int node = 0; node < 3; node++) {
-      get(StoreNode.get(nodes.system(node)).shards())
+      get(StoreNode.get(nodes.system(node)).shards().open())
           .of(persistenceId)
           .group()
           .transferLeadership(Optional.empty());
@@ -167,9 +167,9 @@ class ShardLeadersTest {
   private static void awaitSpread(Nodes nodes) {
     for (int node = 0; node < 3; node++) {
       StoreNode store = StoreNode.get(nodes.system(node));
-      Shards shards = get(store.shards());
+      Shards shards = get(store.shards().open());
       for (int shard = 0; shard < shards.all().size(); shard++) {
-        if (shards.all().get(shard).preferredLeader().equals(store.self())) {
+        if (shards.all().get(shard).preferredLeader().equals(store.run().self())) {
           CompletableFuture<Boolean> leads = new CompletableFuture<>();
           shards
               .all()
@@ -177,7 +177,7 @@ class ShardLeadersTest {
               .group()
               .watchLeader(
                   leadership -> {
-                    if (leadership.isOf(store.self())) {
+                    if (leadership.isOf(store.run().self())) {
                       leads.complete(true);
                     }
                   });

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,16 +66,16 @@ final class StoredAccounts implements AutoCloseable {
   }
 
   List<Shard> shards(int node) {
-    return Nodes.get(store(node).shards()).all();
+    return Nodes.get(store(node).shards().open()).all();
   }
 
   /** Returns the directory of a node's state database. */
   Path stateOf(int node) {
-    return directory.resolve(store(node).self().value()).resolve("shards");
+    return directory.resolve(store(node).run().self().value()).resolve("shards");
   }
 
   List<String> problems(int node) {
-    return store(node).health().orElseThrow().problems();
+    return store(node).health().now().orElseThrow().problems();
   }
 
   /** Deposits 1 in each account. Tells whether all were acknowledged in time. */
@@ -83,7 +84,7 @@ final class StoredAccounts implements AutoCloseable {
   }
 
   private CompletableFuture<Boolean> deposit(int node, IntPredicate inShard) {
-    StoreNode.Shards shards = Nodes.get(store(node).shards());
+    Shards shards = Nodes.get(store(node).shards().open());
     return CompletableFuture.allOf(
             IntStream.range(0, ACCOUNTS)
                 .filter(id -> inShard.test(shards.numberOf("Account|a" + id)))
@@ -140,7 +141,7 @@ final class StoredAccounts implements AutoCloseable {
 
   /** Checks that a node's own replicas come to have every deposit that was acknowledged. */
   void assertWhole(int node) {
-    StoreNode.Shards shards = Nodes.get(store(node).shards());
+    Shards shards = Nodes.get(store(node).shards().open());
     for (int id = 0; id < ACCOUNTS; id++) {
       String persistenceId = "Account|a" + id;
       Shard shard = shards.of(persistenceId);

@@ -67,7 +67,8 @@ class TlsTest {
         assertThat(Nodes.ask(nodes.account(node, "anna"), to -> new Account.Deposit(1, to)))
             .isEqualTo(node + 1);
       }
-      assertThat(StoreNode.get(nodes.system(0)).placement().orElseThrow().isReplicated()).isTrue();
+      assertThat(StoreNode.get(nodes.system(0)).ring().placement().orElseThrow().isReplicated())
+          .isTrue();
     }
   }
 

@@ -24,9 +24,9 @@ class UpgradeOfGuestsTest {
       LocalNode.join(holder);
       int older = nodes.startGuest("troupe.compatibility.max-level = 1");
       StoreNode olderStore = StoreNode.get(nodes.system(older));
-      NodeId olderId = olderStore.self();
+      NodeId olderId = olderStore.run().self();
       await(holder, () -> Troupe.get(holder).addressOf(olderId).isPresent());
-      Nodes.get(StoreNode.get(holder).shards());
+      Nodes.get(StoreNode.get(holder).shards().open());
 
       // It reaches the store before it has joined the Pekko Cluster.
       ActorSystem<?> upgraded =
@@ -38,11 +38,11 @@ class UpgradeOfGuestsTest {
                   troupe.gateway.contact-points = [%s]
                   """
                       .formatted(nodes.addresses(0), nodes.seed(0))));
-      Nodes.get(Nodes.get(StoreNode.get(upgraded).shards()).of("a").newest("a", 0));
+      Nodes.get(Nodes.get(StoreNode.get(upgraded).shards().open()).of("a").newest("a", 0));
 
       assertThat(levelOf(upgraded)).isOne();
       assertThat(levelOf(holder)).isOne();
-      Nodes.get(Nodes.get(olderStore.shards()).of("a").newest("a", 0));
+      Nodes.get(Nodes.get(olderStore.shards().open()).of("a").newest("a", 0));
 
       nodes.stop(older);
       await(holder, () -> levelOf(holder) > 1 && levelOf(upgraded) > 1);

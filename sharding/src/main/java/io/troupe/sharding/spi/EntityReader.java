@@ -1,6 +1,7 @@
 package io.troupe.sharding.spi;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
@@ -40,7 +41,7 @@ public final class EntityReader {
 
   private final String id;
   private final Shard shard;
-  private final StoreNode store;
+  private final RingView ring;
   private final PayloadCodec codec;
 
   /**
@@ -67,10 +68,10 @@ public final class EntityReader {
    */
   public record StoredPage(List<Stored> items, OptionalLong next) {}
 
-  private EntityReader(ActorSystem<?> system, StoreNode store, Shard shard, String id) {
+  private EntityReader(ActorSystem<?> system, RingView ring, Shard shard, String id) {
     this.id = id;
     this.shard = shard;
-    this.store = store;
+    this.ring = ring;
     this.codec = new PayloadCodec(Adapter.toClassic(system));
   }
 
@@ -83,8 +84,8 @@ public final class EntityReader {
   public static Optional<EntityReader> of(ActorSystem<?> system, String persistenceId) {
     String id = Names.require("persistence id", persistenceId);
     StoreNode store = StoreNode.get(system);
-    return Optional.ofNullable(store.shards().toCompletableFuture().getNow(null))
-        .map(shards -> new EntityReader(system, store, shards.of(id), id));
+    return Optional.ofNullable(store.shards().open().toCompletableFuture().getNow(null))
+        .map(shards -> new EntityReader(system, store.ring(), shards.of(id), id));
   }
 
   public int shard() {
@@ -98,7 +99,7 @@ public final class EntityReader {
 
   /** Returns the nodes that will hold the shard; none unless it is moving. */
   public List<NodeId> movingTo() {
-    return store.placement().map(now -> now.moves().get(shard.number())).orElse(List.of());
+    return ring.placement().map(now -> now.moves().get(shard.number())).orElse(List.of());
   }
 
   /** Returns the shard's leader, on which the entity runs, if this node knows it. */

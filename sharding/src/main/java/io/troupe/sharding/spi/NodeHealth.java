@@ -47,6 +47,6 @@ public record NodeHealth(
    * known. Asks no other node. Starts the store on this node if need be.
    */
   public static List<NodeHealth> ofAll(ActorSystem<?> system) {
-    return StoreNode.get(system).monitor().nodes();
+    return StoreNode.get(system).health().nodes();
   }
 }

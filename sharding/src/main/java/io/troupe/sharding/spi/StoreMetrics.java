@@ -3,8 +3,14 @@ package io.troupe.sharding.spi;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.data.backup.BackupModule;
+import io.troupe.sharding.internal.data.backup.NodeBackups;
+import io.troupe.sharding.internal.node.RingView;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,7 +38,10 @@ public final class StoreMetrics implements Extension {
         }
       };
 
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
+  private final RingView ring;
+  private final NodeBackups backups;
   private final ReplicaHost host;
   private final Measurements measurements;
 
@@ -43,11 +52,15 @@ public final class StoreMetrics implements Extension {
   private final Set<Integer> askedForLeader = ConcurrentHashMap.newKeySet();
 
   private StoreMetrics(ActorSystem<?> system) {
-    this.store = StoreNode.get(system);
+    StoreNode store = StoreNode.get(system);
+    this.run = store.run();
+    this.access = store.shards();
+    this.ring = store.ring();
+    this.backups = BackupModule.backupsOf(system);
     this.host = ReplicaHost.get(system);
-    this.measurements = store.measurements();
+    this.measurements = run.measurements();
     host.onSync(measurements::synced);
-    store.shards().thenAccept(shards -> shards.all().forEach(this::countElections));
+    access.open().thenAccept(shards -> shards.all().forEach(this::countElections));
   }
 
   /**
@@ -65,7 +78,7 @@ public final class StoreMetrics implements Extension {
         .group()
         .watchLeader(
             now -> {
-              if (now.isOf(store.self()) && lastTerm.getAndSet(now.term()) != now.term()) {
+              if (now.isOf(run.self()) && lastTerm.getAndSet(now.term()) != now.term()) {
                 measurements.elected();
               }
             });
@@ -96,13 +109,13 @@ public final class StoreMetrics implements Extension {
     for (Shard shard : shards()) {
       Optional<NodeId> leader = shard.leader();
       leader.ifPresent(node -> leaders.put(shard.number(), node));
-      if (leader.equals(Optional.of(store.self()))) {
+      if (leader.equals(Optional.of(run.self()))) {
         lagOf(shard).forEach((node, entries) -> lag.merge(node, entries, Long::sum));
       } else {
         lagByShard.remove(shard.number());
       }
     }
-    Optional<Placement> placement = store.placement();
+    Optional<Placement> placement = ring.placement();
     Set<NodeId> unreachable =
         placement.stream()
             .flatMap(now -> now.nodes().stream())
@@ -115,7 +128,7 @@ public final class StoreMetrics implements Extension {
         lag,
         measurements.entities(),
         measurements.heldMessages(),
-        store.backups().ageOfLastGood());
+        backups.ageOfLastGood());
   }
 
   private Map<NodeId, Long> lagOf(Shard shard) {
@@ -146,6 +159,6 @@ public final class StoreMetrics implements Extension {
   }
 
   private List<Shard> shards() {
-    return store.shardsNow().map(StoreNode.Shards::all).orElse(List.of());
+    return access.placedNow().map(Shards::all).orElse(List.of());
   }
 }

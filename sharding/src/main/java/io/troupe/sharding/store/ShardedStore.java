@@ -47,12 +47,12 @@ public final class ShardedStore implements Extension {
 
   /** Returns the way to drain and admit nodes, once it is known which node has which shard. */
   public CompletionStage<RingNode> ring() {
-    return node.placedShards().thenApply(known -> new RingNode(admin));
+    return node.shards().placed().thenApply(known -> new RingNode(admin));
   }
 
   /** Returns which node holds which shard, as this node knows it; empty before it knows. */
   public Optional<Placement> placement() {
-    return node.placement();
+    return node.ring().placement();
   }
 
   /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */

@@ -7,7 +7,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
@@ -80,7 +80,7 @@ final class NodeMain {
       threads.add(new Thread(() -> bursts.work(isComing, isThere, isOver), "bursts"));
     }
     if (config.getString("history.probes-on").equals(node)) {
-      Shards shards = StoreNode.get(system).shards().toCompletableFuture().join();
+      Shards shards = StoreNode.get(system).shards().open().toCompletableFuture().join();
       threads.add(
           new Thread(() -> new Probes().work(sharding, shards, directory, isOver), "probes"));
     }
@@ -115,11 +115,15 @@ final class NodeMain {
     boolean isDraining = false;
     while (!isOver.getAsBoolean()) {
       store
+          .ring()
           .placement()
           .ifPresent(now -> write(directory.resolve(node + HOLDERS), "" + holders(now)));
       Path problems = directory.resolve(node + PROBLEMS);
       if (!Files.exists(problems)) {
-        store.health().ifPresent(health -> write(problems, String.join("\n", health.problems())));
+        store
+            .health()
+            .now()
+            .ifPresent(health -> write(problems, String.join("\n", health.problems())));
       }
       if (!isDraining && Files.exists(directory.resolve(DRAIN + node))) {
         isDraining =

@@ -1,7 +1,7 @@
 package io.troupe.sharding.history;
 
 import io.troupe.sharding.history.Message.Get;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -27,6 +27,7 @@ final class NodeMain {
                 .withFallback(ConfigFactory.load()));
     StoreNode.get(Adapter.toTyped(system))
         .shards()
+        .open()
         .thenCompose(
             shards ->
                 CompletableFuture.allOf(

@@ -92,7 +92,7 @@ class OrderTest extends OnJournal {
 
   /** Does what another node's journal does. */
   private void writeElsewhere(long sequenceNr) {
-    Shard shard = get(StoreNode.get(Adapter.toTyped(journal.system())).shards()).of(id);
+    Shard shard = get(StoreNode.get(Adapter.toTyped(journal.system())).shards().open()).of(id);
     Claim claim = Claim.newBuilder().setPersistenceId(id).setClaim(1).setHost(1).build();
     PersistentRepr event =
         PersistentRepr.apply(

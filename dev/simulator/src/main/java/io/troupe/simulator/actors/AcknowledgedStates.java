@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,12 +50,15 @@ final class AcknowledgedStates {
     List<NodeProcess> idle = world.running().stream().filter(it -> !busy.contains(it)).toList();
     if (!idle.isEmpty()) {
       NodeProcess process = idle.get(random.nextInt(idle.size()));
-      StoreNode.get(process.system()).shardsNow().ifPresent(shards -> step(process, shards));
+      StoreNode.get(process.system())
+          .shards()
+          .placedNow()
+          .ifPresent(shards -> step(process, shards));
     }
     world.time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), this::keepBusy);
   }
 
-  private void step(NodeProcess process, StoreNode.Shards shards) {
+  private void step(NodeProcess process, Shards shards) {
     busy.add(process);
     List<String> unproven = isProving ? unproven() : List.of();
     CompletionStage<?> done;
@@ -69,7 +73,7 @@ final class AcknowledgedStates {
     done.whenComplete((result, failure) -> busy.remove(process));
   }
 
-  private CompletionStage<?> write(NodeProcess process, StoreNode.Shards shards) {
+  private CompletionStage<?> write(NodeProcess process, Shards shards) {
     String id =
         Stream.generate(() -> "id-" + ++lastId)
             .filter(next -> shards.numberOf(next) == shard)

@@ -81,7 +81,8 @@ final class EntityClients {
 
   private static void handOver(ActorNode<?> node, int entity) {
     Optional.ofNullable(node.life())
-        .map(life -> StoreNode.get(life.system()).shards().toCompletableFuture().getNow(null))
+        .map(
+            life -> StoreNode.get(life.system()).shards().open().toCompletableFuture().getNow(null))
         .map(shards -> shards.of(RegisterEntity.KEY.name() + "|" + entity).group())
         .ifPresent(group -> group.transferLeadership(Optional.empty()));
   }

@@ -333,7 +333,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   private static Optional<Placement> placementAt(ActorNode<?> node) {
     return Optional.ofNullable(node.life())
-        .flatMap(life -> StoreNode.get(life.system()).placement());
+        .flatMap(life -> StoreNode.get(life.system()).ring().placement());
   }
 
   /** Returns what is not as it shall be; empty if each node has the shards that the table says. */

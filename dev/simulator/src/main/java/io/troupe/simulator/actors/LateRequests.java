@@ -28,11 +28,11 @@ final class LateRequests {
   }
 
   void recovered(String persistenceId, StoreNode store, HostTerm entity) {
-    Long earlier = hosts.put(persistenceId, store.host());
-    if (earlier == null || earlier == store.host()) {
+    Long earlier = hosts.put(persistenceId, store.run().id());
+    if (earlier == null || earlier == store.run().id()) {
       return;
     }
-    Shard shard = store.shardsNow().orElseThrow().of(persistenceId);
+    Shard shard = store.shards().placedNow().orElseThrow().of(persistenceId);
     DeleteEvents.Builder late =
         DeleteEvents.newBuilder().setPersistenceId(persistenceId).setHost(earlier);
     shard

@@ -24,7 +24,8 @@ record NodeProcess(NodeId node, ActorNode.Life<?> life) {
   /** Returns whether the shard of a persistence id is known to have no replica here. */
   boolean lacksReplicaOf(String persistenceId) {
     return StoreNode.get(system())
-        .shardsNow()
+        .shards()
+        .placedNow()
         .filter(shards -> !shards.of(persistenceId).isHere())
         .isPresent();
   }

@@ -99,6 +99,7 @@ final class OrderedWriter {
     attempts++;
     StoreNode.get(process.system())
         .shards()
+        .open()
         .thenCompose(shards -> shards.of(sent.id()).write(sent.command()))
         .whenComplete(
             (reply, failure) -> {

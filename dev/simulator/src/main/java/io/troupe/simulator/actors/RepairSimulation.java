@@ -339,11 +339,14 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
 
   /** Returns the processes that know a placement. */
   private Stream<NodeProcess> informed() {
-    return running().stream().filter(at -> StoreNode.get(at.system()).placement().isPresent());
+    return running().stream()
+        .filter(at -> StoreNode.get(at.system()).ring().placement().isPresent());
   }
 
   private List<Placement> placements() {
-    return informed().map(at -> StoreNode.get(at.system()).placement().orElseThrow()).toList();
+    return informed()
+        .map(at -> StoreNode.get(at.system()).ring().placement().orElseThrow())
+        .toList();
   }
 
   /** Returns whether any node knows a placement in which this one needs the shard. */

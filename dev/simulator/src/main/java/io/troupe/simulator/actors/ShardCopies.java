@@ -104,7 +104,7 @@ final class ShardCopies {
 
   private void ask(Copy copy) {
     NodeProcess process = NodeProcess.of(copy.node);
-    List<LocalReplica<?, ?, ?>> replicas = StoreNode.get(process.system()).replicas();
+    List<LocalReplica<?, ?, ?>> replicas = StoreNode.get(process.system()).shards().replicas();
     if (replicas.isEmpty()) {
       return;
     } else if (replicas.get(copy.shard).isAbsent()) {

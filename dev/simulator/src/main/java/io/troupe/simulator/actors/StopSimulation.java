@@ -234,7 +234,8 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   private void write(ActorNode<NodeId> node, int shard, Runnable done) {
     NodeProcess process = NodeProcess.of(node);
     StoreNode.get(process.system())
-        .shardsNow()
+        .shards()
+        .placedNow()
         .ifPresent(
             shards -> {
               String id = "id-" + ++lastId;
@@ -295,7 +296,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   }
 
   private static Optional<Placement> placementAt(ActorNode<NodeId> node) {
-    return StoreNode.get(NodeProcess.of(node).system()).placement();
+    return StoreNode.get(NodeProcess.of(node).system()).ring().placement();
   }
 
   private static ShardingAdmin admin(ActorNode<NodeId> node) {

@@ -6,6 +6,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
@@ -181,6 +182,7 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
       waiting.add(unknown);
       StoreNode.get(process.system())
           .shards()
+          .open()
           .thenAccept(
               shards -> {
                 shards.all().forEach(shard -> probe(process, shards, shard.number(), waiting));
@@ -194,7 +196,7 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
     }
   }
 
-  private void probe(NodeProcess process, StoreNode.Shards shards, int shard, Set<String> waiting) {
+  private void probe(NodeProcess process, Shards shards, int shard, Set<String> waiting) {
     String id = "probe-" + nextId();
     while (shards.numberOf(id) != shard) {
       id = "probe-" + nextId();

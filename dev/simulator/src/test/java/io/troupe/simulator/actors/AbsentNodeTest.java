@@ -78,7 +78,7 @@ class AbsentNodeTest {
   }
 
   private static List<String> members(StoreWorld world) {
-    return store(world).placement().orElseThrow().members().stream()
+    return store(world).ring().placement().orElseThrow().members().stream()
         .map(RingMember::node)
         .map(NodeId::value)
         .toList();

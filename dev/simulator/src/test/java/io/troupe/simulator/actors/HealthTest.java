@@ -226,9 +226,10 @@ class HealthTest {
               new SimulatedNetwork.Block((from, to) -> from.equals(N1) || to.equals(N1));
           world.network().cut(block);
           world.pass(A_WHILE);
-          get(world, store(world, 3).ring().drain(N4));
+          get(world, store(world, 3).ring().client().drain(N4));
           world.pass(Duration.ofSeconds(2));
-          assertThat(store(world, 3).placement().orElseThrow().drained()).containsExactly(N4);
+          assertThat(store(world, 3).ring().placement().orElseThrow().drained())
+              .containsExactly(N4);
           crash(world, 1, 2);
           world.network().mend(block);
           world.pass(A_WHILE);
@@ -236,7 +237,7 @@ class HealthTest {
           admin(world, 0).recover(List.of(N1, N4));
           world.pass(A_WHILE);
 
-          assertThat(store(world, 3).placement().orElseThrow().drained()).isEmpty();
+          assertThat(store(world, 3).ring().placement().orElseThrow().drained()).isEmpty();
         });
   }
 

@@ -8,12 +8,14 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.Loss;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,7 +116,8 @@ class TakingBackupsTest {
           world.all().get(leader).crash(Loss.NOTHING);
           world.pass(Duration.ofSeconds(30));
 
-          assertThat(store(other).backups().ageOfLastGood().orElseThrow())
+          assertThat(
+                  BackupModule.backupsOf(world.life(other).system()).ageOfLastGood().orElseThrow())
               .isLessThan(Duration.ofSeconds(4));
           assertThat(listed()).doesNotContain(first).anyMatch(Backup::isFull).hasSizeBetween(1, 12);
           assertThat(problems(other)).isEmpty();
@@ -165,7 +168,7 @@ class TakingBackupsTest {
         3,
         "troupe.sharding.backup { target = \"%s\", interval = 1s }".formatted(target()),
         () -> {
-          assertThat(store(0).backups().ageOfLastGood()).isPresent();
+          assertThat(BackupModule.backupsOf(world.life(0).system()).ageOfLastGood()).isPresent();
           assertThat(listed()).isEmpty();
         });
   }
@@ -190,7 +193,8 @@ class TakingBackupsTest {
         5,
         SLOW,
         () -> {
-          world.await("shards move", () -> store(0).placement().orElseThrow().moves().isEmpty());
+          world.await(
+              "shards move", () -> store(0).ring().placement().orElseThrow().moves().isEmpty());
           Shard shard = shards(0).all().get(0);
           int reader =
               IntStream.range(0, 5)
@@ -246,8 +250,8 @@ class TakingBackupsTest {
     return StoreNode.get(world.life(node).system());
   }
 
-  private StoreNode.Shards shards(int node) {
-    return store(node).shardsNow().orElseThrow();
+  private Shards shards(int node) {
+    return store(node).shards().placedNow().orElseThrow();
   }
 
   private List<String> idsIn(int shard, int count) {
@@ -259,7 +263,9 @@ class TakingBackupsTest {
   }
 
   private List<String> problems(int node) {
-    return store(node).problems().now().stream().filter(it -> it.contains("backup")).toList();
+    return store(node).health().problems().now().stream()
+        .filter(it -> it.contains("backup"))
+        .toList();
   }
 
   private int openCuts(int node) {

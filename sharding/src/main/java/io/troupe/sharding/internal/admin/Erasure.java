@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -36,22 +37,19 @@ final class Erasure {
   private static final int MAX_IDS = 1_000;
 
   private final StoreNode store;
-  private final StoreNode.Shards shards;
+  private final Shards shards;
   private final Predicate<NodeId> isReachable;
   private final Consumer<Progress> progress;
   private final long deadlineNanos;
   private final Set<Integer> changed = new ConcurrentSkipListSet<>();
 
   Erasure(
-      StoreNode store,
-      StoreNode.Shards shards,
-      Predicate<NodeId> isReachable,
-      Consumer<Progress> progress) {
+      StoreNode store, Shards shards, Predicate<NodeId> isReachable, Consumer<Progress> progress) {
     this.store = store;
     this.shards = shards;
     this.isReachable = isReachable;
     this.progress = progress;
-    this.deadlineNanos = store.clock().getAsLong() + TIME_LIMIT.toNanos();
+    this.deadlineNanos = store.run().clock().getAsLong() + TIME_LIMIT.toNanos();
   }
 
   CompletionStage<AdminResult<List<NodeId>>> run(
@@ -141,14 +139,14 @@ final class Erasure {
   }
 
   private CompletionStage<AdminResult<List<NodeId>>> scrub() {
-    return store.ring().reportErased(changed).thenCompose(this::await);
+    return store.ring().client().reportErased(changed).thenCompose(this::await);
   }
 
   /**
    * A replica that is made meanwhile can get a log that is not dropped yet, after its node's round.
    */
   private CompletionStage<AdminResult<List<NodeId>>> await(RingState asked) {
-    RingState newest = store.ring().newestState();
+    RingState newest = store.ring().client().newestState();
     RingState now = newest.getVersion() > asked.getVersion() ? newest : asked;
     List<NodeId> nodes = ErasureRecords.nodes(now);
     List<NodeId> left =
@@ -161,7 +159,7 @@ final class Erasure {
         new Progress("nodes that have removed it from their files", done, done + awaited.size()));
     if (awaited.isEmpty() && changed.stream().noneMatch(shard -> hasMoved(shard, asked, now))) {
       return CompletableFuture.completedStage(new AdminResult.Done<>(left));
-    } else if (store.clock().getAsLong() - deadlineNanos >= 0) {
+    } else if (store.run().clock().getAsLong() - deadlineNanos >= 0) {
       return CompletableFuture.completedStage(
           new AdminResult.Unknown<>(
               "the entity is erased, but may still be in the files of "

@@ -32,17 +32,17 @@ record MajorityRecovery(
   private static final Logger LOG = LoggerFactory.getLogger(MajorityRecovery.class);
 
   CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable) {
-    Placement known = store.placement().orElseThrow();
+    Placement known = store.ring().placement().orElseThrow();
     Optional<String> objection = objection(known, isReachable);
     if (objection.isPresent()) {
       return Results.refused(objection.get());
     }
-    SurvivorLists lists = store.monitor().survivorLists();
+    SurvivorLists lists = store.health().survivorLists();
     return lists.ifAgreed(known, survivors, () -> recoverAll(known));
   }
 
   private CompletionStage<AdminResult<List<GroupId>>> recoverAll(Placement known) {
-    RingClient ring = store.ring();
+    RingClient ring = store.ring().client();
     GroupRecovery ofRing =
         new GroupRecovery(ring.replica(), survivors, known.ringVoters(), List.of(), ring::read);
     CompletionStage<AdminResult<Boolean>> ringStep = attempts.repeat(ofRing::attempt);
@@ -64,10 +64,10 @@ record MajorityRecovery(
             .filter(node -> isReachable.test(node) && !survivors.contains(node))
             .distinct()
             .toList();
-    if (!survivors.contains(store.self())) {
+    if (!survivors.contains(store.run().self())) {
       return Optional.of(
           "node %s is not one of the survivors %s: ask each of those"
-              .formatted(store.self(), survivors));
+              .formatted(store.run().self(), survivors));
     } else if (!away.isEmpty()) {
       return Optional.of(
           "the survivors %s are away: start them, or leave them out".formatted(away));
@@ -94,7 +94,7 @@ record MajorityRecovery(
       }
       GroupRecovery recovery =
           new GroupRecovery(
-              store.replicas().get(shard.number()),
+              store.shards().replicas().get(shard.number()),
               survivors,
               holders,
               placement.moves().getOrDefault(shard.number(), List.of()),

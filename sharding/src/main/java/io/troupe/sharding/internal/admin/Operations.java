@@ -9,6 +9,8 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.data.backup.BackupModule;
+import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Placement;
@@ -25,12 +27,14 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** Runs an operator's procedures once this node knows the placement. Thread-safe. */
 public final class Operations {
   private final StoreNode store;
+  private final NodeBackups backups;
   private final Predicate<NodeId> isReachable;
   private final Attempts attempts;
 
   public Operations(ActorSystem<?> system, StoreNode store) {
     ReplicaHost host = ReplicaHost.get(system);
     this.store = store;
+    this.backups = BackupModule.backupsOf(system);
     this.isReachable = host::isReachable;
     this.attempts =
         new Attempts(
@@ -41,22 +45,24 @@ public final class Operations {
 
   public CompletionStage<ShardingStatus> status() {
     return store
-        .placedShards()
+        .shards()
+        .placed()
         .thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
   }
 
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
     return whenPlaced(
-        shards -> Attempts.once(() -> Draining.drain(store.ring(), node, isReachable)));
+        shards -> Attempts.once(() -> Draining.drain(store.ring().client(), node, isReachable)));
   }
 
   public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
-    return whenPlaced(shards -> Attempts.once(() -> store.ring().admit(node)));
+    return whenPlaced(shards -> Attempts.once(() -> store.ring().client().admit(node)));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
     return whenPlaced(
-        shards -> new DiskReplacement(store.ring(), shards, attempts, node).run(isReachable));
+        shards ->
+            new DiskReplacement(store.ring().client(), shards, attempts, node).run(isReachable));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
@@ -66,14 +72,14 @@ public final class Operations {
 
   public CompletionStage<AdminResult<Backup>> backup(
       URI target, boolean full, Consumer<Progress> progress) {
-    return whenOpen(() -> store.backups().take(target, full, progress));
+    return whenOpen(() -> backups.take(target, full, progress));
   }
 
   public CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
     return whenOpen(
         () ->
-            new Erasure(store, store.shardsNow().orElseThrow(), isReachable, progress)
+            new Erasure(store, store.shards().placedNow().orElseThrow(), isReachable, progress)
                 .run(type, entityId, persistenceIds));
   }
 
@@ -81,7 +87,7 @@ public final class Operations {
       Supplier<CompletionStage<AdminResult<T>>> procedure) {
     return whenPlaced(
         shards ->
-            store.restoreGate().problems().isEmpty()
+            store.shards().restoreGate().problems().isEmpty()
                 ? procedure.get()
                 : Results.refused("this store waits for a restore: ask again when that is done"));
   }
@@ -93,12 +99,13 @@ public final class Operations {
 
   private CompletionStage<List<Shard>> shardsNow() {
     return store
-        .shardsNow()
+        .shards()
+        .placedNow()
         .map(shards -> CompletableFuture.completedStage(shards.all()))
         .orElseThrow(
             () ->
                 new MembersChangeException.Refused(
                     "node %s does not know where the shards are: see its log, or ask another node"
-                        .formatted(store.self())));
+                        .formatted(store.run().self())));
   }
 }

@@ -24,7 +24,8 @@ final class StatusQuery {
   static CompletionStage<ShardingStatus> run(
       StoreNode store, List<Shard> shards, Predicate<NodeId> isReachable) {
     List<CompletableFuture<Optional<GroupStatus>>> replicas =
-        Stream.concat(Stream.of(store.ring().replica()), store.replicas().stream())
+        Stream.concat(
+                Stream.of(store.ring().client().replica()), store.shards().replicas().stream())
             .filter(LocalReplica::exists)
             .map(replica -> replica.group().status().toCompletableFuture())
             .map(status -> status.handle((running, stopped) -> Optional.ofNullable(running)))
@@ -32,19 +33,19 @@ final class StatusQuery {
     return CompletableFuture.allOf(replicas.toArray(CompletableFuture<?>[]::new))
         .thenApply(
             all -> {
-              Placement placement = store.placement().orElseThrow();
+              Placement placement = store.ring().placement().orElseThrow();
               Map<Integer, NodeId> leaders = new HashMap<>();
               shards.forEach(
                   shard -> shard.leader().ifPresent(it -> leaders.put(shard.number(), it)));
               return new ShardingStatus(
-                  store.self(),
+                  store.run().self(),
                   placement,
                   leaders,
                   Stream.of(placement.nodes(), placement.drained(), placement.ringVoters())
                       .flatMap(List::stream)
                       .filter(isReachable.negate())
                       .collect(Collectors.toSet()),
-                  store.healthOf(placement),
+                  store.health().of(placement),
                   replicas.stream().flatMap(status -> status.join().stream()).toList());
             });
   }

@@ -7,6 +7,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
@@ -22,10 +23,11 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.entity.routing.Route;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.node.RingView;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -87,7 +89,13 @@ final class RegionActor extends AbstractBehavior<Object> {
   private record LeaderSought(int shard) {}
 
   /** The name of the entity type that a region is for, and its settings. */
-  record Setup(String type, StoreNode store, RegionTransport transport, EntitySettings settings) {}
+  record Setup(
+      String type,
+      NodeRun run,
+      ShardAccess shards,
+      RingView ring,
+      RegionTransport transport,
+      EntitySettings settings) {}
 
   /** The route to one shard, and the search for its leader. */
   private static final class Destination {
@@ -127,26 +135,26 @@ final class RegionActor extends AbstractBehavior<Object> {
     this.random = host.surroundings().newRandom();
     this.compatibility = host.compatibility();
     this.classic = Adapter.toClassic(context);
-    this.queries = new RegionQueries(context.getSystem(), setup.store(), setup.type());
+    this.queries = new RegionQueries(context.getSystem(), setup);
     this.extractor = Extractor.typed(setup.type());
-    this.measured = setup.store().measurements().ofType(setup.type());
+    this.measured = setup.run().measurements().ofType(setup.type());
     this.backlog =
         new Backlog(
             DroppedMessages.of(setup.type(), context, measured),
             setup.settings().maxHeldMessages(),
             setup.settings().maxHeldTime(),
-            setup.store().clock());
+            setup.run().clock());
     this.routes =
         new Route.Setup(
             setup.type(),
-            setup.store().self(),
+            setup.run().self(),
             this::post,
             host::isReachable,
             random::nextLong,
             backlog);
     this.early = new HeldMessages(backlog);
     ActorRef<Object> self = context.getSelf();
-    setup.store().shards().thenAccept(known -> self.tell(new ShardsKnown(known)));
+    setup.shards().open().thenAccept(known -> self.tell(new ShardsKnown(known)));
   }
 
   static Behavior<Object> create(Setup setup) {
@@ -186,7 +194,8 @@ final class RegionActor extends AbstractBehavior<Object> {
             timers,
             start.type(),
             start.settings(),
-            setup.store(),
+            setup.run(),
+            setup.shards(),
             random,
             this::post);
     hosts = started;
@@ -241,7 +250,7 @@ final class RegionActor extends AbstractBehavior<Object> {
             addressed.entityId(),
             addressed.message(),
             ++lastNumber,
-            setup.store().clock().getAsLong(),
+            setup.run().clock().getAsLong(),
             sender.equals(classic.system().deadLetters()) ? null : sender,
             addressed.isEnvelope() ? addressed.message() : null,
             addressed.isUnderLease() && compatibility.level() >= 2));
@@ -344,11 +353,11 @@ final class RegionActor extends AbstractBehavior<Object> {
    */
   private void seekLeader(int number, Destination destination) {
     Leadership leadership = destination.leadership;
-    if (leadership.isOf(setup.store().self())) {
+    if (leadership.isOf(setup.run().self())) {
       return;
     }
     Shard shard = shard(number);
-    long now = setup.store().clock().getAsLong();
+    long now = setup.run().clock().getAsLong();
     boolean isDue =
         leadership.leader().isEmpty() ? !shard.isHere() : now >= destination.nextSeekNanos;
     if (isDue && !destination.isSeeking) {
@@ -450,7 +459,7 @@ final class RegionActor extends AbstractBehavior<Object> {
       isRetryDue = true;
       ActorRef<Object> self = getContext().getSelf();
       setup
-          .store()
+          .run()
           .scheduler()
           .scheduleOnce(
               RETRY_INTERVAL, () -> self.tell(new TryAgain()), getContext().getExecutionContext());

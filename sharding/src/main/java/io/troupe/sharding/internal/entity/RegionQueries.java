@@ -2,9 +2,11 @@ package io.troupe.sharding.internal.entity;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.RingView;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.RegionStatus;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,13 +40,17 @@ import scala.jdk.javaapi.DurationConverters;
 /** Answers the queries to the region of one type: which regions, shards and entities run. */
 final class RegionQueries {
   private final ActorSystem<?> system;
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
+  private final RingView ring;
   private final String type;
 
-  RegionQueries(ActorSystem<?> system, StoreNode store, String type) {
+  RegionQueries(ActorSystem<?> system, RegionActor.Setup setup) {
     this.system = system;
-    this.store = store;
-    this.type = type;
+    this.run = setup.run();
+    this.access = setup.shards();
+    this.ring = setup.ring();
+    this.type = setup.type();
   }
 
   /** Returns an actor that passes the typed queries on to the region of their type, if any. */
@@ -97,7 +103,7 @@ final class RegionQueries {
     } else if (query instanceof ShardRegion.GetCurrentRegions$) {
       replyTo.tell(new ShardRegion.CurrentRegions(immutable(nodes())), region);
     } else if (RegionStatus.isQuery(query)) {
-      replyTo.tell(RegionStatus.reply(type, store.shards().toCompletableFuture().isDone()), region);
+      replyTo.tell(RegionStatus.reply(type, access.open().toCompletableFuture().isDone()), region);
     }
   }
 
@@ -105,8 +111,8 @@ final class RegionQueries {
   private Map<String, Set<String>> entities(Set<Integer> running) {
     Map<String, Set<String>> found = new HashMap<>();
     running.forEach(shard -> found.put(String.valueOf(shard), new HashSet<>()));
-    for (String key : store.hosted().startingWith(type + "|")) {
-      Shards shards = store.shardsNow().orElseThrow();
+    for (String key : access.hosted().startingWith(type + "|")) {
+      Shards shards = access.placedNow().orElseThrow();
       Set<String> ids = found.get(String.valueOf(shards.numberOf(key)));
       if (ids != null) {
         ids.add(key.substring(type.length() + 1));
@@ -143,7 +149,7 @@ final class RegionQueries {
 
   /** Returns the nodes that hold shards and can be reached. Each of them must run the type. */
   private List<Address> nodes() {
-    return store.placement().stream()
+    return ring.placement().stream()
         .flatMap(placement -> placement.nodes().stream())
         .flatMap(node -> addressOf(node).stream())
         .toList();
@@ -151,7 +157,7 @@ final class RegionQueries {
 
   private Optional<Address> addressOf(NodeId node) {
     ReplicaHost host = ReplicaHost.get(system);
-    return node.equals(store.self())
+    return node.equals(run.self())
         ? Optional.of(host.surroundings().address())
         : host.addressOf(node)
             .filter(address -> host.isReachable(node))

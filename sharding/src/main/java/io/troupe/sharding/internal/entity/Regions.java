@@ -6,12 +6,15 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.routing.Asks;
+import io.troupe.sharding.internal.node.RingView;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.pekko.PekkoRegions;
@@ -54,7 +57,9 @@ public final class Regions implements Extension {
   private record Region(ActorRef actor, Asks asks) {}
 
   private final ActorSystem<?> system;
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
+  private final RingView ring;
   private final EntitySettings settings;
   private final RegionTransport transport;
   private final Differences differences;
@@ -80,9 +85,12 @@ public final class Regions implements Extension {
   private Regions(ActorSystem<?> system) {
     this.system = system;
     this.settings = EntitySettings.read(system.settings().config());
-    this.store = StoreNode.get(system);
-    store.monitor().watchEntityTypes(running);
-    this.transport = new RegionTransport(system, store.self(), store.measurements());
+    StoreNode store = StoreNode.get(system);
+    this.run = store.run();
+    this.access = store.shards();
+    this.ring = store.ring();
+    store.health().watchEntityTypes(running);
+    this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
     this.state =
         SystemActors.startStateless(
@@ -235,7 +243,7 @@ public final class Regions implements Extension {
                     extractor,
                     isProxy,
                     differences,
-                    store.measurements().ofType(type),
+                    run.measurements().ofType(type),
                     stopped::add),
                 (isProxy ? "troupe-proxy-" : "troupe-classic-")
                     + URLEncoder.encode(type, UTF_8)
@@ -261,7 +269,7 @@ public final class Regions implements Extension {
         SystemActors.start(
             system,
             RegionActor.create(
-                new RegionActor.Setup(type, store, transport, settings.with(sharding))),
+                new RegionActor.Setup(type, run, access, ring, transport, settings.with(sharding))),
             actorName(type),
             ShardingDispatcher.SELECTOR);
     transport.add(type, region);
@@ -277,7 +285,7 @@ public final class Regions implements Extension {
               return done.whenComplete((ended, never) -> running.remove(type));
             });
     return new Region(
-        Adapter.toClassic(region), new Asks(type, settings.refusesHopelessAsks(), store));
+        Adapter.toClassic(region), new Asks(type, settings.refusesHopelessAsks(), run, access));
   }
 
   /** Runs {@code next} when the messages that were sent to a type's classic regions have passed. */

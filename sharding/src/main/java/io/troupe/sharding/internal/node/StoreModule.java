@@ -10,8 +10,6 @@ import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.StoreSettings;
-import io.troupe.sharding.internal.data.backup.BackupSettings;
-import io.troupe.sharding.internal.data.backup.cut.CutSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +39,6 @@ public final class StoreModule implements NodeModule {
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
     StoreSettings.downAfter(config);
-    BackupSettings.read(config);
-    CutSettings.read(config);
     config.getBoolean(RestoreGate.KEY);
     config.getBoolean(SECTION + "entities.refuse-hopeless-asks");
     checkUnderLease(config);

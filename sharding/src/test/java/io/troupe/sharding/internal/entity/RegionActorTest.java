@@ -36,9 +36,9 @@ class RegionActorTest {
       region.tell(new ShardingEnvelope<>("a", "first"));
       got.expectMessage("first");
       StoreNode store = StoreNode.get(kit.system());
-      int shard = store.shards().toCompletableFuture().join().numberOf("type|a");
+      int shard = store.shards().open().toCompletableFuture().join().numberOf("type|a");
 
-      Origin origin = new Origin("type", shard, store.self(), 1);
+      Origin origin = new Origin("type", shard, store.run().self(), 1);
       region.tell(new ToHost(origin, -1, new EntityMessage("a", "old", 1, 0)));
       region.tell(new ShardingEnvelope<>("a", "next"));
 

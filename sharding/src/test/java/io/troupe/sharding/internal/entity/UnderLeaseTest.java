@@ -71,17 +71,18 @@ class UnderLeaseTest {
     StoreNode store = StoreNode.get(KIT.system());
     store
         .shards()
+        .open()
         .thenCompose(shards -> shards.all().get(0).awaitLevel2())
         .toCompletableFuture()
         .join();
     entity.tell("start");
     got.expectMessage("start");
     long rounds = 0;
-    long before = periodOnceIdle(store.activity());
+    long before = periodOnceIdle(store.shards().activity());
     for (int i = 0; i < MESSAGES; i++) {
       entity.tell("next");
       got.expectMessage("next");
-      long after = periodOnceIdle(store.activity());
+      long after = periodOnceIdle(store.shards().activity());
       rounds += after - before > 2 ? 1 : 0;
       before = after;
     }
@@ -138,7 +139,7 @@ class UnderLeaseTest {
     for (int id = 0; id < 20; id++) {
       sharding.entityRefFor(key, "e" + id).tell("start");
       got.expectMessage("start");
-      Shard shard = store.shards().toCompletableFuture().join().of("remembered|e" + id);
+      Shard shard = store.shards().open().toCompletableFuture().join().of("remembered|e" + id);
       Query query =
           Query.newBuilder().setRemembered(ReadRemembered.newBuilder().setType(key.name())).build();
       assertThat(shard.read(query).toCompletableFuture().join().getItemsList())

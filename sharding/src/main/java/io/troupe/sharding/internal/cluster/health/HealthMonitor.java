@@ -79,12 +79,12 @@ public final class HealthMonitor {
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
       IntPredicate isWhole,
-      Supplier<List<String>> whyClosed,
-      ProblemSources problems) {}
+      Supplier<List<String>> whyClosed) {}
 
   private record View(Survey now, Optional<Survey> earlier) {}
 
   private final Setup setup;
+  private final ProblemSources ownProblems = new ProblemSources();
   private final ReplicaHost host;
   private final NodeId self;
   private final LongSupplier clock;
@@ -147,6 +147,16 @@ public final class HealthMonitor {
   /** Takes note if a group of the store stops for good on this node. Call it once for each. */
   public void watch(Group<?, ?, ?> group) {
     group.failure().whenComplete((never, cause) -> failure = "group " + group.id());
+  }
+
+  /** Returns the registry by which other parts add problems to this node's health. */
+  public ProblemSources problems() {
+    return ownProblems;
+  }
+
+  /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */
+  public Optional<Health> now() {
+    return setup.placement().get().map(this::of);
   }
 
   public SurvivorLists survivorLists() {
@@ -243,7 +253,7 @@ public final class HealthMonitor {
         nodes.stream().filter(node -> !host.isReachable(node)).toList(),
         entityTypes.stream().sorted().toList(),
         reserved,
-        setup.problems().now().stream()
+        ownProblems.now().stream()
             .limit(MAX_PROBLEMS)
             .map(line -> line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS)))
             .toList(),
@@ -294,8 +304,8 @@ public final class HealthMonitor {
   }
 
   /** Returns what is degraded in a placement, by the last reports. */
-  public Health health(Placement placement) {
-    return check(placement).health(setup.isRefilling().getAsBoolean(), setup.problems().now());
+  public Health of(Placement placement) {
+    return check(placement).health(setup.isRefilling().getAsBoolean(), ownProblems.now());
   }
 
   /** Returns the nodes of the store, by the last reports; none before they are known. */

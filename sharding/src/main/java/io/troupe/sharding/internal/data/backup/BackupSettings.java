@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param keep a chain is deleted so long after its last backup
  * @param overdueAfter so long after it was due, a missing backup is a problem
  */
-public record BackupSettings(
+record BackupSettings(
     Optional<URI> target,
     Duration interval,
     Duration fullInterval,
@@ -26,7 +26,7 @@ public record BackupSettings(
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(36_500);
 
-  public static BackupSettings read(Config system) {
+  static BackupSettings read(Config system) {
     return new BackupSettings(
         target(system.getString(PREFIX + "target")),
         duration(system, "interval"),

@@ -4,6 +4,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ public final class Exports {
   public Exports(ActorSystem<?> system) {
     this.system = system;
     this.store = StoreNode.get(system);
-    this.reader = new StoreReader(store);
+    this.reader = new StoreReader(store, BackupModule.backupsOf(system));
     system
         .getWhenTerminated()
         .thenRunAsync(
@@ -90,7 +91,7 @@ public final class Exports {
       try (InputStream in = Files.newInputStream(file)) {
         ExportReader.read(
             in,
-            store.maxObjectBytes(),
+            store.shards().maxObjectBytes(),
             record -> {
               staging.add(record);
               lines.count();

@@ -24,6 +24,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,12 +40,12 @@ final class StoreDestination implements Destination {
   private static final int MAX_CLAIMS = 3;
 
   private final StoreNode store;
-  private final StoreNode.Shards shards;
+  private final Shards shards;
 
   /** Runs ahead of the offsets of all earlier writes, so that shards agree on their order. */
   private final AtomicLong clock = new AtomicLong();
 
-  StoreDestination(StoreNode store, StoreNode.Shards shards) {
+  StoreDestination(StoreNode store, Shards shards) {
     this.store = store;
     this.shards = shards;
   }
@@ -103,7 +104,7 @@ final class StoreDestination implements Destination {
             Append.newBuilder()
                 .setPersistenceId(id)
                 .setWriter(writer)
-                .setHost(store.host())
+                .setHost(store.run().id())
                 .setAfter(from == 0 ? after : events.get(from - 1).getEvent().getSequenceNr());
         events.subList(from, to).forEach(event -> append.addEvents(event.getEvent()));
         append(append);
@@ -123,8 +124,8 @@ final class StoreDestination implements Destination {
       Claim.Builder claim =
           Claim.newBuilder()
               .setPersistenceId(id)
-              .setClaim(store.newRequest())
-              .setHost(store.host());
+              .setClaim(store.run().newRequest())
+              .setHost(store.run().id());
       require(write(id, Command.newBuilder().setClaim(claim)));
       reply = write(id, Command.newBuilder().setAppend(append));
     }
@@ -133,7 +134,8 @@ final class StoreDestination implements Destination {
   }
 
   private long advanceClock(int events) {
-    return clock.updateAndGet(last -> Math.max(last, store.currentMicros()) + events) - events;
+    return clock.updateAndGet(last -> Math.max(last, store.run().currentMicros()) + events)
+        - events;
   }
 
   /** A shard has checked that each write follows the one before. */
@@ -204,7 +206,7 @@ final class StoreDestination implements Destination {
               .setPersistenceId(id)
               .setIsStart(true)
               .setRevision(state.getRevision())
-              .setChange(store.newRequest())
+              .setChange(store.run().newRequest())
               .setTimestamp(state.getTimestamp())
               .setTag(state.getTag());
       require(

@@ -2,10 +2,12 @@ package io.troupe.sharding.internal.data.export;
 
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.data.backup.cut.Cut;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,19 +25,21 @@ final class StoreReader {
   }
 
   private final StoreNode store;
+  private final NodeBackups backups;
 
-  StoreReader(StoreNode store) {
+  StoreReader(StoreNode store, NodeBackups backups) {
     this.store = store;
+    this.backups = backups;
   }
 
   /** Waits until the store is open and all nodes have compatibility level 2. */
-  StoreNode.Shards shards() {
+  Shards shards() {
     Blocking.await(cuts().awaitLevel());
-    return whenOpen(store.shards());
+    return whenOpen(store.shards().open());
   }
 
   private Cuts cuts() {
-    return whenOpen(store.backups().cuts());
+    return whenOpen(backups.cuts());
   }
 
   private static <T> T whenOpen(CompletionStage<T> part) {
@@ -57,7 +61,7 @@ final class StoreReader {
   }
 
   void read(Scope scope, RecordSink sink, Consumer<Progress> progress) throws IOException {
-    StoreNode.Shards shards = shards();
+    Shards shards = shards();
     Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
     try (Cut cut = Blocking.await(cuts().take())) {
       for (int shard = 0; shard < cut.shards(); shard++) {

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
@@ -49,7 +50,7 @@ public final class Restores {
             () -> {
               AdminResult<Backup> outcome =
                   new AdminResult.Unknown<>(
-                      "the restore has failed: see the log of " + store.self());
+                      "the restore has failed: see the log of " + store.run().self());
               try {
                 outcome = run(source, choice, progress);
               } catch (RuntimeException e) {
@@ -63,7 +64,7 @@ public final class Restores {
     if (!running.compareAndSet(null, thread)) {
       return CompletableFuture.completedStage(
           new AdminResult.Refused<>(
-              "a restore is running on " + store.self() + " already: wait for its end"));
+              "a restore is running on " + store.run().self() + " already: wait for its end"));
     }
     thread.setDaemon(true);
     thread.start();
@@ -74,16 +75,17 @@ public final class Restores {
   private AdminResult<Backup> run(URI source, BackupChoice choice, Consumer<Progress> progress) {
     AdminResult<Backup> result = null;
     try (BackupTarget target = Targets.open(source)) {
-      Destination shards = new ClusterShards(within(store.placedShards()), store.maxObjectBytes());
+      Destination shards =
+          new ClusterShards(within(store.shards().placed()), store.shards().maxObjectBytes());
       result =
           new Restore(
                   shards,
                   target,
-                  () -> TimeUnit.MICROSECONDS.toMillis(store.currentMicros()),
+                  () -> TimeUnit.MICROSECONDS.toMillis(store.run().currentMicros()),
                   progress)
-              .run(choice, store.restoreGate().isEnabled());
+              .run(choice, store.shards().restoreGate().isEnabled());
       if (result instanceof AdminResult.Done<Backup>) {
-        within(store.shards());
+        within(store.shards().open());
       }
       return result;
     } catch (IOException e) {
@@ -92,13 +94,13 @@ public final class Restores {
     }
   }
 
-  private StoreNode.Shards within(CompletionStage<StoreNode.Shards> shards) throws IOException {
+  private Shards within(CompletionStage<Shards> shards) throws IOException {
     try {
       return shards.toCompletableFuture().get(PLACEMENT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException(
           "node "
-              + store.self()
+              + store.run().self()
               + " does not know where the shards are: start all founding nodes, or see its log",
           e);
     } catch (InterruptedException e) {
@@ -107,7 +109,7 @@ public final class Restores {
     }
   }
 
-  private record ClusterShards(StoreNode.Shards known, int maxCommandBytes) implements Destination {
+  private record ClusterShards(Shards known, int maxCommandBytes) implements Destination {
     @Override
     public int shards() {
       return known.all().size();

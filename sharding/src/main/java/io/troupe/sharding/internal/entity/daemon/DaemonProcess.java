@@ -49,7 +49,8 @@ public record DaemonProcess<T>(
                 workers,
                 DurationConverters.toJava(settings.keepAliveInterval()),
                 region,
-                StoreNode.get(system))),
+                StoreNode.get(system).run(),
+                StoreNode.get(system).shards())),
         "troupe-daemon-" + URLEncoder.encode(name, UTF_8),
         ShardingDispatcher.SELECTOR);
     turns.register(system);

@@ -1,7 +1,8 @@
 package io.troupe.sharding.internal.entity.daemon;
 
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreNode.Shards;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +41,8 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
       int workers,
       Duration interval,
       org.apache.pekko.actor.ActorRef region,
-      StoreNode store) {}
+      NodeRun run,
+      ShardAccess shards) {}
 
   private record LeaderChanged(List<String> workers, boolean isThisNode) {}
 
@@ -58,7 +60,7 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
     this.setup = setup;
     this.timers = timers;
     ActorRef<Object> self = context.getSelf();
-    setup.store().shards().thenAccept(self::tell);
+    setup.shards().open().thenAccept(self::tell);
     timers.startTimerWithFixedDelay(new KeepAlive(), setup.interval());
   }
 
@@ -93,7 +95,7 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
                 .get(shard)
                 .group()
                 .watchLeader(
-                    now -> self.tell(new LeaderChanged(workers, now.isOf(setup.store().self())))));
+                    now -> self.tell(new LeaderChanged(workers, now.isOf(setup.run().self())))));
     return this;
   }
 
@@ -123,7 +125,7 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
 
   /** An answer from another node is one to a start that an earlier leader has carried out. */
   private Behavior<Object> onStarted(StartEntityAck started) {
-    if (setup.store().hosted().termOf(setup.type() + "|" + started.entityId()).isPresent()) {
+    if (setup.shards().hosted().termOf(setup.type() + "|" + started.entityId()).isPresent()) {
       unconfirmed.remove(started.entityId());
     }
     return this;

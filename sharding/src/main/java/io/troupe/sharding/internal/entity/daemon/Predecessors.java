@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.entity.daemon;
 
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.RingView;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -22,15 +24,19 @@ final class Predecessors {
     ENDED
   }
 
-  private final StoreNode store;
+  private final NodeRun run;
+  private final RingView ring;
+  private final HealthMonitor health;
   private final @Nullable Cluster cluster;
 
   /** One question at a time, however many workers wait. */
   private CompletionStage<OptionalLong> lastQuestion =
       CompletableFuture.completedStage(OptionalLong.empty());
 
-  Predecessors(ActorSystem<?> system, StoreNode store) {
-    this.store = store;
+  Predecessors(ActorSystem<?> system, NodeRun run, RingView ring, HealthMonitor health) {
+    this.run = run;
+    this.ring = ring;
+    this.health = health;
     this.cluster =
         system.settings().classicSettings().HasCluster()
             ? Cluster.get(system.classicSystem())
@@ -40,7 +46,7 @@ final class Predecessors {
   Runner self() {
     long uid =
         Optional.ofNullable(cluster).map(own -> own.selfUniqueAddress().longUid()).orElse(0L);
-    return new Runner(store.self(), store.host(), uid);
+    return new Runner(run.self(), run.id(), uid);
   }
 
   /** Returns the time that Pekko gives a removed member to end. */
@@ -54,7 +60,7 @@ final class Predecessors {
   synchronized CompletionStage<Fate> fateOf(Runner runner) {
     lastQuestion =
         lastQuestion
-            .thenCompose(before -> store.monitor().runOf(runner.node()))
+            .thenCompose(before -> health.runOf(runner.node()))
             .exceptionally(noAnswer -> OptionalLong.empty());
     return lastQuestion.thenApply(run -> fate(runner, run));
   }
@@ -75,6 +81,6 @@ final class Predecessors {
                 StreamSupport.stream(own.state().getMembers().spliterator(), false)
                     .anyMatch(member -> member.uniqueAddress().longUid() == runner.uid()))
         .orElseGet(
-            () -> store.placement().map(now -> now.nodes().contains(runner.node())).orElse(true));
+            () -> ring.placement().map(now -> now.nodes().contains(runner.node())).orElse(true));
   }
 }

@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.entity.daemon;
 
+import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,19 +20,24 @@ final class Turns {
   private static final Duration LAST_RELEASE = Duration.ofSeconds(1);
 
   private final String name;
-  private final StoreNode store;
+  private final NodeRun run;
+  private final HealthMonitor health;
+  private final ShardAccess access;
   private final Predecessors predecessors;
   private final Map<String, Turn> latest = new HashMap<>();
 
   Turns(ActorSystem<?> system, String name) {
     this.name = name;
-    this.store = StoreNode.get(system);
-    this.predecessors = new Predecessors(system, store);
+    StoreNode store = StoreNode.get(system);
+    this.run = store.run();
+    this.health = store.health();
+    this.access = store.shards();
+    this.predecessors = new Predecessors(system, run, store.ring(), health);
   }
 
   /** Adds the waits to the node's health, and the releases to its shutdown. Call it once. */
   void register(ActorSystem<?> system) {
-    store.problems().add("the daemon process " + name, this::problems);
+    health.problems().add("the daemon process " + name, this::problems);
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseClusterLeave(),
@@ -43,8 +51,8 @@ final class Turns {
    * @param worker its entity type and id
    */
   synchronized Turn take(String worker) {
-    RunnerList runners = new RunnerList(store.shardsNow().orElseThrow().of(worker), worker);
-    Turn turn = new Turn(runners, predecessors, store.clock());
+    RunnerList runners = new RunnerList(access.placedNow().orElseThrow().of(worker), worker);
+    Turn turn = new Turn(runners, predecessors, run.clock());
     Turn previous = latest.put(worker, turn);
     if (previous == null) {
       turn.begin();
@@ -78,7 +86,7 @@ final class Turns {
                 .toArray(CompletableFuture<?>[]::new));
     Runnable finish = () -> done.complete(Done.getInstance());
     all.thenRun(finish);
-    store.scheduler().scheduleOnce(LAST_RELEASE, finish, system.executionContext());
+    run.scheduler().scheduleOnce(LAST_RELEASE, finish, system.executionContext());
     return done;
   }
 }

@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.hosting.EntityActors.Ending;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.GatedMailbox;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -82,7 +83,8 @@ final class HostActor implements ConfirmationRounds.Host {
   record Setup(
       EntityType type,
       HostSettings settings,
-      StoreNode store,
+      NodeRun run,
+      ShardAccess shards,
       Shard shard,
       long term,
       EntityLease lease) {}
@@ -110,19 +112,15 @@ final class HostActor implements ConfirmationRounds.Host {
     HostSettings settings = setup.settings();
     this.entities =
         new EntityActors(
-            setup.type(),
-            classic.self(),
-            this::spawn,
-            setup.store().clock(),
-            settings.maxBuffered());
+            setup.type(), classic.self(), this::spawn, setup.run().clock(), settings.maxBuffered());
     this.rounds =
         new ConfirmationRounds(
-            tasks, setup.lease(), settings.maxUnconfirmed(), setup.store().clock(), this);
+            tasks, setup.lease(), settings.maxUnconfirmed(), setup.run().clock(), this);
     this.starts =
         new EntityStarts(
             tasks, () -> confirmLeader(true).thenApply(setup.lease()::extend), entities::start);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
-    this.measured = setup.store().measurements().ofType(setup.type().name());
+    this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
     ActorRef self = classic.self();
     this.erasureWatcher =
@@ -190,7 +188,7 @@ final class HostActor implements ConfirmationRounds.Host {
         setup.settings().remembersEntities()
             ? remembered.add(inactiveAmong(messages)).thenCompose(done -> confirmLeader(byQuorum))
             : confirmLeader(byQuorum);
-    return byQuorum ? setup.store().activity().count(answer) : answer;
+    return byQuorum ? setup.shards().activity().count(answer) : answer;
   }
 
   private Set<String> inactiveAmong(List<ToHost> messages) {
@@ -235,7 +233,7 @@ final class HostActor implements ConfirmationRounds.Host {
       props = props.withDispatcher(Dispatchers.DefaultDispatcherId()); // not on Troupe's threads
     }
     starts.started(entityId);
-    setup.store().hosted().started(setup.type().keyOf(entityId), term);
+    setup.shards().hosted().started(setup.type().keyOf(entityId), term);
     ActorRef actor =
         GatedMailbox.actorOf(classic, props, URLEncoder.encode(entityId, UTF_8), setup.lease());
     if (!GatedMailbox.isGated(actor)) {
@@ -281,7 +279,7 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   private void passivateIdle(HostSettings.Idle idle) {
-    entities.passivateIdle(setup.store().clock().getAsLong() - idle.timeout().toNanos());
+    entities.passivateIdle(setup.run().clock().getAsLong() - idle.timeout().toNanos());
     tasks.schedule(idle, idle.interval(), () -> passivateIdle(idle));
   }
 
@@ -309,7 +307,7 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   private Ending forget(String entityId) {
-    setup.store().hosted().stopped(setup.type().keyOf(entityId));
+    setup.shards().hosted().stopped(setup.type().keyOf(entityId));
     measured.addEntities(-1);
     return entities.terminated(entityId);
   }
@@ -364,7 +362,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.shard().link().unwatchErasures(erasureWatcher);
     dropped.report();
     measured.addEntities(-entities.ids().size());
-    entities.ids().forEach(id -> setup.store().hosted().stopped(setup.type().keyOf(id)));
+    entities.ids().forEach(id -> setup.shards().hosted().stopped(setup.type().keyOf(id)));
   }
 
   private final class Tasks implements HostTasks {
@@ -378,7 +376,7 @@ final class HostActor implements ConfirmationRounds.Host {
     public void retry(Runnable task) {
       ActorRef self = classic.self();
       setup
-          .store()
+          .run()
           .scheduler()
           .scheduleOnce(RETRY, () -> self.tell(new Task(task), self), classic.dispatcher());
     }

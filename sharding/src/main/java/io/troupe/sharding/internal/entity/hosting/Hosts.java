@@ -3,12 +3,13 @@ package io.troupe.sharding.internal.entity.hosting;
 import io.troupe.actors.Leadership;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
@@ -69,7 +70,8 @@ public final class Hosts {
   private final TimerScheduler<Object> timers;
   private final EntityType type;
   private final HostSettings settings;
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
   private final RandomGenerator random;
   private final BiConsumer<NodeId, RegionMessage> post;
   private final Map<Integer, ShardHost> hosts = new HashMap<>();
@@ -84,14 +86,16 @@ public final class Hosts {
       TimerScheduler<Object> timers,
       EntityType type,
       HostSettings settings,
-      StoreNode store,
+      NodeRun run,
+      ShardAccess access,
       RandomGenerator random,
       BiConsumer<NodeId, RegionMessage> post) {
     this.context = context;
     this.timers = timers;
     this.type = type;
     this.settings = settings;
-    this.store = store;
+    this.run = run;
+    this.access = access;
     this.random = random;
     this.post = post;
     this.activeEntityLimit = settings.activeEntityLimit();
@@ -128,7 +132,7 @@ public final class Hosts {
     ShardHost host = host(shard);
     boolean isNewTerm = now.term() != host.leadership().term();
     host.setLeadership(now);
-    if (isNewTerm || !now.isOf(store.self())) {
+    if (isNewTerm || !now.isOf(run.self())) {
       leave(host);
     }
     startHostIfRemembering(shard);
@@ -194,7 +198,7 @@ public final class Hosts {
     Runnable done = () -> stopped.complete(Done.getInstance());
     stopEntities(done);
     if (!stopped.isDone()) {
-      store.scheduler().scheduleOnce(HAND_OVER_TIMEOUT, done, context.getExecutionContext());
+      run.scheduler().scheduleOnce(HAND_OVER_TIMEOUT, done, context.getExecutionContext());
     }
   }
 
@@ -214,15 +218,15 @@ public final class Hosts {
   /** Starts the shard's host, if this node leads and has none. */
   private void startHost(int number) {
     ShardHost host = host(number);
-    if (!host.mayStart() || !host.leadership().isOf(store.self()) || isShuttingDown) {
+    if (!host.mayStart() || !host.leadership().isOf(run.self()) || isShuttingDown) {
       return;
     }
-    Shard shard = store.shardsNow().orElseThrow().all().get(number);
+    Shard shard = access.placedNow().orElseThrow().all().get(number);
     long term = host.leadership().term();
     EntityLease lease = newLease(shard, term);
     ActorRef<Object> actor =
         context.spawn(
-            HostActor.create(new HostActor.Setup(type, settings, store, shard, term, lease)),
+            HostActor.create(new HostActor.Setup(type, settings, run, access, shard, term, lease)),
             new HostTerm(number, term).hostName(),
             ShardingDispatcher.SELECTOR);
     context.watchWith(actor, new HostStopped(number));
@@ -231,13 +235,13 @@ public final class Hosts {
   }
 
   private EntityLease newLease(Shard shard, long term) {
-    Scheduler scheduler = store.scheduler();
+    Scheduler scheduler = run.scheduler();
     ExecutionContext dispatcher = context.getExecutionContext();
     return new EntityLease(
         new EntityLease.Setup(
             "entities of type " + Printable.of(type.name()) + " in shard " + shard.number(),
             settings.leases(),
-            store.clock(),
+            run.clock(),
             () -> shard.group().claimLease(term),
             task -> scheduler.scheduleOnce(HostTasks.RETRY, task, dispatcher)));
   }

@@ -3,7 +3,8 @@ package io.troupe.sharding.internal.entity.routing;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AskRefusedException;
 import io.troupe.sharding.internal.common.Measurements;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import java.util.Map;
 import java.util.Optional;
@@ -27,19 +28,21 @@ public final class Asks implements LimitedEntityRef.Limit {
   private final String type;
   private final boolean mayRefuse;
   private final LongSupplier clock;
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
   private final Measurements.OfType measured;
   private final String refusal;
 
   /** By the number of binary digits of the timeout. */
   private final Map<Integer, AskLimit> limits = new ConcurrentHashMap<>();
 
-  public Asks(String type, boolean mayRefuse, StoreNode store) {
+  public Asks(String type, boolean mayRefuse, NodeRun run, ShardAccess access) {
     this.type = Printable.of(type);
     this.mayRefuse = mayRefuse;
-    this.clock = store.clock();
-    this.store = store;
-    this.measured = store.measurements().ofType(type);
+    this.clock = run.clock();
+    this.run = run;
+    this.access = access;
+    this.measured = run.measurements().ofType(type);
     this.refusal =
         "the ask was not sent: entities of type "
             + this.type
@@ -52,7 +55,7 @@ public final class Asks implements LimitedEntityRef.Limit {
   @Override
   public <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
     if (!mayRefuse || timeoutNanos <= 0) {
-      return store.measurements().hasListeners() ? timed(clock.getAsLong(), ask.get()) : ask.get();
+      return run.measurements().hasListeners() ? timed(clock.getAsLong(), ask.get()) : ask.get();
     }
     long startNanos = clock.getAsLong();
     AskLimit limit =
@@ -80,7 +83,7 @@ public final class Asks implements LimitedEntityRef.Limit {
           return BoxedUnit.UNIT;
         },
         ExecutionContext.parasitic$.MODULE$);
-    return store.measurements().hasListeners() ? timed(startNanos, answer) : answer;
+    return run.measurements().hasListeners() ? timed(startNanos, answer) : answer;
   }
 
   private <T> Future<T> timed(long startNanos, Future<T> answer) {
@@ -103,10 +106,10 @@ public final class Asks implements LimitedEntityRef.Limit {
    */
   private long busyPeriod() {
     boolean leadsShard =
-        store.shardsNow().stream()
+        access.placedNow().stream()
             .flatMap(shards -> shards.all().stream())
-            .anyMatch(shard -> shard.leader().equals(Optional.of(store.self())));
-    return leadsShard ? store.activity().busyPeriod() : -1;
+            .anyMatch(shard -> shard.leader().equals(Optional.of(run.self())));
+    return leadsShard ? access.activity().busyPeriod() : -1;
   }
 
   private void log(boolean isOverloaded) {

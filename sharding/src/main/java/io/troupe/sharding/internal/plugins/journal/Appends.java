@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Event;
 import java.util.ArrayList;
@@ -31,14 +31,16 @@ final class Appends {
    */
   record Encoded(List<Append.Builder> commands, List<Optional<Exception>> rejections) {}
 
-  private final StoreNode store;
+  private final NodeRun run;
+  private final int maxObjectBytes;
   private final EventCodec codec;
 
   /** The event that is stored before those that were rejected since the last recovery. */
   private final Map<String, Long> beforeRejected = new ConcurrentHashMap<>();
 
-  Appends(StoreNode store, EventCodec codec) {
-    this.store = store;
+  Appends(NodeRun run, int maxObjectBytes, EventCodec codec) {
+    this.run = run;
+    this.maxObjectBytes = maxObjectBytes;
     this.codec = codec;
   }
 
@@ -74,7 +76,7 @@ final class Appends {
       Long stored = beforeRejected.remove(persistenceId);
       if (bytes > room) {
         encoded.commands().add(begin(write, stored == null ? before : stored));
-        room = store.maxObjectBytes() - COMMAND_OVERHEAD_BYTES - 3L * persistenceId.length();
+        room = maxObjectBytes - COMMAND_OVERHEAD_BYTES - 3L * persistenceId.length();
       }
       Append.Builder last = encoded.commands().get(encoded.commands().size() - 1);
       for (Event event : events) {
@@ -89,8 +91,8 @@ final class Appends {
     return Append.newBuilder()
         .setPersistenceId(write.persistenceId())
         .setWriter(write.payload().head().writerUuid())
-        .setHost(store.host())
-        .setClock(store.currentMicros())
+        .setHost(run.id())
+        .setClock(run.currentMicros())
         .setAfter(after);
   }
 }

@@ -56,7 +56,7 @@ final class Claims {
     this.plugins = plugins;
     this.pending = new Pending(plugins.executor());
     this.deletions = new Pending(plugins.executor());
-    this.types = new TypeClaims(plugins.store());
+    this.types = new TypeClaims(plugins.run(), plugins.shards());
   }
 
   /** Takes note that a write of events has ended, so that an earlier read may lack them. */
@@ -130,12 +130,12 @@ final class Claims {
           new CancellationException("the actor has given up this recovery"));
     }
     Fence fence = Fence.of(entity, shard);
-    long number = plugins.store().newRequest();
+    long number = plugins.run().newRequest();
     Claim.Builder claim =
         Claim.newBuilder()
             .setPersistenceId(persistenceId)
             .setClaim(number)
-            .setHost(plugins.store().host())
+            .setHost(plugins.run().id())
             .setTerm(fence.term())
             .setTermShard(fence.termShard());
     return shard

@@ -47,7 +47,7 @@ record EventReplay(
             .setPersistenceId(id)
             .setFrom(from)
             .setTo(to)
-            .setHost(plugins.store().host());
+            .setHost(plugins.run().id());
     return plugins
         .read(
             id,

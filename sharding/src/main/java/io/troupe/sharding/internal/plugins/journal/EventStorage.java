@@ -40,9 +40,10 @@ public final class EventStorage {
   private EventStorage(ActorSystem system) {
     this.plugins = Plugins.get(system);
     this.codec = new EventCodec(system);
-    this.appends = new Appends(plugins.store(), codec);
+    this.appends = new Appends(plugins.run(), plugins.shards().maxObjectBytes(), codec);
     this.pending = new Pending(plugins.executor());
-    this.writing = new EventWrite.Setup(plugins.store(), appends, pending, plugins.claims());
+    this.writing =
+        new EventWrite.Setup(plugins.run(), plugins.shards(), appends, pending, plugins.claims());
   }
 
   /** Returns the storage of the journal with this section and id. */
@@ -136,7 +137,7 @@ public final class EventStorage {
         DeleteEvents.newBuilder()
             .setPersistenceId(id)
             .setTo(toSequenceNr)
-            .setHost(plugins.store().host());
+            .setHost(plugins.run().id());
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
             id, () -> plugins.write(id, Command.newBuilder().setDeleteEvents(delete)));
@@ -185,11 +186,7 @@ public final class EventStorage {
       RecoveryMessages.Replay request, JournalAdapters adapters, Duration eventTimeout) {
     GuardedReplay replay =
         new GuardedReplay(
-            plugins.recoveries(),
-            request,
-            eventTimeout,
-            plugins.store().clock(),
-            plugins.executor());
+            plugins.recoveries(), request, eventTimeout, plugins.run().clock(), plugins.executor());
     if (replay.isAbandoned()) {
       return;
     }

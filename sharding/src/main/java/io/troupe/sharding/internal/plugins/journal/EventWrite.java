@@ -2,11 +2,13 @@ package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.common.Measurements;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.client.WriteCallback;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class EventWrite extends Pending.Request implements WriteCallback {
   /** The parts that all writes of one journal share. */
-  record Setup(StoreNode store, Appends appends, Pending pending, Claims claims) {}
+  record Setup(NodeRun run, ShardAccess shards, Appends appends, Pending pending, Claims claims) {}
 
   private final Setup setup;
   private final List<AtomicWrite> writes;
@@ -42,8 +44,8 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
     this.setup = setup;
     this.writes = writes;
     this.adapter = adapter;
-    this.isMeasured = setup.store().measurements().hasListeners();
-    this.startNanos = isMeasured ? setup.store().clock().getAsLong() : 0;
+    this.isMeasured = setup.run().measurements().hasListeners();
+    this.startNanos = isMeasured ? setup.run().clock().getAsLong() : 0;
   }
 
   /**
@@ -78,9 +80,9 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       return;
     }
     if (shard == null) {
-      StoreNode.Shards shards = setup.store().shards().toCompletableFuture().getNow(null);
+      Shards shards = setup.shards().open().toCompletableFuture().getNow(null);
       if (shards == null) {
-        setup.store().shards().thenRun(this::sendNext);
+        setup.shards().open().thenRun(this::sendNext);
         return;
       }
       shard = shards.of(persistenceId());
@@ -126,9 +128,9 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       events += writes.get(i).size();
       stored += hasSucceeded && rejections.get(i).isEmpty() ? writes.get(i).size() : 0;
     }
-    Measurements.OfType type = setup.store().measurements().ofPersistenceId(persistenceId());
+    Measurements.OfType type = setup.run().measurements().ofPersistenceId(persistenceId());
     if (stored > 0) {
-      type.persisted(stored, setup.store().clock().getAsLong() - startNanos);
+      type.persisted(stored, setup.run().clock().getAsLong() - startNanos);
     }
     if (stored < events) {
       type.persistFailed();

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.plugins.journal;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -34,7 +36,8 @@ public final class Plugins implements Extension {
         }
       };
 
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
   private final Executor executor;
   private final Recoveries recoveries = new Recoveries();
   private final IdsFromPaths idsFromPaths = new IdsFromPaths();
@@ -43,7 +46,9 @@ public final class Plugins implements Extension {
   private final Claims claims;
 
   private Plugins(ActorSystem<?> system) {
-    this.store = StoreNode.get(system);
+    StoreNode store = StoreNode.get(system);
+    this.run = store.run();
+    this.access = store.shards();
     this.callers = new BlockedCallers(system.scheduler());
     this.ids = new PluginIds(system.settings().config());
     this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
@@ -54,8 +59,12 @@ public final class Plugins implements Extension {
     return ID.apply(Adapter.toTyped(system));
   }
 
-  public StoreNode store() {
-    return store;
+  public NodeRun run() {
+    return run;
+  }
+
+  public ShardAccess shards() {
+    return access;
   }
 
   /**
@@ -98,7 +107,7 @@ public final class Plugins implements Extension {
     } catch (IllegalArgumentException refused) {
       return CompletableFuture.failedFuture(refused);
     }
-    return store.shards().thenApply(shards -> shards.of(persistenceId));
+    return access.open().thenApply(shards -> shards.of(persistenceId));
   }
 
   /** Fails with {@link JournalException.NotContiguous} if the shard refuses the command. */
@@ -109,16 +118,16 @@ public final class Plugins implements Extension {
 
   /** Makes a change of a durable state, and measures it as one event if anybody listens. */
   CompletionStage<Done> measured(String persistenceId, Supplier<CompletionStage<Done>> write) {
-    if (!store.measurements().hasListeners()) {
+    if (!run.measurements().hasListeners()) {
       return write.get();
     }
-    long startNanos = store.clock().getAsLong();
+    long startNanos = run.clock().getAsLong();
     CompletionStage<Done> written = write.get();
     written.whenComplete(
         (done, failure) -> {
-          Measurements.OfType type = store.measurements().ofPersistenceId(persistenceId);
+          Measurements.OfType type = run.measurements().ofPersistenceId(persistenceId);
           if (failure == null) {
-            type.persisted(1, store.clock().getAsLong() - startNanos);
+            type.persisted(1, run.clock().getAsLong() - startNanos);
           } else {
             type.persistFailed();
           }

@@ -41,7 +41,7 @@ public final class StateStorage {
     this.plugins = Plugins.get(system);
     plugins.ids().starts(config, id, "pekko.persistence.state.plugin");
     this.payloads = new PayloadCodec(system);
-    this.owners = new StateOwners(plugins.store().hosted());
+    this.owners = new StateOwners(plugins.shards().hosted());
     this.pending = new Pending(plugins.executor());
     this.changes = new Pending(plugins.executor());
   }
@@ -142,8 +142,8 @@ public final class StateStorage {
     return ChangeState.newBuilder()
         .setPersistenceId(id)
         .setRevision(revision)
-        .setChange(plugins.store().newRequest())
-        .setTimestamp(TimeUnit.MICROSECONDS.toMillis(plugins.store().currentMicros()));
+        .setChange(plugins.run().newRequest())
+        .setTimestamp(TimeUnit.MICROSECONDS.toMillis(plugins.run().currentMicros()));
   }
 
   private CompletionStage<Done> write(ChangeState.Builder change) {

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.proto.store.ClaimType;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
@@ -39,14 +40,16 @@ final class TypeClaims {
     }
   }
 
-  private final StoreNode store;
+  private final NodeRun run;
+  private final ShardAccess access;
   private final Map<Key, Sent> latest = new HashMap<>();
 
   /** The deletions that are under way, by shard. */
   private final Map<Integer, Integer> deletions = new HashMap<>();
 
-  TypeClaims(StoreNode store) {
-    this.store = store;
+  TypeClaims(NodeRun run, ShardAccess access) {
+    this.run = run;
+    this.access = access;
   }
 
   /**
@@ -57,13 +60,13 @@ final class TypeClaims {
     return entity.isPresent()
         && entity.get().shard() == shard.number()
         && shard.isAtLevel2()
-        && store.hosted().termOf(persistenceId).equals(entity);
+        && access.hosted().termOf(persistenceId).equals(entity);
   }
 
   /** Takes note of a deletion that was just asked for. */
   void noteDeletion(String persistenceId, CompletionStage<?> deletion) {
-    store
-        .shardsNow()
+    access
+        .placedNow()
         .map(shards -> shards.numberOf(persistenceId))
         .ifPresent(
             shard -> {
@@ -108,8 +111,7 @@ final class TypeClaims {
     if (!isOwner && deletions.getOrDefault(shard.number(), 0) > 0) {
       return NOT_CLAIMED;
     }
-    ClaimType.Builder claim =
-        ClaimType.newBuilder().setType(type).setHost(store.host()).setTerm(term);
+    ClaimType.Builder claim = ClaimType.newBuilder().setType(type).setHost(run.id()).setTerm(term);
     CompletableFuture<Reply> reply =
         shard.write(Command.newBuilder().setClaimType(claim).build()).toCompletableFuture();
     latest.put(key, new Sent(term, givenUpCount, reply));

@@ -22,7 +22,7 @@ final class LiveQueries implements Extension {
       new AbstractExtensionId<>() {
         @Override
         public LiveQueries createExtension(ExtendedActorSystem system) {
-          return new LiveQueries(Plugins.get(system).store().clock());
+          return new LiveQueries(Plugins.get(system).run().clock());
         }
       };
 

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.plugins.query;
 
-import io.troupe.sharding.internal.node.StoreNode.Shards;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.query.BatchSource.Batch;
@@ -9,6 +8,7 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.Topics;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ final class ShardQueries {
   }
 
   <T> Source<T, NotUsed> withShards(Function<Shards, Source<T, NotUsed>> source) {
-    return BatchSource.after(() -> plugins.store().shards(), source);
+    return BatchSource.after(() -> plugins.shards().open(), source);
   }
 
   static Source<Item, NotUsed> current(Shard shard, Paging paging) {

@@ -59,8 +59,8 @@ public final class StateQueries {
     if (indexed == null || indexed.isCompletedExceptionally()) {
       indexed =
           plugins
-              .store()
               .shards()
+              .open()
               .thenCompose(all -> BatchSource.allOf(all.all().stream().map(StateQueries::index)))
               .thenApply(all -> Done.getInstance())
               .toCompletableFuture();

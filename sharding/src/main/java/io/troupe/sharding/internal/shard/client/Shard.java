@@ -57,14 +57,14 @@ public final class Shard {
   /**
    * The parts that all shards of a node share.
    *
-   * @param host the random id of this run of the ActorSystem
+   * @param run the random id of this run of the ActorSystem
    * @param uploadBytes bounds the writes that are larger than a message
    * @param largeReads bounds the reads that are
    * @param executor one that the application cannot block
    */
   public record Shared(
       NodeId self,
-      long host,
+      long run,
       StoreSettings settings,
       Semaphore uploadBytes,
       ConcurrencyLimit largeReads,

@@ -53,7 +53,7 @@ final class ShardWrites {
     this.group = group;
     this.retries = retries;
     this.shared = shared;
-    this.requests = new RequestNumbers(shared.host());
+    this.requests = new RequestNumbers(shared.run());
     this.largeWrites = new LargeWrites(this::sendPiece, shared.uploadBytes(), shared.executor());
     this.heldWrites = new HeldWrites(group, shared::schedule);
   }

@@ -97,7 +97,7 @@ class ExportAndImportTest {
     Claim.Builder elsewhere =
         Claim.newBuilder().setPersistenceId("Taken|berta").setClaim(1).setHost(1);
     await(
-        await(StoreNode.get(store.kit().system()).shards())
+        await(StoreNode.get(store.kit().system()).shards().open())
             .of("Taken|berta")
             .write(Command.newBuilder().setClaim(elsewhere).build()));
 

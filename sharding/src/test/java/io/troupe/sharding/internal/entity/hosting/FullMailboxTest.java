@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -97,7 +98,7 @@ class FullMailboxTest {
   @Tag("soak")
   void the_host_stops_after_a_hand_over_by_force_and_starts_no_further_entity() {
     ActorRef<Object> region = start("slow");
-    StoreNode.Shards shards = StoreNode.get(kit.system()).shards().toCompletableFuture().join();
+    Shards shards = StoreNode.get(kit.system()).shards().open().toCompletableFuture().join();
     int shard = shards.numberOf("slow|full");
     String neighbor =
         IntStream.range(0, 100)

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +67,7 @@ class TypeClaimsTest {
   private ActorSystem<Void> system;
   private ClusterSharding sharding;
   private StoreNode store;
-  private StoreNode.Shards shards;
+  private Shards shards;
 
   @BeforeAll
   void start(@TempDir Path directory) {
@@ -89,7 +90,7 @@ class TypeClaimsTest {
     sharding = ReplicatedSharding.get(system);
     sharding.init(Entity.of(TYPE, entity -> new Text(entity.getEntityId())));
     store = StoreNode.get(system);
-    shards = get(store.shards());
+    shards = get(store.shards().open());
     get(shards.all().get(0).awaitLevel2());
   }
 
@@ -114,10 +115,11 @@ class TypeClaimsTest {
       assertThat(add("new-" + entity, "a")).isEqualTo("a");
 
       String id = "Text|new-" + entity;
-      long term = store.hosted().termOf(id).orElseThrow().term();
+      long term = store.shards().hosted().termOf(id).orElseThrow().term();
       ReadNewest.Builder unclaimed = ReadNewest.newBuilder().setPersistenceId(id).setTerm(term);
       assertThat(get(shards.of(id).newest(unclaimed)).getDone().getNewest()).isEqualTo(1);
-      assertThat(get(claims.take(id, store.hosted().termOf(id), () -> false)).hasNoSnapshot())
+      assertThat(
+              get(claims.take(id, store.shards().hosted().termOf(id), () -> false)).hasNoSnapshot())
           .isTrue();
     }
   }
@@ -135,7 +137,7 @@ class TypeClaimsTest {
 
   @Test
   void a_type_is_not_claimed_while_a_deletion_of_an_earlier_term_is_under_way() {
-    TypeClaims types = new TypeClaims(store);
+    TypeClaims types = new TypeClaims(store.run(), store.shards());
     String id = "Deleting|1";
     CompletableFuture<Done> deletion = new CompletableFuture<>();
     types.noteDeletion(id, deletion);
@@ -154,7 +156,7 @@ class TypeClaimsTest {
     assertThat(add("late", "")).isEmpty();
     String id = "Text|late";
     Claims claims = Plugins.get(Adapter.toClassic(system)).claims();
-    Claims.Taken taken = get(claims.take(id, store.hosted().termOf(id), () -> false));
+    Claims.Taken taken = get(claims.take(id, store.shards().hosted().termOf(id), () -> false));
 
     add("late", "a");
 

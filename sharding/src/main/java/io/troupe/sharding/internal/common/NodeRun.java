@@ -1,0 +1,69 @@
+package io.troupe.sharding.internal.common;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.NodeId;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.Scheduler;
+
+/**
+ * One run of a node, from the start of its ActorSystem to the end: its ids, its time and its
+ * measurements. Thread-safe.
+ */
+public final class NodeRun {
+  private final NodeId self;
+  private final long id;
+  private final AtomicLong lastRequest;
+  private final Surroundings surroundings;
+  private final LongSupplier clock;
+  private final Scheduler scheduler;
+  private final Measurements measurements = new Measurements();
+
+  public NodeRun(NodeId self, ReplicaHost host) {
+    this.self = self;
+    this.surroundings = host.surroundings();
+    this.clock = surroundings::nanoTime;
+    this.scheduler = host.scheduler();
+    RandomGenerator random = surroundings.newRandom();
+    this.id = random.nextLong();
+    this.lastRequest = new AtomicLong(random.nextLong());
+  }
+
+  /** Returns this node. */
+  public NodeId self() {
+    return self;
+  }
+
+  /** Returns the random id of this run, by which a shard knows who writes. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns a number for a request, by which a shard knows the request if it comes again. */
+  public long newRequest() {
+    return lastRequest.incrementAndGet();
+  }
+
+  /** Returns the time of day, in microseconds since 1970. */
+  public long currentMicros() {
+    return TimeUnit.MILLISECONDS.toMicros(surroundings.currentTimeMillis());
+  }
+
+  /** Returns a monotonic clock, as {@link System#nanoTime}. */
+  public LongSupplier clock() {
+    return clock;
+  }
+
+  /** Returns the scheduler that follows {@link #clock}, also under a test's manual time. */
+  public Scheduler scheduler() {
+    return scheduler;
+  }
+
+  /** Returns the listeners that take this node's measurements. */
+  public Measurements measurements() {
+    return measurements;
+  }
+}

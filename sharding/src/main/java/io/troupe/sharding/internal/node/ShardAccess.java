@@ -1,0 +1,83 @@
+package io.troupe.sharding.internal.node;
+
+import io.troupe.sharding.internal.cluster.replica.LocalReplica;
+import io.troupe.sharding.internal.shard.client.Activity;
+import io.troupe.sharding.internal.shard.client.HostedEntities;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.LargeItems;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * This node's access to the shards. The shards are <em>placed</em> once this node knows which node
+ * has which, and <em>open</em> once it also waits for no restore. Thread-safe.
+ */
+public final class ShardAccess {
+  private final Shard.Shared shared;
+  private final RestoreGate restoreGate;
+  private final LargeItems largeItems;
+  private final HostedEntities hosted = new HostedEntities();
+  private final CompletableFuture<Shards> placed = new CompletableFuture<>();
+  private final CompletableFuture<Shards> open = new CompletableFuture<>();
+  private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
+
+  ShardAccess(Shard.Shared shared, RestoreGate restoreGate) {
+    this.shared = shared;
+    this.restoreGate = restoreGate;
+    this.largeItems = new LargeItems(shared.settings().maxUploadBytes());
+  }
+
+  void onPlaced(Shards shards, List<LocalReplica<?, ?, ?>> localReplicas) {
+    replicas = localReplicas;
+    placed.complete(shards);
+    restoreGate.await(shards.all()).thenRun(() -> open.complete(shards));
+  }
+
+  /** Returns the shards once they are open, for reading and writing data. */
+  public CompletionStage<Shards> open() {
+    return open;
+  }
+
+  /** Returns the shards once they are placed, for operators. */
+  public CompletionStage<Shards> placed() {
+    return placed;
+  }
+
+  /** Returns the shards, or empty as long as they are not placed. */
+  public Optional<Shards> placedNow() {
+    return Optional.ofNullable(placed.getNow(null));
+  }
+
+  /** Returns the gate that keeps the shards closed until a backup is restored. */
+  public RestoreGate restoreGate() {
+    return restoreGate;
+  }
+
+  /** Returns this node's replicas of the shards, by number; none before the shards are placed. */
+  public List<LocalReplica<?, ?, ?>> replicas() {
+    return replicas;
+  }
+
+  /** Returns the entities that run here because this node leads their shard. */
+  public HostedEntities hosted() {
+    return hosted;
+  }
+
+  /** Returns the counter of this node's writes to shards. */
+  public Activity activity() {
+    return shared.activity();
+  }
+
+  /** Returns the largest command that a shard takes, in bytes. */
+  public int maxObjectBytes() {
+    return shared.settings().maxObjectBytes();
+  }
+
+  /** Returns the values that this node's replicas keep while they are read in pieces. */
+  public LargeItems largeItems() {
+    return largeItems;
+  }
+}
