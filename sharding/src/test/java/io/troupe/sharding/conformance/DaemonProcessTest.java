@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -15,13 +16,16 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess;
 import scala.reflect.ClassTag;
 
 /** The workers of {@code ShardedDaemonProcess}. */
 class DaemonProcessTest extends Cases {
-  private record Event(int worker, String what, ActorRef<String> actor, Address node) {}
+  private static final Duration MARGIN = Duration.ofSeconds(3);
+
+  private record Event(int worker, String what, ActorRef<String> actor, Address node, long nanos) {}
 
   private static Behavior<String> worker(int number, TestProbe<Event> events) {
     return Behaviors.setup(
@@ -32,7 +36,11 @@ class DaemonProcessTest extends Cases {
                       .getRef()
                       .tell(
                           new Event(
-                              number, what, context.getSelf(), context.getSystem().address()));
+                              number,
+                              what,
+                              context.getSelf(),
+                              context.getSystem().address(),
+                              System.nanoTime()));
           report.accept("started");
           return Behaviors.receive(String.class)
               .onAnyMessage(
@@ -113,14 +121,8 @@ class DaemonProcessTest extends Cases {
         own -> {
           TestProbe<Event> events = start(own, 12, "");
           List<Event> first = events.receiveSeveralMessages(12);
-          Address leaving =
-              first.stream()
-                  .map(Event::node)
-                  .filter(node -> !node.equals(own.system().address()))
-                  .findAny()
-                  .orElseThrow();
-          List<Integer> moving =
-              first.stream().filter(one -> one.node().equals(leaving)).map(Event::worker).toList();
+          Address leaving = anotherNodeWithWorkers(own, first);
+          List<Integer> moving = workersOn(leaving, first);
           own.stop(
               IntStream.range(0, 3)
                   .filter(node -> own.systems().get(node).address().equals(leaving))
@@ -135,5 +137,58 @@ class DaemonProcessTest extends Cases {
               .distinct()
               .toList();
         });
+  }
+
+  /** A node that is paused or dead is as silent as one that is cut off. */
+  @Case(soak = true)
+  Object the_workers_of_a_silent_node_wait_for_its_removal_and_the_margin(Run run) {
+    return run.onOwnNodes(
+        3,
+        node ->
+            """
+            pekko.cluster.down-removal-margin = %dms
+            pekko.coordinated-shutdown.run-by-actor-system-terminate = off
+            pekko.remote.artery.advanced.test-mode = on
+            troupe.gateway.direct.enabled = off
+            """
+                .formatted(MARGIN.toMillis()),
+        DaemonProcessTest::cutOffAndDown);
+  }
+
+  /** Returns how often each worker of the silent node has started on another node. */
+  private static List<Long> cutOffAndDown(Run run) {
+    TestProbe<Event> events = start(run, 12, "");
+    List<Event> first = events.receiveSeveralMessages(12);
+    Address silent = anotherNodeWithWorkers(run, first);
+    List<Integer> waiting = workersOn(silent, first);
+    Cluster cluster = Cluster.get(run.system());
+    run.cutOff(silent);
+    events.awaitAssert(() -> assertThat(cluster.state().getUnreachable()).isNotEmpty());
+
+    long downedNanos = System.nanoTime();
+    cluster.down(silent);
+    List<Event> then =
+        Stream.generate(events::receiveMessage)
+            .filter(event -> !event.node().equals(silent))
+            .limit(waiting.size())
+            .toList();
+    assertThat(then).map(Event::what).containsOnly("started");
+    assertThat(then).allMatch(event -> event.nanos() - downedNanos >= MARGIN.toNanos());
+    return waiting.stream()
+        .map(worker -> then.stream().filter(event -> event.worker() == worker).count())
+        .distinct()
+        .toList();
+  }
+
+  private static Address anotherNodeWithWorkers(Run run, List<Event> started) {
+    return started.stream()
+        .map(Event::node)
+        .filter(node -> !node.equals(run.system().address()))
+        .findAny()
+        .orElseThrow();
+  }
+
+  private static List<Integer> workersOn(Address node, List<Event> started) {
+    return started.stream().filter(one -> one.node().equals(node)).map(Event::worker).toList();
   }
 }

@@ -48,12 +48,17 @@ final class Entities {
 
   /** Returns the kind and message of all dead letters below the run's region, on any node. */
   static Observations deadLetters(Run run) {
+    return deadLetters(run, "\\w+|(ShardingEnvelope|IncomingCommand)\\(.*");
+  }
+
+  /** Does the same for the messages whose text matches a regular expression. */
+  static Observations deadLetters(Run run, String messages) {
     Observations letters = new Observations();
     run.onEachNode(
         system -> {
           ActorRef<AllDeadLetters> listener =
               system.systemActorOf(
-                  Behaviors.receiveMessage(letter -> note(letter, run, letters)),
+                  Behaviors.receiveMessage(letter -> note(letter, run, messages, letters)),
                   "letters-" + run.typeName(),
                   Props.empty());
           return Adapter.toClassic(system)
@@ -63,12 +68,17 @@ final class Entities {
     return letters;
   }
 
-  private static Behavior<AllDeadLetters> note(AllDeadLetters letter, Run run, Observations all) {
+  private static Behavior<AllDeadLetters> note(
+      AllDeadLetters letter, Run run, String messages, Observations all) {
     if (letter.message() instanceof Dropped dropped) {
-      return note(dropped, run, all);
+      return note(dropped, run, messages, all);
     }
-    return letter.recipient().path().toString().contains(run.typeName() + "/")
-            && letter.message().toString().matches("\\w+|(ShardingEnvelope|IncomingCommand)\\(.*")
+    // A suppressed letter does not name its recipient, but the journal's name a persistence id.
+    String text = letter.message().toString();
+    boolean isOfRun =
+        letter.recipient().path().toString().contains(run.typeName() + "/")
+            || text.contains(run.typeName() + "|");
+    return isOfRun && text.matches(messages)
         ? all.add(letter.getClass().getSimpleName() + " " + letter.message())
         : Behaviors.same();
   }

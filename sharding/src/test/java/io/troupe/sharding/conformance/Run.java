@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -21,6 +23,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
+import org.apache.pekko.remote.RemoteActorRefProvider;
+import scala.jdk.javaapi.FutureConverters;
 
 /**
  * One run of a case, on Cluster Sharding or on Troupe. The case sends from the first node; with
@@ -166,6 +170,24 @@ final class Run implements AutoCloseable {
   /** Ends a node by its coordinated shutdown. Only within {@link #onOwnNodes}. */
   void stop(int node) {
     cluster.kit(node).shutdownTestKit();
+  }
+
+  /** Drops all of Artery's messages to and from a node. Needs Artery's test mode on all nodes. */
+  @SuppressWarnings("deprecation") // the test mode takes the commands of classic remoting
+  void cutOff(Address node) {
+    for (ActorSystem<?> other : systems()) {
+      if (!other.address().equals(node)) {
+        var provider =
+            (RemoteActorRefProvider) ((ExtendedActorSystem) other.classicSystem()).provider();
+        var dropAll =
+            new org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle(
+                node,
+                org.apache.pekko.remote.transport.ThrottlerTransportAdapter.bothDirection(),
+                org.apache.pekko.remote.transport.ThrottlerTransportAdapter
+                    .blackholeThrottleMode());
+        get(FutureConverters.asJava(provider.transport().managementCommand(dropAll)));
+      }
+    }
   }
 
   static <T> T get(CompletionStage<T> stage) {

@@ -20,6 +20,7 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import org.apache.pekko.pattern.Patterns;
 
 /** Starts that are repeated, or that Troupe cannot honour, and the end of a classic region. */
@@ -101,6 +102,19 @@ class StartTest extends Cases {
             run.daemons(run.system()).init(String.class, run.typeName(), 1, n -> Behaviors.empty());
     init.run();
     return catchThrowable(init::run).getClass();
+  }
+
+  @Case
+  Object a_daemon_process_that_pekko_has_started_is_refused(Run run) {
+    ShardedDaemonProcess.get(run.system())
+        .init(String.class, run.typeName(), 1, n -> Behaviors.empty());
+    Throwable refusal =
+        catchThrowable(
+            () ->
+                run.daemons(run.system())
+                    .init(String.class, run.typeName(), 1, n -> Behaviors.empty()));
+    assertThat(refusal).hasMessageContaining(run.typeName());
+    return refusal instanceof RuntimeException;
   }
 
   @Case(soak = true)

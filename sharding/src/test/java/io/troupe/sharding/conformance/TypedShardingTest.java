@@ -184,6 +184,12 @@ class TypedShardingTest extends Cases {
   }
 
   @Case
+  Object an_id_with_a_line_break_names_an_entity_of_its_own(Run run) {
+    ActorRef<Letter> region = startMailboxes(run);
+    return List.of(send(run, region, "eve"), send(run, region, "eve\nERROR forged"));
+  }
+
+  @Case
   Object state_and_statistics_show_only_shards_that_run(Run run) {
     EntityTypeKey<Fill> type = run.typeKey(Fill.class);
     List<Object> unknown = List.of(states(run, type), stats(run, type).getRegions());

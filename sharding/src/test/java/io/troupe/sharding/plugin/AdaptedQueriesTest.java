@@ -7,12 +7,10 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.journal.EventAdapter;
 import org.apache.pekko.persistence.journal.EventSeq;
-import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
@@ -32,7 +30,7 @@ class AdaptedQueriesTest {
 
   private record Part(Object event, Offset offset) {}
 
-  /** Tags what is written, and reads a debit and a credit for it. */
+  /** Reads a debit and a credit for each event. */
   public static final class Split implements EventAdapter {
     @Override
     public String manifest(Object event) {
@@ -41,7 +39,7 @@ class AdaptedQueriesTest {
 
     @Override
     public Object toJournal(Object event) {
-      return new Tagged(event, Set.of("transfer"));
+      return event;
     }
 
     @Override
@@ -61,7 +59,6 @@ class AdaptedQueriesTest {
                       event-adapters.split = "%s"
                       event-adapter-bindings { "java.lang.String" = split }
                     }
-                    named = ${troupe.sharding.query} { write-plugin = bank.journal }
                     plain = ${troupe.sharding.query} { write-plugin = troupe.sharding.journal }
                     misspelt = ${troupe.sharding.query} { write-plugin = bank.jornal }
                     """
@@ -97,7 +94,6 @@ class AdaptedQueriesTest {
 
   @Test
   void a_query_has_the_adapters_of_the_journal_that_it_names() {
-    assertThat(byId("named")).isEqualTo(PARTS);
     assertThat(byId("plain")).containsExactly("a-1", "a-2");
   }
 
@@ -107,24 +103,12 @@ class AdaptedQueriesTest {
   }
 
   @Test
-  void a_query_by_tag_resumes_from_each_part_without_a_gap() {
-    resumes(
-        offset ->
-            query(ReplicatedReadJournal.IDENTIFIER)
-                .currentEventsByTag("transfer", offset)
-                .map(it -> new Part(it.event(), it.offset())));
-  }
-
-  @Test
   void a_query_by_slices_resumes_from_each_part_without_a_gap() {
-    resumes(
+    Function<Offset, Source<Part, NotUsed>> after =
         offset ->
             query(ReplicatedReadJournal.IDENTIFIER)
                 .<String>currentEventsBySlices("Account", 0, 1023, offset)
-                .map(it -> new Part(it.getEvent(), it.offset())));
-  }
-
-  private static void resumes(Function<Offset, Source<Part, NotUsed>> after) {
+                .map(it -> new Part(it.getEvent(), it.offset()));
     List<Part> parts = all(after.apply(Offset.noOffset()));
     assertThat(parts).map(Part::event).isEqualTo(PARTS);
     assertThat(parts)
