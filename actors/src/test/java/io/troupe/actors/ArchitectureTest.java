@@ -39,6 +39,7 @@ class ArchitectureTest {
                         && !used.getPackageName().startsWith("io.troupe.actors")
                         && !used.getPackageName().startsWith("io.troupe.protocols")
                         && !used.getPackageName().equals("io.troupe.persistence")
+                        && !used.getPackageName().equals("io.troupe.persistence.internal.settings")
                         // A node opens the embedded journal before its actors start.
                         && !used.getName()
                             .startsWith("io.troupe.persistence.leveldb.LeveldbJournal")

@@ -41,15 +41,15 @@ class StoreSettingsTest {
           founding-nodes = [{ weight = 2 }]        | node
           founding-nodes = [{ node = a, rack = "x y" }] | rack "x y"
           rack = "eu west"                         | use 1 to 64 letters
-          may-found = maybe                        | BOOLEAN
+          may-found = maybe                        | use on or off
           await-restore = maybe                    | BOOLEAN
           hold-timeout = soon                      | duration
-          down-after = 1s                          | from 2s to 1 hour
+          down-after = 1s                          | from 2 s to 1 h
           max-object-bytes = 1                     | from 64 KiB to 1 GiB
-          state.native = maybe                     | BOOLEAN
+          state.native = maybe                     | use on or off
           entities.max-held-messages = many        | NUMBER
           query.refresh-interval = often           | duration
-          backup.interval = 1ms                    | from 1 second
+          backup.interval = 1ms                    | from 1 s to 36500 days
           backup.max-rate = 1                      | 64 KiB or more
           raft { heartbeat-interval = 1s }         | at least 3 times
           """)

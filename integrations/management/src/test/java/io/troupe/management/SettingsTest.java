@@ -24,8 +24,8 @@ class SettingsTest {
           allowed-hosts = ["http://a.example"]; allowed-hosts is invalid: give names without
           locations = ["s3:bucket"];            locations is invalid
           tls.key-store = no-such-file;         tls.key-store is invalid: no-such-file is not a file
-          max-connections = 0;                  max-connections is invalid: use 8 to
-          idle-timeout = 60;                    idle-timeout is invalid: use 100 ms to 1 h, with a unit
+          max-connections = 0;                  max-connections is invalid: use a number from 8 to
+          idle-timeout = 60;                    idle-timeout is invalid: use a duration from 100 ms
           max-body-bytes = 1 GiB;               max-body-bytes is invalid
           """)
   void a_wrong_setting_is_refused_with_its_key_and_without_a_secret(String wrong, String message) {

@@ -4,9 +4,11 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.database.DatabaseOptions;
-import io.troupe.persistence.plugin.Settings;
+import io.troupe.persistence.internal.settings.PluginSections;
+import io.troupe.persistence.internal.settings.Section;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The checked settings of a journal.
@@ -59,26 +61,20 @@ public record JournalSettings(
    * @throws ConfigException if a key is unknown or a value out of bounds
    */
   public static JournalSettings of(Config config, String path) {
-    Settings.rejectUnknownKeys(config, path, SECTION);
-    JournalSettings settings =
-        new JournalSettings(
-            Settings.directory(config, path, "dir"),
-            config.getBoolean("fsync"),
-            config.getBoolean("verify-checksums"),
-            config.getBoolean("native"),
-            Settings.bytes(config, path, "max-batch-bytes", 1 << 10, 1 << 30),
-            Settings.bytes(config, path, "max-queued-bytes", 1 << 10, 1 << 30),
-            Settings.number(config, path, "max-queued-events", 1, 100_000_000),
-            Settings.bytes(config, path, "write-buffer-size", 64 << 10, 1 << 30));
-    if (!config.getString("replay-filter.mode").equals("fail")
-        && !config.getString("replay-filter.mode").equals("off")) {
-      throw new ConfigException.BadValue(
-          path + ".replay-filter.mode",
-          "is "
-              + config.getString("replay-filter.mode")
-              + ", which could drop acknowledged events silently; use fail (or off)");
-    }
-    return settings;
+    Section journal = PluginSections.check(config, path, SECTION);
+    journal.require(
+        Set.of("fail", "off").contains(journal.text("replay-filter.mode")),
+        "replay-filter.mode",
+        "that could drop acknowledged events silently. Use fail (or off)");
+    return new JournalSettings(
+        journal.directory("dir"),
+        journal.flag("fsync"),
+        journal.flag("verify-checksums"),
+        journal.flag("native"),
+        journal.bytes("max-batch-bytes", 1 << 10, 1 << 30),
+        journal.bytes("max-queued-bytes", 1 << 10, 1 << 30),
+        journal.count("max-queued-events"),
+        journal.bytes("write-buffer-size", 64 << 10, 1 << 30));
   }
 
   /** Returns how large a file of the commit log gets. Space is freed by whole files. */

@@ -6,11 +6,11 @@ import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.Recipients;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.Recoveries;
-import io.troupe.persistence.plugin.Settings;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.PersistentReprCodec;
 import io.troupe.persistence.store.RejectedException;
@@ -84,14 +84,14 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     this.leavesWritesToPekko =
         callTimeout.isZero()
             || Stream.of("circuit-breaker.max-failures", "write-response-global-order")
-                .anyMatch(key -> Settings.isChanged(config, key, PATH));
+                .anyMatch(key -> PluginSections.isChanged(config, key, PATH));
     this.lease = OPEN.acquirePatiently(settings.directory(), settings, EventStore::open);
     Interception.install(this, this::onMessage);
   }
 
   /** Returns whether Pekko reads {@code key}, which has no dots, in the section of any journal. */
   public static boolean isKeyOfPekko(String key) {
-    return Settings.isKeyOfPekko(key);
+    return PluginSections.isKeyOfPekko(key);
   }
 
   /**

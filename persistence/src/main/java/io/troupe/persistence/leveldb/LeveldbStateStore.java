@@ -2,11 +2,11 @@ package io.troupe.persistence.leveldb;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Serialized;
-import io.troupe.persistence.plugin.Settings;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.StateRecord;
 import io.troupe.persistence.store.StateStore;
@@ -52,7 +52,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   private final Pending pending;
 
   LeveldbStateStore(ExtendedActorSystem system, Config config, String path) {
-    Settings.rejectUnknownKeys(config, path, IDENTIFIER);
+    PluginSections.check(config, path, IDENTIFIER);
     try {
       this.lease =
           LeveldbJournal.acquire(system.settings().config(), config.getString("journal-plugin"));

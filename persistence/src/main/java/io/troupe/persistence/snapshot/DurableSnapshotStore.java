@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Leases;
-import io.troupe.persistence.plugin.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,8 +41,9 @@ public final class DurableSnapshotStore extends SnapshotStore {
   private final ExecutionContext io;
 
   public DurableSnapshotStore(Config config, String path) throws IOException {
-    Settings.rejectUnknownKeys(config, path, "troupe.persistence.leveldb.snapshot-store");
-    Path directory = Settings.directory(config, path, "dir");
+    Path directory =
+        PluginSections.check(config, path, "troupe.persistence.leveldb.snapshot-store")
+            .directory("dir");
     this.codec = new SnapshotCodec(context().system());
     this.io = context().system().dispatchers().lookup(config.getString("io-dispatcher"));
     this.lease = OPEN.acquire(directory, directory, SnapshotDirectory::open);

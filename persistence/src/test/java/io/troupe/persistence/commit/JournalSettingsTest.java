@@ -42,10 +42,25 @@ class JournalSettingsTest {
   }
 
   @Test
+  void the_keys_of_pekko_are_checked_too() {
+    assertRefused(PATH + ".circuit-breaker.max-failure = 1", "circuit-breaker", "max-failures?");
+  }
+
+  @Test
+  void a_key_that_sets_nothing_is_not_unknown() {
+    assertThat(settings(PATH + " { checksum = null, compaction-intervals {} }").fsync()).isTrue();
+  }
+
+  @Test
+  void a_value_of_the_wrong_type_is_named_in_full() {
+    assertRefused(PATH + ".fsync = maybe", "fsync", "BOOLEAN");
+  }
+
+  @Test
   void values_out_of_bounds_are_named_with_their_bounds() {
     assertRefused(PATH + ".max-queued-events = 0", "max-queued-events", "is 0");
-    assertRefused(PATH + ".write-buffer-size = 1 KiB", "write-buffer-size", "use a value from");
-    assertRefused(PATH + ".dir = \"\"", "dir", "is empty");
+    assertRefused(PATH + ".write-buffer-size = 1 KiB", "write-buffer-size", "from 64 KiB to 1 GiB");
+    assertRefused(PATH + ".dir = \"\"", "dir", "name a directory");
   }
 
   @Test

@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
-import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.plugins.journal.EventStorage;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   private final boolean leavesWritesToPekko;
 
   public ReplicatedJournal(Config config, String path) {
-    Settings.rejectUnknownKeys(config, path, PATH);
+    PluginSections.check(config, path, PATH);
     this.events = EventStorage.ofJournal(context().system(), config, path);
     this.eventTimeout = config.getDuration("recovery-event-timeout");
     this.leavesWritesToPekko =
@@ -47,7 +47,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
                 "circuit-breaker.max-failures",
                 "circuit-breaker.call-timeout",
                 "write-response-global-order")
-            .anyMatch(key -> Settings.isChanged(config, key, PATH));
+            .anyMatch(key -> PluginSections.isChanged(config, key, PATH));
     Interception.install(this, this::onMessage);
   }
 

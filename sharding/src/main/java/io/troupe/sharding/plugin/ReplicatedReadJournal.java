@@ -2,8 +2,8 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.JavaReadJournal;
-import io.troupe.persistence.plugin.Settings;
 import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.query.EventQueries;
@@ -54,7 +54,7 @@ public final class ReplicatedReadJournal
   private final EventQueries events;
 
   ReplicatedReadJournal(ExtendedActorSystem system, Config config) {
-    Settings.rejectUnknownKeys(config, IDENTIFIER, IDENTIFIER);
+    PluginSections.check(config, IDENTIFIER, IDENTIFIER);
     this.persistence = Persistence.get(system);
     String journal =
         WritePlugin.of(

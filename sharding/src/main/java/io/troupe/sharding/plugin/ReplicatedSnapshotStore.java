@@ -2,8 +2,8 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
-import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.SnapshotStorage;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   private final SnapshotStorage snapshots;
 
   public ReplicatedSnapshotStore(Config config, String path) {
-    Settings.rejectUnknownKeys(config, path, PATH);
+    PluginSections.check(config, path, PATH);
     this.snapshots = new SnapshotStorage(context().system(), config, path);
     Interception.install(this, this::onMessage);
   }

@@ -1,8 +1,8 @@
 package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.ScalaStateStore;
-import io.troupe.persistence.plugin.Settings;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
@@ -14,7 +14,7 @@ public final class ReplicatedStateStoreProvider implements DurableStateStoreProv
   private final ScalaStateStore scalaStore;
 
   public ReplicatedStateStoreProvider(ExtendedActorSystem system, Config config, String path) {
-    Settings.rejectUnknownKeys(config, path, ReplicatedStateStore.IDENTIFIER);
+    PluginSections.check(config, path, ReplicatedStateStore.IDENTIFIER);
     StateStorage states = new StateStorage(system, config, path);
     this.store = new ReplicatedStateStore(system, states);
     this.scalaStore = new ScalaReplicatedStateStore(store, states, Persistence.get(system));

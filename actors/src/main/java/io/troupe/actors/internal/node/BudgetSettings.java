@@ -2,7 +2,7 @@ package io.troupe.actors.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.internal.common.Checks;
+import io.troupe.persistence.internal.settings.Section;
 
 /**
  * The bounds that all groups of a node share.
@@ -23,11 +23,13 @@ record BudgetSettings(
    * @throws TroupeConfigurationException naming the key and the fix
    */
   static BudgetSettings read(Config system) {
+    Section budget = Section.of(system, "troupe.budget", TroupeConfigurationException::new);
+    Section journal = Section.of(system, JOURNAL, TroupeConfigurationException::new);
     return new BudgetSettings(
-        Checks.positiveBytes(system, "troupe.budget.log-bytes"),
-        Checks.positiveBytes(system, "troupe.budget.request-bytes"),
-        Checks.positiveBytes(system, "troupe.budget.snapshot-bytes"),
-        Checks.positiveBytes(system, JOURNAL + ".max-queued-bytes"),
-        Checks.atLeastOne(system, JOURNAL + ".max-queued-events"));
+        budget.bytes("log-bytes", 1),
+        budget.bytes("request-bytes", 1),
+        budget.bytes("snapshot-bytes", 1),
+        journal.bytes("max-queued-bytes", 1),
+        journal.count("max-queued-events"));
   }
 }

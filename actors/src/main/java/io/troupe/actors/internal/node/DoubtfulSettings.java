@@ -25,7 +25,7 @@ final class DoubtfulSettings {
 
   /** The last parts of the keys that take durations: a group's section repeats them. */
   private static final Set<String> DURATION_NAMES =
-      UnknownKeys.REFERENCE.toConfig().entrySet().stream()
+      KnownKeys.ALL.toConfig().entrySet().stream()
           .filter(entry -> matches(DURATION, entry.getValue()))
           .map(entry -> lastPart(entry.getKey()))
           .collect(Collectors.toUnmodifiableSet());

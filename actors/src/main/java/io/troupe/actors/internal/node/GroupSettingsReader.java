@@ -1,24 +1,19 @@
 package io.troupe.actors.internal.node;
 
-import static io.troupe.actors.internal.common.Checks.atLeastOne;
-import static io.troupe.actors.internal.common.Checks.checked;
-import static io.troupe.actors.internal.common.Checks.messageBytes;
-import static io.troupe.actors.internal.common.Checks.nanos;
-import static io.troupe.actors.internal.common.Checks.positiveBytes;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.MessageSize;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.GroupOptions;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftSettings;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +55,7 @@ final class GroupSettingsReader {
 
   /** Reads a group's section, which must name the voters. */
   GroupSettings read(GroupId group, Config section) {
-    UnknownKeys.check(section.atPath(pathOf(group)).getConfig("troupe"));
+    KnownKeys.check(section.atPath(pathOf(group)));
     ReplicaSettings replica = in("troupe.groups." + group, () -> replicaOf(section));
     return new GroupSettings(votersOf(group, section), replica);
   }
@@ -122,7 +117,9 @@ final class GroupSettingsReader {
         new GroupOptions(Optional.empty(), OptionalInt.empty(), announce),
         /* mayBegin= */ true,
         section.hasPath(PREFERRED)
-            ? Optional.of(checked(PREFERRED, () -> new NodeId(section.getString(PREFERRED))))
+            ? Optional.of(
+                TroupeSettings.section(section, "")
+                    .checked(PREFERRED, () -> new NodeId(section.getString(PREFERRED))))
             : Optional.empty(),
         section.hasPath(SKIP) ? Set.copyOf(section.getLongList(SKIP)) : Set.of());
   }
@@ -148,7 +145,8 @@ final class GroupSettingsReader {
       throw new TroupeConfigurationException(
           wrong.getMessage() + "; write " + key + " = [node-1, node-2, node-3]", wrong);
     }
-    return checked(key, () -> Members.of(voters.stream().map(NodeId::new).toList()).voters());
+    return TroupeSettings.section(section, "")
+        .checked(key, () -> Members.of(voters.stream().map(NodeId::new).toList()).voters());
   }
 
   /** Reads the settings of groups that override nothing. */
@@ -163,58 +161,52 @@ final class GroupSettingsReader {
       boolean mayBegin,
       Optional<NodeId> preferredLeader,
       Set<Long> skippedIndexes) {
-    String maxCommandKey = "troupe.client.max-command-bytes";
+    Section troupe = TroupeSettings.section(system, "troupe");
+    String maxCommandKey = "client.max-command-bytes";
     return new ReplicaSettings(
-        raftSettings(system),
+        raftSettings(troupe),
         new Callers.Bounds(
-            atLeastOne(system, "troupe.client.max-pending-commands"),
-            positiveBytes(system, "troupe.client.max-pending-bytes"),
-            options.maxCommandBytes().orElseGet(() -> messageBytes(system, maxCommandKey)),
-            maxCommandKey,
-            nanos(system, "troupe.client.request-timeout")),
-        messageBytes(system, "troupe.client.max-frame-bytes"),
-        atLeastOne(system, "troupe.client.max-writes-in-flight"),
-        messageBytes(system, "troupe.raft.snapshot-chunk-bytes"),
-        mayBegin && system.getBoolean("troupe.raft.begin-groups"),
+            troupe.count("client.max-pending-commands"),
+            troupe.bytes("client.max-pending-bytes", 1),
+            options.maxCommandBytes().orElseGet(() -> MessageSize.read(troupe, maxCommandKey)),
+            troupe.pathOf(maxCommandKey),
+            troupe.nanos("client.request-timeout")),
+        MessageSize.read(troupe, "client.max-frame-bytes"),
+        troupe.count("client.max-writes-in-flight"),
+        MessageSize.read(troupe, "raft.snapshot-chunk-bytes"),
+        mayBegin && troupe.flag("raft.begin-groups"),
         options.announceLeaders(),
         preferredLeader,
-        system.getBoolean("troupe.raft.leases"),
+        troupe.flag("raft.leases"),
         skippedIndexes);
   }
 
-  private static RaftSettings raftSettings(Config system) {
-    long heartbeat = nanos(system, "troupe.raft.heartbeat-interval");
-    long election = nanos(system, "troupe.raft.election-timeout");
-    if (election / 3 < heartbeat) {
-      throw new TroupeConfigurationException(
-          "troupe.raft.election-timeout = "
-              + Duration.ofNanos(election).toMillis()
-              + " ms: it must be at least 3 times troupe.raft.heartbeat-interval ("
-              + Duration.ofNanos(heartbeat).toMillis()
-              + " ms); make it longer, or the heartbeats more frequent");
-    }
-    long snapshotAfter = positiveBytes(system, "troupe.raft.snapshot-after-bytes");
-    long retained = system.getBytes("troupe.raft.retained-bytes");
-    long log = positiveBytes(system, "troupe.raft.max-log-bytes");
-    if (log - retained < snapshotAfter) {
-      throw new TroupeConfigurationException(
-          "troupe.raft.max-log-bytes = "
-              + log
-              + ": it must be at least troupe.raft.snapshot-after-bytes ("
-              + snapshotAfter
-              + ") plus troupe.raft.retained-bytes ("
-              + retained
-              + "), or a full log could never be compacted");
-    }
+  private static RaftSettings raftSettings(Section troupe) {
+    long heartbeat = troupe.nanos("raft.heartbeat-interval");
+    long election = troupe.nanos("raft.election-timeout");
+    troupe.require(
+        election / 3 >= heartbeat,
+        "raft.election-timeout",
+        "use at least 3 times troupe.raft.heartbeat-interval (%d ms), or more frequent heartbeats"
+            .formatted(heartbeat / 1_000_000));
+    long snapshotAfter = troupe.bytes("raft.snapshot-after-bytes", 1);
+    long retained = troupe.bytes("raft.retained-bytes", 0);
+    long log = troupe.bytes("raft.max-log-bytes", 1);
+    troupe.require(
+        log - retained >= snapshotAfter,
+        "raft.max-log-bytes",
+        ("use at least troupe.raft.snapshot-after-bytes (%d) plus troupe.raft.retained-bytes (%d),"
+                + " or a full log could never be compacted")
+            .formatted(snapshotAfter, retained));
     return new RaftSettings(
         heartbeat,
         election,
-        nanos(system, "troupe.raft.disk-stall-timeout"),
-        atLeastOne(system, "troupe.raft.max-inflight-frames"),
-        positiveBytes(system, "troupe.raft.max-inflight-bytes"),
-        messageBytes(system, "troupe.raft.max-message-bytes"),
-        positiveBytes(system, "troupe.raft.max-uncommitted-bytes"),
-        atLeastOne(system, "troupe.raft.max-pending-reads"),
+        troupe.nanos("raft.disk-stall-timeout"),
+        troupe.count("raft.max-inflight-frames"),
+        troupe.bytes("raft.max-inflight-bytes", 1),
+        MessageSize.read(troupe, "raft.max-message-bytes"),
+        troupe.bytes("raft.max-uncommitted-bytes", 1),
+        troupe.count("raft.max-pending-reads"),
         snapshotAfter,
         retained,
         log);

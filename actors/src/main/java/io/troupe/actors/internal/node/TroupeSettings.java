@@ -1,13 +1,9 @@
 package io.troupe.actors.internal.node;
 
-import static io.troupe.actors.internal.common.Checks.atLeastOne;
-import static io.troupe.actors.internal.common.Checks.checked;
-import static io.troupe.actors.internal.common.Checks.messageBytes;
-import static io.troupe.actors.internal.common.Checks.nanos;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.internal.common.MessageSize;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.paxos.PaxosSettings;
 import io.troupe.actors.internal.paxos.QuorumChoice;
@@ -17,6 +13,7 @@ import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.NodeModule;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
@@ -57,7 +54,7 @@ record TroupeSettings(
    */
   static TroupeSettings from(Config system, Address self) {
     try {
-      UnknownKeys.check(system.getConfig("troupe"));
+      KnownKeys.check(system);
       TroupeSettings settings = read(system, self);
       settings.checkSections();
       requireFrames(system);
@@ -68,23 +65,23 @@ record TroupeSettings(
     }
   }
 
-  /** Reads by full paths, so that a value of the wrong type is reported under its whole key. */
   private static TroupeSettings read(Config system, Address self) {
-    String nodeId = system.getString("troupe.node-id");
+    Section troupe = section(system, "troupe");
+    String nodeId = troupe.text("node-id");
     List<NodeModule> modules = NodeModules.load(system);
     return new TroupeSettings(
         system,
         nodeId.isEmpty()
             ? Optional.empty()
-            : Optional.of(checked("troupe.node-id", () -> new NodeId(nodeId))),
+            : Optional.of(troupe.checked("node-id", () -> new NodeId(nodeId))),
         DataDirSetting.read(system),
         maxLevel(system),
         JournalChoice.read(system),
         new GatewaySettings(
             ContactPoints.read(system, self),
-            Duration.ofNanos(nanos(system, "troupe.gateway.seek-interval")),
-            messageBytes(system, "troupe.gateway.max-envelope-bytes"),
-            system.getBoolean("troupe.gateway.watch-connections")),
+            Duration.ofNanos(troupe.nanos("gateway.seek-interval")),
+            MessageSize.read(troupe, "gateway.max-envelope-bytes"),
+            troupe.flag("gateway.watch-connections")),
         DirectSettings.read(system, self),
         BudgetSettings.read(system),
         GroupSettingsReader.defaults(system),
@@ -99,7 +96,7 @@ record TroupeSettings(
   private static int maxLevel(Config system) {
     return system.getString(NodeLevel.MAX_LEVEL).equals("newest")
         ? Compatibility.NEWEST
-        : Math.min(atLeastOne(system, NodeLevel.MAX_LEVEL), Compatibility.NEWEST);
+        : Math.min(section(system, "").count(NodeLevel.MAX_LEVEL), Compatibility.NEWEST);
   }
 
   /** Checks what is configured for single groups, synods and registers before any file is made. */
@@ -116,20 +113,23 @@ record TroupeSettings(
 
   private List<GroupId> namesIn(String path) {
     return config.getObject(path).keySet().stream()
-        .map(name -> checked(path + "." + name, () -> new GroupId(name)))
+        .map(name -> section(config, path).checked(name, () -> new GroupId(name)))
         .toList();
   }
 
   /** A message that does not fit into Artery's frames is lost, whenever it is sent again. */
   private static void requireFrames(Config system) {
     boolean isRemote = !system.getString("pekko.actor.provider").equals("local");
-    if (isRemote && system.getBytes(FRAMES) < SMALLEST_FRAMES) {
-      throw new TroupeConfigurationException(
-          FRAMES
-              + " = "
-              + system.getString(FRAMES)
-              + ": nodes of Troupe send each other messages of up to 256 KiB; set it to 256 KiB or"
-              + " more, on all nodes");
-    }
+    section(system, "")
+        .require(
+            !isRemote || system.getBytes(FRAMES) >= SMALLEST_FRAMES,
+            FRAMES,
+            "nodes of Troupe send each other messages of up to 256 KiB; set it to 256 KiB or more,"
+                + " on all nodes");
+  }
+
+  /** Returns the keys below a path, whose errors are those of a node. */
+  static Section section(Config config, String path) {
+    return Section.of(config, path, TroupeConfigurationException::new);
   }
 }

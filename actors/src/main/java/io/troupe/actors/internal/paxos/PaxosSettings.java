@@ -1,16 +1,12 @@
 package io.troupe.actors.internal.paxos;
 
-import static io.troupe.actors.internal.common.Checks.atLeastOne;
-import static io.troupe.actors.internal.common.Checks.messageBytes;
-import static io.troupe.actors.internal.common.Checks.nanos;
-import static io.troupe.actors.internal.common.Checks.positiveBytes;
-
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.MessageSize;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.paxos.ProposerSettings;
 import io.troupe.protocols.paxos.register.RegisterSettings;
-import java.time.Duration;
 
 /**
  * The bounds of synods and registers on this node, from {@code troupe.paxos}.
@@ -25,7 +21,7 @@ public record PaxosSettings(
     int maxPendingRequests,
     long maxPendingBytes,
     int compactAfterEvents) {
-  private static final String SECTION = "troupe.paxos.";
+  private static final String SECTION = "troupe.paxos";
 
   /** Rounds that a synod reserves at a time: one decision needs few ballots. */
   private static final int RESERVED_BY_SYNODS = 1;
@@ -36,46 +32,32 @@ public record PaxosSettings(
    * @throws TroupeConfigurationException naming the key and the fix
    */
   public static PaxosSettings read(Config system) {
-    int maxPending = atLeastOne(system, SECTION + "max-pending-requests");
-    int maxValueBytes = messageBytes(system, SECTION + "max-value-bytes");
-    int stickyKeys = system.getInt(SECTION + "sticky-keys");
-    if (stickyKeys < 0) {
-      throw new TroupeConfigurationException(
-          SECTION + "sticky-keys = " + stickyKeys + ": it must not be negative; 0 turns it off");
-    }
+    Section paxos = Section.of(system, SECTION, TroupeConfigurationException::new);
+    int maxPending = paxos.count("max-pending-requests");
+    int maxValueBytes = MessageSize.read(paxos, "max-value-bytes");
     return new PaxosSettings(
         new RegisterSettings(
-            proposer(system),
-            nanos(system, SECTION + "request-timeout"),
+            proposer(paxos),
+            paxos.nanos("request-timeout"),
             maxPending + 1, // one is a collection
-            stickyKeys,
+            paxos.number("sticky-keys", 0),
             maxValueBytes,
-            atLeastOne(system, SECTION + "max-keys"),
-            positiveBytes(system, SECTION + "max-total-bytes")),
+            paxos.count("max-keys"),
+            paxos.bytes("max-total-bytes", 1)),
         maxPending,
-        positiveBytes(system, SECTION + "max-pending-bytes"),
-        atLeastOne(system, SECTION + "compact-after-events"));
+        paxos.bytes("max-pending-bytes", 1),
+        paxos.count("compact-after-events"));
   }
 
-  private static ProposerSettings proposer(Config system) {
-    long shortest = nanos(system, SECTION + "min-backoff");
-    long longest = nanos(system, SECTION + "max-backoff");
-    if (longest / 2 < shortest) {
-      throw new TroupeConfigurationException(
-          SECTION
-              + "max-backoff = "
-              + Duration.ofNanos(longest).toMillis()
-              + " ms: it must be at least twice "
-              + SECTION
-              + "min-backoff ("
-              + Duration.ofNanos(shortest).toMillis()
-              + " ms)");
-    }
+  private static ProposerSettings proposer(Section paxos) {
+    long shortest = paxos.nanos("min-backoff");
+    long longest = paxos.nanos("max-backoff");
+    paxos.require(
+        longest / 2 >= shortest,
+        "max-backoff",
+        "use at least twice troupe.paxos.min-backoff (%d ms)".formatted(shortest / 1_000_000));
     return new ProposerSettings(
-        nanos(system, SECTION + "resend-interval"),
-        shortest,
-        longest,
-        atLeastOne(system, SECTION + "reserved-rounds"));
+        paxos.nanos("resend-interval"), shortest, longest, paxos.count("reserved-rounds"));
   }
 
   /** The bounds of a synod's proposer and learner. */
@@ -98,7 +80,7 @@ public record PaxosSettings(
         maxPendingRequests,
         maxPendingBytes,
         register.maxValueBytes(),
-        SECTION + "max-value-bytes",
+        SECTION + ".max-value-bytes",
         requestTimeoutNanos());
   }
 }

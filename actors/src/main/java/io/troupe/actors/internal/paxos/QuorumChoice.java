@@ -5,9 +5,9 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.internal.common.Checks;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.ConfigLists;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.quorum.Flexible;
 import io.troupe.protocols.quorum.Grid;
@@ -60,13 +60,13 @@ public final class QuorumChoice {
   }
 
   private QuorumSystem read() {
+    Section keys = Section.of(section, key, TroupeConfigurationException::new);
     List<NodeId> members =
-        Checks.checked(
-            key + ".members", () -> QuorumSystem.majority(nodes(section, "members")).members());
+        keys.checked("members", () -> QuorumSystem.majority(nodes(section, "members")).members());
     if (!section.hasPath("quorums")) {
       return QuorumSystem.majority(members);
     }
-    QuorumSystem quorums = Checks.checked(key + ".quorums", () -> quorums(members));
+    QuorumSystem quorums = keys.checked("quorums", () -> quorums(members));
     if (!Set.copyOf(quorums.members()).equals(Set.copyOf(members))) {
       throw new TroupeConfigurationException(
           key

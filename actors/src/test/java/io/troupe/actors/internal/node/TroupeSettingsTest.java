@@ -120,7 +120,7 @@ class TroupeSettingsTest {
         "troupe.raft.snapshot-chunk-bytes = 300KiB"
       })
   void a_value_out_of_its_bounds_is_refused_with_the_bounds(String line) {
-    assertRefused(line, line.substring(0, line.indexOf(' ')) + " = ", "it must");
+    assertRefused(line, line.substring(0, line.indexOf(' ')) + " = ", ": use a ");
   }
 
   @Test
@@ -129,7 +129,7 @@ class TroupeSettingsTest {
         .isNotNull();
     assertRefused(
         "troupe.raft { heartbeat-interval = 100ms, election-timeout = 299ms }",
-        "troupe.raft.election-timeout = 299 ms",
+        "troupe.raft.election-timeout = 299ms",
         "at least 3 times troupe.raft.heartbeat-interval (100 ms)");
   }
 
@@ -148,7 +148,7 @@ class TroupeSettingsTest {
   void pauses_of_proposers_that_leave_nothing_to_draw_are_refused() {
     assertRefused(
         "troupe.paxos { min-backoff = 10ms, max-backoff = 19ms }",
-        "troupe.paxos.max-backoff = 19 ms",
+        "troupe.paxos.max-backoff = 19ms",
         "at least twice troupe.paxos.min-backoff (10 ms)");
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.common;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
+import io.troupe.persistence.internal.settings.Section;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,8 +28,8 @@ public record StoreSettings(
     boolean refills,
     long scanBytesPerSecond,
     Duration scanInterval) {
-  private static final String SECTION = "troupe.sharding.";
-  private static final long MAX_BYTES = 1 << 30;
+  /** All replicas need time to answer. */
+  private static final Duration MIN_COMPARE_INTERVAL = Duration.ofSeconds(3);
 
   /** The number of writes of the largest size that may wait on a node. */
   public static final int MAX_LARGE_WRITES = 4;
@@ -50,27 +51,27 @@ public record StoreSettings(
           /* announceLeaders= */ false);
 
   public static StoreSettings read(Config system) {
+    Section store = section(system);
     return new StoreSettings(
-        system.getDuration(SECTION + "hold-timeout"),
-        compareInterval(system),
-        bytes(system, "max-object-bytes"),
-        system.getBoolean(SECTION + "state.native"),
-        bytes(system, "state.write-buffer-size"),
-        bytes(system, "state.cache-size"),
-        system.getBoolean(SECTION + "state.refill"),
-        scanRate(system),
-        scanInterval(system));
+        store.duration("hold-timeout"),
+        store.duration("state.compare-interval", MIN_COMPARE_INTERVAL),
+        bytes(store, "max-object-bytes"),
+        store.flag("state.native"),
+        bytes(store, "state.write-buffer-size"),
+        bytes(store, "state.cache-size"),
+        store.flag("state.refill"),
+        store.bytes("state.scan-rate", 0) == 0 ? 0 : bytes(store, "state.scan-rate"),
+        store.duration("state.scan-interval", Duration.ofSeconds(1), Duration.ofDays(100)));
+  }
+
+  /** Returns the keys below {@code troupe.sharding}. */
+  public static Section section(Config system) {
+    return Section.of(system, "troupe.sharding", TroupeConfigurationException::new);
   }
 
   /** Returns how long a member of the Pekko Cluster must be unreachable before it is downed. */
   public static Duration downAfter(Config system) {
-    String key = "troupe.sharding.down-after";
-    Duration after = system.getDuration(key);
-    if (after.compareTo(Duration.ofSeconds(2)) < 0 || after.compareTo(Duration.ofHours(1)) > 0) {
-      throw new TroupeConfigurationException(
-          key + " = " + system.getValue(key).unwrapped() + ": use a duration from 2s to 1 hour");
-    }
-    return after;
+    return section(system).duration("down-after", Duration.ofSeconds(2), Duration.ofHours(1));
   }
 
   public int maxUploadBytes() {
@@ -82,38 +83,7 @@ public record StoreSettings(
     return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MAX_UNWRITTEN_BYTES);
   }
 
-  private static Duration compareInterval(Config system) {
-    Duration interval = system.getDuration(SECTION + "state.compare-interval");
-    if (interval.compareTo(Duration.ofSeconds(3)) < 0) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.state.compare-interval = "
-              + interval.toMillis()
-              + " ms: use 3s or more, so that all replicas have time to answer");
-    }
-    return interval;
-  }
-
-  private static long scanRate(Config system) {
-    return system.getBytes(SECTION + "state.scan-rate") == 0 ? 0 : bytes(system, "state.scan-rate");
-  }
-
-  private static Duration scanInterval(Config system) {
-    Duration interval = system.getDuration(SECTION + "state.scan-interval");
-    if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.toDays() > 100) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.state.scan-interval = "
-              + system.getValue(SECTION + "state.scan-interval").unwrapped()
-              + ": use a duration from 1 second to 100 days");
-    }
-    return interval;
-  }
-
-  private static int bytes(Config system, String key) {
-    long bytes = system.getBytes(SECTION + key);
-    if (bytes < 64 << 10 || bytes > MAX_BYTES) {
-      throw new TroupeConfigurationException(
-          SECTION + key + " = " + bytes + ": use a size from 64 KiB to 1 GiB");
-    }
-    return (int) bytes;
+  private static int bytes(Section store, String key) {
+    return store.bytes(key, 64 << 10, 1 << 30);
   }
 }

@@ -1,9 +1,8 @@
 package io.troupe.actors.internal.transport.direct;
 
-import static io.troupe.actors.internal.common.Checks.checked;
-
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.internal.settings.Section;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -21,7 +20,7 @@ import org.apache.pekko.actor.Address;
  */
 public record DirectSettings(
     int port, InetSocketAddress bound, Optional<InetSocketAddress> client, int maxFrameBytes) {
-  private static final String SECTION = "troupe.gateway.direct.";
+  private static final String SECTION = "troupe.gateway.direct";
   private static final String ARTERY = "pekko.remote.artery.";
 
   /**
@@ -30,14 +29,13 @@ public record DirectSettings(
    * @param self the address at which others reach this node's Artery, if there is a network
    */
   public static Optional<DirectSettings> read(Config system, Address self) {
-    if (!system.getBoolean(SECTION + "enabled") || !self.hasGlobalScope()) {
+    Section direct = Section.of(system, SECTION, TroupeConfigurationException::new);
+    if (!direct.flag("enabled") || !self.hasGlobalScope()) {
       return Optional.empty();
     }
-    int port = port(system, SECTION + "port");
+    int port = direct.number("port", 0, 65_535);
     int boundPort =
-        system.getString(SECTION + "bind-port").isEmpty()
-            ? port
-            : port(system, SECTION + "bind-port");
+        direct.text("bind-port").isEmpty() ? port : direct.number("bind-port", 0, 65_535);
     String client = system.getString(ARTERY + "advanced.tcp.outbound-client-hostname");
     return Optional.of(
         new DirectSettings(
@@ -63,9 +61,5 @@ public record DirectSettings(
           key + " = " + configured + ": this machine's name has no address. Set an address instead",
           unknown);
     }
-  }
-
-  private static int port(Config system, String key) {
-    return checked(key, () -> new InetSocketAddress(system.getInt(key)).getPort());
   }
 }

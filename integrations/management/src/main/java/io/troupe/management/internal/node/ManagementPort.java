@@ -6,9 +6,9 @@ import io.troupe.management.internal.security.Guard;
 import io.troupe.management.internal.security.Tls;
 import io.troupe.management.internal.server.BoundedServer;
 import io.troupe.management.internal.server.BoundedServer.Binding;
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.HttpLimits;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.sharding.spi.StorePresence;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -173,7 +173,8 @@ public final class ManagementPort {
     boolean mayTakeAnyPort =
         address.getAddress().isLoopbackAddress()
             && Stream.of("port", "bind-port")
-                .noneMatch(key -> section.isSetByApplication(HTTP + key));
+                .noneMatch(
+                    key -> ManagementSettings.isSetByApplication(section.config(), HTTP + key));
     InetSocketAddress anyPort = new InetSocketAddress(address.getAddress(), 0);
     return bind(mayTakeAnyPort && isTaken(address) ? anyPort : address, handler)
         .exceptionallyCompose(

@@ -1,11 +1,13 @@
 package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.management.internal.security.Guard;
 import io.troupe.management.internal.security.Locations;
 import io.troupe.management.internal.security.Tls;
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.HttpLimits;
+import io.troupe.persistence.internal.settings.Section;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -21,19 +23,20 @@ record ManagementSettings(
     Optional<Tls> tls,
     Locations locations,
     HttpLimits limits) {
+  private static final String PATH = "troupe.management";
   private static final String PEKKO_READ_ONLY = "pekko.management.http.route-providers-read-only";
 
   /**
    * Reads them, and the files that they name.
    *
-   * @throws io.troupe.actors.TroupeConfigurationException if one is wrong
+   * @throws TroupeConfigurationException if one is wrong
    */
   static ManagementSettings read(Config config) {
-    Section section = new Section(config);
+    Section section = Section.ofSecrets(config, PATH, TroupeConfigurationException::new);
     // Pekko's default protects routes that have no guard. Whoever switched it off for Troupe's
     // routes would open those too.
     boolean isPekkoReadOnly =
-        section.isSetByApplication(PEKKO_READ_ONLY) && config.getBoolean(PEKKO_READ_ONLY);
+        isSetByApplication(config, PEKKO_READ_ONLY) && config.getBoolean(PEKKO_READ_ONLY);
     return new ManagementSettings(
         section,
         section.flagOrAuto("server"),
@@ -42,11 +45,20 @@ record ManagementSettings(
         Tls.read(section),
         new Locations(section),
         new HttpLimits(
-            Section.PATH,
+            PATH,
             section.number("max-connections", 8, 65_536),
-            section.duration("idle-timeout"),
+            timeout(section, "idle-timeout"),
             section.bytes("max-body-bytes", 1 << 10, 1 << 20),
-            section.duration("body-timeout"),
-            section.duration("request-timeout")));
+            timeout(section, "body-timeout"),
+            timeout(section, "request-timeout")));
+  }
+
+  /** Returns whether the application has set a key, which is given by its whole path. */
+  static boolean isSetByApplication(Config config, String path) {
+    return !"reference.conf".equals(config.getValue(path).origin().resource());
+  }
+
+  private static Duration timeout(Section section, String key) {
+    return section.duration(key, Duration.ofMillis(100), Duration.ofHours(1));
   }
 }

@@ -2,8 +2,8 @@ package io.troupe.management.internal.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Problem;
+import io.troupe.persistence.internal.settings.Section;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.troupe.management.internal.security;
 
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Problem;
+import io.troupe.persistence.internal.settings.Section;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.troupe.management.internal.security;
 
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Problem;
+import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -26,7 +26,7 @@ public final class Locations {
   private final List<URI> allowed = new ArrayList<>();
 
   public Locations(Section section) {
-    section.list(KEY).forEach(text -> add(text, Section.PATH + "." + KEY));
+    section.list(KEY).forEach(text -> add(text, section.pathOf(KEY)));
     String scheduled = section.config().getString(SCHEDULED_TARGET);
     if (!scheduled.isEmpty()) {
       add(scheduled, SCHEDULED_TARGET);
@@ -67,12 +67,8 @@ public final class Locations {
     throw new Problem(
             403,
             "Location not allowed",
-            "%s is not below one of this node's %s.%s = %s. Choose such a location, or add it there and restart the node."
-                .formatted(
-                    text,
-                    Section.PATH,
-                    KEY,
-                    allowed.stream().map(Locations::withoutSecrets).toList()))
+            "%s is not below one of this node's troupe.management.%s = %s. Choose such a location, or add it there and restart the node."
+                .formatted(text, KEY, allowed.stream().map(Locations::withoutSecrets).toList()))
         .raised();
   }
 

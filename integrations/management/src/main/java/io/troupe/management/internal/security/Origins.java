@@ -1,7 +1,7 @@
 package io.troupe.management.internal.security;
 
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Problem;
+import io.troupe.persistence.internal.settings.Section;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

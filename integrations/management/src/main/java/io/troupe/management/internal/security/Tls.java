@@ -1,6 +1,6 @@
 package io.troupe.management.internal.security;
 
-import io.troupe.management.internal.settings.Section;
+import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +78,8 @@ public record Tls(SSLContext context, boolean asksForCertificates) {
     } catch (IOException | GeneralSecurityException e) {
       throw section.invalid(
           key,
-          "%s must be a PKCS12 or JKS file whose password is %s.%s-password (%s)"
-              .formatted(file, Section.PATH, key, e.getMessage()));
+          "%s must be a PKCS12 or JKS file whose password is %s-password (%s)"
+              .formatted(file, section.pathOf(key), e.getMessage()));
     }
   }
 }

@@ -2,7 +2,7 @@ package io.troupe.management.internal.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.management.internal.settings.Section;
+import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Problem;
+import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -162,8 +162,9 @@ class GuardTest {
 
   private static Guard guard(String settings) {
     return new Guard(
-        new Section(
-            ConfigFactory.load(ConfigFactory.parseString("troupe.management {" + settings + "}"))));
+        Section.of(
+            ConfigFactory.load(ConfigFactory.parseString("troupe.management {" + settings + "}")),
+            "troupe.management"));
   }
 
   private static HttpRequest request(String host) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.management.internal.settings.Section;
 import io.troupe.management.spi.Problem;
+import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +71,8 @@ class LocationsTest {
 
   private static Locations locations(String list) {
     return new Locations(
-        new Section(
-            ConfigFactory.load(
-                ConfigFactory.parseString("troupe.management.locations = " + list))));
+        Section.of(
+            ConfigFactory.load(ConfigFactory.parseString("troupe.management.locations = " + list)),
+            "troupe.management"));
   }
 }

@@ -7,10 +7,12 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ConfigLists;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,6 +46,7 @@ record RingSettings(
   /** Offsets of tagged events have room for so many shards. */
   private static final int MAX_SHARDS = 4093;
 
+  /** A node must have time to start again. */
   private static final Duration MIN_REPLACE_AFTER = Duration.ofSeconds(10);
 
   /** Tests start many such nodes, and nothing of them lasts. */
@@ -96,16 +99,17 @@ record RingSettings(
         throw new TroupeConfigurationException(
             KEY + " names a node twice: " + founding.unwrapped());
       }
-      KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(config);
+      Section store = StoreSettings.section(config);
+      KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(store);
       return new RingSettings(
           members,
-          config.getBoolean("troupe.sharding.may-found"),
+          store.flag("may-found"),
           keys,
-          isTemporary ? 1 : replicas(config),
-          weight(config),
-          rack(config),
-          movesAtOnce(config),
-          replaceAfter(config));
+          isTemporary ? 1 : store.number("replicas", 1, 7),
+          store.number("weight", 1),
+          rack(store),
+          store.number("moves-at-once", 1),
+          store.duration("replace-after", MIN_REPLACE_AFTER));
     } catch (ConfigException wrong) {
       throw new TroupeConfigurationException(String.valueOf(wrong.getMessage()), wrong);
     }
@@ -121,65 +125,15 @@ record RingSettings(
         : List.of();
   }
 
-  private static KeySpace keys(Config config) {
-    int shards = config.getInt("troupe.sharding.shards");
-    if (shards > MAX_SHARDS) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.shards = " + shards + ": use a prime up to " + MAX_SHARDS);
-    }
-    try {
-      return KeySpace.of(shards);
-    } catch (IllegalArgumentException wrong) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.shards: " + wrong.getMessage(), wrong);
-    }
+  private static KeySpace keys(Section store) {
+    int shards = store.number("shards", 1);
+    store.require(shards <= MAX_SHARDS, "shards", "use a prime up to " + MAX_SHARDS);
+    return store.checked("shards", () -> KeySpace.of(shards));
   }
 
-  private static int replicas(Config config) {
-    int replicas = config.getInt("troupe.sharding.replicas");
-    if (replicas < 1 || replicas > 7) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.replicas = " + replicas + ": use a number from 1 to 7");
-    }
-    return replicas;
-  }
-
-  private static int weight(Config config) {
-    int weight = config.getInt("troupe.sharding.weight");
-    if (weight < 1) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.weight = " + weight + ": use 1 or more");
-    }
-    return weight;
-  }
-
-  private static Rack rack(Config config) {
-    String rack = config.getString("troupe.sharding.rack");
-    try {
-      return rack.isEmpty() ? Rack.UNNAMED : new Rack(rack);
-    } catch (IllegalArgumentException wrong) {
-      throw new TroupeConfigurationException("troupe.sharding.rack: " + wrong.getMessage(), wrong);
-    }
-  }
-
-  private static int movesAtOnce(Config config) {
-    int moves = config.getInt("troupe.sharding.moves-at-once");
-    if (moves < 1) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.moves-at-once = " + moves + ": use 1 or more");
-    }
-    return moves;
-  }
-
-  private static Duration replaceAfter(Config config) {
-    Duration after = config.getDuration("troupe.sharding.replace-after");
-    if (after.compareTo(MIN_REPLACE_AFTER) < 0) {
-      throw new TroupeConfigurationException(
-          "troupe.sharding.replace-after = "
-              + after.toMillis()
-              + " ms: use 10 s or more, longer than a node takes to start again");
-    }
-    return after;
+  private static Rack rack(Section store) {
+    String rack = store.text("rack");
+    return rack.isEmpty() ? Rack.UNNAMED : store.checked("rack", () -> new Rack(rack));
   }
 
   private static RingMember member(ConfigValue entry) {

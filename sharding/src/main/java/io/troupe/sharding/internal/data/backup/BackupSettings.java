@@ -2,7 +2,8 @@ package io.troupe.sharding.internal.data.backup;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.sharding.internal.data.backup.cut.CutSettings;
+import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.internal.common.StoreSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -27,12 +28,13 @@ record BackupSettings(
   private static final Duration LONGEST = Duration.ofDays(36_500);
 
   static BackupSettings read(Config system) {
+    Section store = StoreSettings.section(system);
     return new BackupSettings(
         target(system.getString(PREFIX + "target")),
-        duration(system, "interval"),
-        duration(system, "full-interval"),
-        duration(system, "keep"),
-        duration(system, "overdue-after"));
+        store.duration("backup.interval", SHORTEST, LONGEST),
+        store.duration("backup.full-interval", SHORTEST, LONGEST),
+        store.duration("backup.keep", SHORTEST, LONGEST),
+        store.duration("backup.overdue-after", SHORTEST, LONGEST));
   }
 
   /** The message leaves the text out, which may hold a secret. */
@@ -45,13 +47,5 @@ record BackupSettings(
                   + " s3://bucket/prefix, with %%20 for a space")
               .formatted(PREFIX, e.getReason(), e.getIndex()));
     }
-  }
-
-  private static Duration duration(Config system, String key) {
-    Duration value = system.getDuration(PREFIX + key);
-    if (value.compareTo(SHORTEST) < 0 || value.compareTo(LONGEST) > 0) {
-      throw CutSettings.wrong(system, key, "use a duration from 1 second to 36500 days");
-    }
-    return value;
   }
 }

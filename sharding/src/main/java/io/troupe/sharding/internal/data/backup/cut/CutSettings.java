@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.data.backup.cut;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 
 /**
@@ -12,7 +14,6 @@ import java.time.Duration;
  * @param bytesPerSecond of records that are read; 0 for no limit
  */
 public record CutSettings(Duration hold, Duration maxHold, long bytesPerSecond) {
-  private static final String PREFIX = "troupe.sharding.backup.";
   private static final Duration SHORTEST_HOLD = Duration.ofMillis(1);
   private static final Duration LONGEST_HOLD = Duration.ofSeconds(10);
   private static final long MIN_RATE = 64 << 10;
@@ -23,23 +24,13 @@ public record CutSettings(Duration hold, Duration maxHold, long bytesPerSecond) 
    * @throws TroupeConfigurationException if one is wrong
    */
   public static CutSettings read(Config system) {
-    Duration hold = system.getDuration(PREFIX + "hold-writes");
-    Duration maxHold = system.getDuration(PREFIX + "max-hold-writes");
-    long rate = system.getBytes(PREFIX + "max-rate");
-    if (hold.compareTo(SHORTEST_HOLD) < 0 || hold.compareTo(LONGEST_HOLD) > 0) {
-      throw wrong(system, "hold-writes", "use a duration from 1ms to 10s");
-    } else if (maxHold.compareTo(hold) < 0 || maxHold.compareTo(LONGEST_HOLD) > 0) {
-      throw wrong(system, "max-hold-writes", "use a duration from that of hold-writes to 10s");
-    } else if (rate != 0 && rate < MIN_RATE) {
-      throw wrong(system, "max-rate", "use 64 KiB or more, or 0 for no limit");
-    }
-    return new CutSettings(hold, maxHold, rate);
-  }
-
-  /** Returns the error for a key below {@code troupe.sharding.backup}. */
-  public static TroupeConfigurationException wrong(Config system, String key, String fix) {
-    return new TroupeConfigurationException(
-        PREFIX + key + " = " + system.getValue(PREFIX + key).unwrapped() + ": " + fix);
+    Section store = StoreSettings.section(system);
+    Duration hold = store.duration("backup.hold-writes", SHORTEST_HOLD, LONGEST_HOLD);
+    long rate = store.bytes("backup.max-rate", 0);
+    store.require(
+        rate == 0 || rate >= MIN_RATE, "backup.max-rate", "use 64 KiB or more, or 0 for no limit");
+    return new CutSettings(
+        hold, store.duration("backup.max-hold-writes", hold, LONGEST_HOLD), rate);
   }
 
   /** Returns how long writers wait in a try, from 0: twice as long after every second one. */
