@@ -18,6 +18,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster in the JVM of a test. Each node is an ActorSystem, with a free port on the loopback
@@ -47,7 +48,7 @@ public final class TestCluster implements AutoCloseable {
   private final Config settings;
   private final Consumer<ActorSystem<?>> onStart;
   private final List<String> founders;
-  private final Optional<ProxiedNetwork> proxies;
+  private final @Nullable ProxiedNetwork proxies;
 
   /** Guarded by this. Has the founding nodes first, and then the others as they were added. */
   private final Map<String, Integer> ports = new LinkedHashMap<>();
@@ -140,7 +141,7 @@ public final class TestCluster implements AutoCloseable {
     settings = builder.settings;
     onStart = builder.onStart;
     founders = IntStream.rangeClosed(1, builder.size).mapToObj(number -> "node-" + number).toList();
-    proxies = builder.hasProxies ? Optional.of(ProxiedNetwork.between(founders)) : Optional.empty();
+    proxies = builder.hasProxies ? ProxiedNetwork.between(founders) : null;
     founders.forEach(this::portOf);
   }
 
@@ -279,8 +280,9 @@ public final class TestCluster implements AutoCloseable {
    * @throws IllegalStateException unless the cluster was built {@link Builder#withProxies}
    */
   public ProxiedNetwork network() {
-    return proxies.orElseThrow(
-        () -> new IllegalStateException("this cluster has no proxies: build it withProxies()"));
+    return proxies()
+        .orElseThrow(
+            () -> new IllegalStateException("this cluster has no proxies: build it withProxies()"));
   }
 
   /** Kills all running nodes, which is quicker than {@link #stopAll}, and closes the proxies. */
@@ -289,8 +291,12 @@ public final class TestCluster implements AutoCloseable {
     try {
       end(systems(), TestCluster::stopGuardian);
     } finally {
-      proxies.ifPresent(ProxiedNetwork::close);
+      proxies().ifPresent(ProxiedNetwork::close);
     }
+  }
+
+  private Optional<ProxiedNetwork> proxies() {
+    return Optional.ofNullable(proxies);
   }
 
   private synchronized boolean isRunning(String node) {
@@ -301,13 +307,13 @@ public final class TestCluster implements AutoCloseable {
     return ports.computeIfAbsent(
         node,
         name ->
-            proxies
+            proxies()
                 .map(network -> network.endpoint(name).publishedPort())
                 .orElseGet(() -> FreePorts.take(1).get(0)));
   }
 
   private Config configOf(String node) {
-    String behindProxy = proxies.map(network -> network.endpoint(node).config()).orElse("");
+    String behindProxy = proxies().map(network -> network.endpoint(node).config()).orElse("");
     return settings
         .withFallback(ConfigFactory.parseString(behindProxy).withoutPath(NodeConfig.TRANSPORT))
         .withFallback(NodeConfig.own(node, portOf(node), directory(node)))
