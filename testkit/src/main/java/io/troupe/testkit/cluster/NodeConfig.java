@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.actor.Address;
 
 /** The settings that a {@link TestCluster} puts in the place of the application's. */
 final class NodeConfig {
@@ -36,7 +35,7 @@ final class NodeConfig {
             leader-actions-interval = 100ms
           }
           pekko.management.http { hostname = "127.0.0.1", port = 0 }
-          troupe.gateway { contact-points = [], direct { port = 0, bind-port = "" } }
+          troupe.gateway.direct { port = 0, bind-port = "" }
           """);
 
   /** Each shard costs time at the start. Three give each of three nodes one to lead. */
@@ -45,11 +44,9 @@ final class NodeConfig {
   private NodeConfig() {}
 
   /** Returns the settings that are the same on all nodes. */
-  static Config shared(List<String> founders, List<Address> seeds) {
+  static Config shared(List<String> founders, List<String> seeds) {
     Config config =
-        ConfigFactory.parseMap(
-                Map.of("pekko.cluster.seed-nodes", seeds.stream().map(Address::toString).toList()))
-            .withFallback(IN_ONE_JVM);
+        ConfigFactory.parseMap(Map.of("pekko.cluster.seed-nodes", seeds)).withFallback(IN_ONE_JVM);
     // Troupe refuses the keys of a library that is not on the class path.
     if (!ConfigFactory.defaultReference().hasPath("troupe.sharding")) {
       return config;
@@ -60,12 +57,18 @@ final class NodeConfig {
   }
 
   /** Returns the settings in which a node differs from the others. */
-  static Config own(String node, int port, Path directory) {
+  static Config own(String node, int port, Path directory, List<String> contactPoints) {
     return ConfigFactory.parseMap(
         Map.of(
-            "pekko.remote.artery.canonical.hostname", HOST,
-            "pekko.remote.artery.canonical.port", port,
-            "troupe.node-id", node,
-            "troupe.data-dir", directory.toString()));
+            "pekko.remote.artery.canonical.hostname",
+            HOST,
+            "pekko.remote.artery.canonical.port",
+            port,
+            "troupe.gateway.contact-points",
+            contactPoints,
+            "troupe.node-id",
+            node,
+            "troupe.data-dir",
+            directory.toString()));
   }
 }

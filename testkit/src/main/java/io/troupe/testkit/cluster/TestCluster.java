@@ -314,11 +314,18 @@ public final class TestCluster implements AutoCloseable {
 
   private Config configOf(String node) {
     String behindProxy = proxies().map(network -> network.endpoint(node).config()).orElse("");
+    int port = portOf(node);
+    // Without Pekko Cluster, added nodes would find the seed nodes, but not each other.
+    List<String> contacts = founders.contains(node) ? List.of() : addressesOf(nodes());
     return settings
         .withFallback(ConfigFactory.parseString(behindProxy).withoutPath(NodeConfig.TRANSPORT))
-        .withFallback(NodeConfig.own(node, portOf(node), directory(node)))
-        .withFallback(NodeConfig.shared(founders, founders.stream().map(this::address).toList()))
+        .withFallback(NodeConfig.own(node, port, directory(node), contacts))
+        .withFallback(NodeConfig.shared(founders, addressesOf(founders)))
         .withFallback(ConfigFactory.defaultApplication());
+  }
+
+  private List<String> addressesOf(List<String> nodes) {
+    return nodes.stream().map(node -> address(node).toString()).toList();
   }
 
   private static void end(List<ActorSystem<?>> systems, Consumer<ActorSystem<?>> how) {

@@ -10,6 +10,7 @@ import io.troupe.actors.RegisterOutcome.Committed;
 import io.troupe.actors.RegisterSpec;
 import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Troupe;
+import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,22 @@ class TestClusterTest {
       cluster.stop("node-1");
       assertThat(shutdowns).hasValue(1);
       assertThat(cluster.nodes()).containsExactly("node-1");
+    }
+  }
+
+  @Test
+  void added_nodes_find_each_other_without_pekko_cluster() {
+    try (TestCluster cluster =
+        TestCluster.in(directory)
+            .size(1)
+            .settings("pekko.actor.provider = remote")
+            .onStart(Troupe::get)
+            .start()) {
+      Troupe second = Troupe.get(cluster.start("node-2"));
+      Troupe third = Troupe.get(cluster.start("node-3"));
+
+      until("node-2 knows node-3", () -> second.addressOf(new NodeId("node-3")).isPresent());
+      until("node-3 knows node-2", () -> third.addressOf(new NodeId("node-2")).isPresent());
     }
   }
 
