@@ -100,6 +100,24 @@ class ReplicatedDaemonProcessTest {
   }
 
   @Test
+  void the_workers_of_a_node_that_dies_wait_for_its_removal_and_the_margin(
+      @TempDir Path directory) {
+    try (Nodes nodes = new Nodes(directory, 3, DIES + "pekko.cluster.down-removal-margin = 3s")) {
+      startAll(nodes);
+
+      nodes.stop(0);
+      requireWaiting(nodes, 0);
+      long downed = System.nanoTime();
+      Set<Integer> waited = workersOn(0);
+      Cluster.get(nodes.system(2)).down(nodes.system(0).address());
+      awaitAllRunningSince(nodes, downed);
+      assertThat(steps)
+          .filteredOn(step -> waited.contains(step.worker()) && step.nanos() > downed)
+          .allMatch(step -> step.nanos() - downed >= Duration.ofSeconds(3).toNanos());
+    }
+  }
+
+  @Test
   void a_restart_or_a_hand_over_needs_no_margin(@TempDir Path directory) {
     try (Nodes nodes = new Nodes(directory, 3, DIES + "pekko.cluster.down-removal-margin = 1h")) {
       startAll(nodes);
