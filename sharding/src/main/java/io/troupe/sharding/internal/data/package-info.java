@@ -1,4 +1,4 @@
-/** Whole-store work on data: backups, restores, exports, copies and erasure. */
+/** Work on the data of the whole store: backups, restores, exports and copies. */
 @NullMarked
 package io.troupe.sharding.internal.data;
 

@@ -9,7 +9,6 @@ import io.troupe.sharding.internal.node.StoreStart;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -56,8 +55,7 @@ public final class BackupModule implements NodeModule {
         new NodeBackups(system, store.shards().largeItems(), store.run()::newRequest);
     store.health().problems().add("the backups", backups::problems);
     store.ring().watch(now -> backups.onRingState(store.ring().client(), now.isCurrent()));
-    CompletionStage<Shards> open = store.shards().open();
-    open.thenAccept(any -> backups.start(store.ring().client(), open.thenApply(Shards::all)));
+    backups.start(store.ring()::client, store.shards().open().thenApply(Shards::all));
     return backups;
   }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +77,11 @@ public final class NodeBackups {
   /**
    * Call it once.
    *
+   * @param ring is asked when the shards can be used
    * @param shards completes when they can be used
    */
-  public void start(RingClient ring, CompletionStage<List<Shard>> shards) {
-    shards.thenAccept(all -> begin(ring, all)).exceptionally(this::onFailedStart);
+  public void start(Supplier<RingClient> ring, CompletionStage<List<Shard>> shards) {
+    shards.thenAccept(all -> begin(ring.get(), all)).exceptionally(this::onFailedStart);
   }
 
   private @Nullable Void onFailedStart(Throwable failure) {
