@@ -29,7 +29,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("ReplicaOutputs", "onRestoreSnapshot", "restore"), 4),
         arguments(new OmittedCall("Replica", "retryHeld", "take"), 1),
         arguments(new OmittedCall("LeaderReads", "giveBack", "giveBack"), 101),
-        arguments(new OmittedCall("LeaderReads", "onRefused", "forEach"), 63),
+        arguments(new OmittedCall("LeaderReads", "onRefused", "forEach"), 5),
         arguments(new OmittedCall("LeaderReads", "onReady", "index"), 1),
         arguments(new OmittedCall("Forwarding", "forward", "put"), 1),
         arguments(new OmittedCall("Forwarding", "onReply", "remove"), 1),
