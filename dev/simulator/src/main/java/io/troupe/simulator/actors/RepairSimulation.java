@@ -274,7 +274,10 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
     }
   }
 
-  /** The nodes that have lost their disks are stopped, and all others are the survivors. */
+  /**
+   * The nodes that have lost their disks are stopped, and all others are the survivors. The stopped
+   * nodes start empty afterwards, as they may have received a part of the old groups' logs.
+   */
   private void recoverGroups() {
     wiped.forEach(node -> node(node).crash(Loss.NOTHING));
     pass(Duration.ofSeconds(5));
@@ -297,6 +300,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
     }
     await("recover does not end", () -> calls.stream().allMatch(CompletableFuture::isDone));
     count(RepairCase.RECOVERED);
+    List.copyOf(wiped).forEach(node -> wipe(node(node)));
   }
 
   /** If every shard is whole on some node, no trace of the faults may be left. */
