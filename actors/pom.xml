@@ -79,10 +79,38 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+
+    <!-- For the sources of the test kit, see below. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- The test kit depends on this module, so these tests compile its cluster themselves. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../testkit/src/main/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>io/troupe/actors/**</include>
+                <include>io/troupe/testkit/cluster/*</include>
+                <include>io/troupe/testkit/multijvm/*</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Generates io.troupe.actors.internal.wire.proto from src/main/proto. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>

@@ -1,5 +1,8 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Outcome.Committed;
@@ -32,7 +35,7 @@ class AdmissionTest {
       long last = node.status().lastIndex();
 
       assertRejected(
-          TestCluster.get(node.group.write("x".repeat(1025))),
+          get(node.group.write("x".repeat(1025))),
           Reason.TOO_LARGE,
           "1025 bytes; troupe.client.max-command-bytes is 1024");
 
@@ -71,13 +74,13 @@ class AdmissionTest {
         }
         """;
     try (TestNode node = new TestNode(directory, stalled)) {
-      TestCluster.await("a leader", () -> node.status().role() == RoleKind.LEADER);
+      until("a leader", () -> node.status().role() == RoleKind.LEADER);
 
       // After a pause of the node, a read is refused before it is begun.
       assertThat(
-              TestCluster.askUntil(
+              until(
                   "read that is begun",
-                  () -> node.group.read("all"),
+                  () -> get(node.group.read("all")),
                   outcome -> !(outcome instanceof Rejected)))
           .isInstanceOfSatisfying(
               Unknown.class, unknown -> assertThat(unknown.message()).contains("in time"));
@@ -113,11 +116,10 @@ class AdmissionTest {
     for (int i = 0; i < writes; i++) {
       node.group.write(command, probe.ref(), AdmissionTest::name);
     }
-    List<String> outcomes =
-        new ArrayList<>(probe.receiveSeveralMessages(writes, TestCluster.PATIENCE));
+    List<String> outcomes = new ArrayList<>(probe.receiveSeveralMessages(writes, PATIENCE));
     // Whoever was told that there is no outcome in time keeps its place until the replica answers.
     Callers<?, ?> callers = ((GroupHandle<?, ?, ?>) node.group).callers();
-    TestCluster.await("free places", () -> callers.requests() == 0);
+    until("free places", () -> callers.requests() == 0);
     probe.expectNoMessage(Duration.ZERO);
     return outcomes;
   }

@@ -1,9 +1,12 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome.Committed;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +50,7 @@ class BudgetTest {
 
       write(groups.subList(1, 3), 30);
 
-      TestCluster.await("snapshot of the first group", () -> snapshotIndex(groups.get(0)) > 0);
+      until("snapshot of the first group", () -> snapshotIndex(groups.get(0)) > 0);
     }
     try (TestNode node = new TestNode(directory, small)) {
       assertThat(start(node, 3)).map(BudgetTest::count).containsExactly("30", "30", "30");
@@ -76,15 +79,15 @@ class BudgetTest {
     for (int i = 0; i < times; i++) {
       groups.forEach(group -> writes.add(group.write(COMMAND)));
     }
-    return writes.stream().map(TestCluster::get).toList();
+    return writes.stream().map(Waiting::get).toList();
   }
 
   private static String count(Group<String, String, String> group) {
-    return ((Committed<String>) TestCluster.get(group.read(""))).reply();
+    return ((Committed<String>) get(group.read(""))).reply();
   }
 
   private static long snapshotIndex(Group<?, ?, ?> group) {
-    return TestCluster.get(group.status()).snapshotIndex();
+    return get(group.status()).snapshotIndex();
   }
 
   /** Counts its commands, so that its state stays small. */

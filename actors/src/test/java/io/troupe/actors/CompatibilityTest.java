@@ -1,6 +1,6 @@
 package io.troupe.actors;
 
-import static io.troupe.actors.TestCluster.await;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,15 +36,13 @@ class CompatibilityTest {
   @Test
   void the_level_rises_when_the_last_node_is_upgraded_and_then_an_older_node_is_refused() {
     // Were the first node quick, it would take the older one for lost after a short pause.
-    try (TestCluster cluster = new TestCluster(directory, 0, "")) {
-      cluster.addPlaces(2);
+    try (LedgerCluster cluster = LedgerCluster.build(directory, 2, "")) {
       cluster.start("node-1");
       Compatibility first = of(cluster.system("node-1"));
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
       assertThat(first.level()).as("with a member that was never met").isOne();
 
-      cluster.reconfigure(HELD);
-      cluster.start("node-2");
+      cluster.start("node-2", HELD);
       cluster.writeUntilCommitted("node-1", "+a");
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
       assertThat(first.level()).as("with an older member").isOne();
@@ -52,8 +50,7 @@ class CompatibilityTest {
       assertThat(first.level()).as("with an older node that is no member").isOne();
 
       cluster.stop("node-2");
-      cluster.reconfigure(QUICK);
-      cluster.start("node-2");
+      cluster.start("node-2", QUICK);
       cluster.writeUntilCommitted("node-1", "+b");
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
       assertThat(first.level()).isEqualTo(Compatibility.NEWEST);
@@ -62,11 +59,10 @@ class CompatibilityTest {
           .as("of whom stored the write")
           .isEqualTo(Compatibility.NEWEST);
 
-      cluster.reconfigure(HELD);
       LoggingTestKit.error("node node-1: node node-3 at pekko://test@127.0.0.1:")
           .withMessageRegex("understands compatibility level 1, .* at level 3. Run this node's")
           .withCheckExcess(false)
-          .expect(cluster.system("node-1"), () -> cluster.call("node-3"));
+          .expect(cluster.system("node-1"), () -> cluster.call("node-3", HELD));
       assertThat(Troupe.get(cluster.system("node-1")).addressOf(new NodeId("node-3"))).isEmpty();
       assertThat(of(cluster.system("node-3")).level()).isOne();
     }
@@ -74,11 +70,9 @@ class CompatibilityTest {
 
   @Test
   void the_level_rises_to_the_highest_that_all_understand() {
-    try (TestCluster cluster = new TestCluster(directory, 0, "")) {
-      cluster.addPlaces(2);
+    try (LedgerCluster cluster = LedgerCluster.build(directory, 2, "")) {
       cluster.start("node-1");
-      cluster.reconfigure(QUICK + "troupe.compatibility.max-level = 2");
-      cluster.start("node-2");
+      cluster.start("node-2", QUICK + "troupe.compatibility.max-level = 2");
       cluster.writeUntilCommitted("node-1", "+a");
       Compatibility first = of(cluster.system("node-1"));
 
@@ -183,7 +177,7 @@ class CompatibilityTest {
   }
 
   private static void awaitRaise(Compatibility compatibility) {
-    await(
+    until(
         "newest level",
         () -> {
           compatibility.raiseIfUnderstoodBy(List.of(FIRST));

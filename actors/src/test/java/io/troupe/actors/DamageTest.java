@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -88,7 +90,7 @@ class DamageTest {
     try (TestNode node = new TestNode(directory, extraConfig)) {
       node.writeLines(commands);
       if (!extraConfig.isEmpty()) {
-        TestCluster.await("snapshot", () -> node.status().snapshotIndex() > 0);
+        until("snapshot", () -> node.status().snapshotIndex() > 0);
       }
     }
   }
@@ -103,13 +105,13 @@ class DamageTest {
 
   private void assertStopsNaming(Path file) {
     try (TestNode node = new TestNode(directory, "")) {
-      Outcome<String> early = TestCluster.get(node.group.write("+early"));
+      Outcome<String> early = get(node.group.write("+early"));
 
       assertThat(TestNode.failure(node.group))
           .contains("group ledger stops on node node-1: ")
           .contains(file.toString());
       assertThat(early).isNotInstanceOf(Committed.class);
-      assertThat(TestCluster.get(node.group.read("all")))
+      assertThat(get(node.group.read("all")))
           .isInstanceOfSatisfying(
               Rejected.class, rejected -> assertThat(rejected.reason()).isEqualTo(Reason.STOPPED));
     }

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.StateDatabase;
@@ -42,7 +44,7 @@ class DiskStateMachineTest {
         TestNode node =
             new TestNode(directory.resolve("node"), often, DiskLedger.group(database, calls))) {
       node.writeLines(3_000);
-      TestCluster.await("compaction", () -> node.status().snapshotIndex() > 1_000);
+      until("compaction", () -> node.status().snapshotIndex() > 1_000);
       compactedTo = node.status().snapshotIndex();
       assertThat(snapshots(directory.resolve("node"))).isZero();
     }
@@ -67,20 +69,22 @@ class DiskStateMachineTest {
         "troupe.groups.ledger.raft"
             + " { snapshot-after-bytes = 2 KiB, retained-bytes = 0, max-log-bytes = 256 KiB }";
     Map<String, StateDatabase> databases = new TreeMap<>();
-    try (TestCluster cluster = new TestCluster(directory, 0, often)) {
+    try (LedgerCluster cluster = LedgerCluster.build(directory, 3, often)) {
       for (String node : new String[] {"node-1", "node-2", "node-3"}) {
         databases.put(node, open(node));
       }
-      cluster.addPlaces(3);
+
       databases.forEach(
           (node, database) -> cluster.start(node, DiskLedger.group(database, new AtomicInteger())));
       cluster.writeUntilCommitted("node-1", "first");
       cluster.stop("node-3");
       String leader = cluster.awaitLeader();
-      TestCluster.await(
+      until(
           "compaction of more than both nodes may keep for the third",
           () -> {
-            cluster.writeUntilCommitted(leader, LONG_LINE);
+            for (int i = 0; i < 10; i++) {
+              cluster.writeUntilCommitted(leader, LONG_LINE);
+            }
             // Either may lead when the third comes back.
             return Stream.of("node-1", "node-2")
                 .allMatch(node -> cluster.status(node).snapshotIndex() > 270);
@@ -91,8 +95,7 @@ class DiskStateMachineTest {
       cluster.start("node-3", DiskLedger.group(late, calls));
 
       String size = cluster.read(leader, "size");
-      TestCluster.await(
-          "the state at node-3", () -> localRead(cluster, "node-3", "size").equals(size));
+      until("the state at node-3", () -> localRead(cluster, "node-3", "size").equals(size));
       assertThat(localRead(cluster, "node-3", "80")).isEqualTo(LONG_LINE);
       assertThat(calls.get()).isLessThan(Integer.parseInt(size) - 200);
     } finally {
@@ -110,9 +113,9 @@ class DiskStateMachineTest {
           new TestNode(directory.resolve("node"), "", DiskLedger.group(database, calls))) {
         node.writeLines(10);
 
-        TestCluster.get(node.group.destroy());
+        get(node.group.destroy());
 
-        TestCluster.await("deletion", () -> isEmpty(database));
+        until("deletion", () -> isEmpty(database));
       }
     }
   }
@@ -123,8 +126,8 @@ class DiskStateMachineTest {
     return keys.get() == 0;
   }
 
-  private static String localRead(TestCluster cluster, String node, String query) {
-    Outcome<String> outcome = TestCluster.get(cluster.group(node).readLocal(query));
+  private static String localRead(LedgerCluster cluster, String node, String query) {
+    Outcome<String> outcome = get(cluster.group(node).readLocal(query));
     return outcome.match(Outcome.Committed::reply, rejected -> "", unknown -> "");
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.actors;
 
 import static io.troupe.actors.Codec.utf8;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,9 +105,9 @@ class GroupExampleTest {
     try {
       Group<String, String, String> seats = startSeats(kit.system());
 
-      assertThat(TestCluster.get(take(seats, "12A"))).isEqualTo("yours");
-      assertThat(TestCluster.get(take(seats, "12A"))).isEqualTo("taken");
-      assertThat(TestCluster.get(seats.read("12A")))
+      assertThat(get(take(seats, "12A"))).isEqualTo("yours");
+      assertThat(get(take(seats, "12A"))).isEqualTo("taken");
+      assertThat(get(seats.read("12A")))
           .isInstanceOfSatisfying(
               Outcome.Committed.class, read -> assertThat(read.reply()).isEqualTo("taken"));
     } finally {

@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ class GroupTest {
 
   @Test
   void any_node_takes_writes_and_reads_what_the_others_wrote() {
-    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
       cluster.elect("node-1");
       assertThat(cluster.write("node-1", "+a")).isEqualTo("1");
       assertThat(cluster.write("node-2", "+b")).isEqualTo("2");
@@ -29,17 +30,16 @@ class GroupTest {
 
   @Test
   void what_was_acknowledged_is_there_after_all_nodes_restarted() {
-    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
       cluster.elect("node-2");
       List<CompletionStage<Outcome<String>>> outcomes = new ArrayList<>();
       for (int i = 0; i < 1000; i++) {
         outcomes.add(cluster.group("node-1").write("+" + i));
       }
-      outcomes.forEach(
-          outcome -> assertThat(TestCluster.get(outcome)).isInstanceOf(Outcome.Committed.class));
+      outcomes.forEach(outcome -> assertThat(get(outcome)).isInstanceOf(Outcome.Committed.class));
       cluster.stopAll();
-      cluster.reconfigure("");
-      List.of("node-1", "node-2", "node-3").forEach(cluster::start);
+      List.of("node-1", "node-2", "node-3")
+          .forEach(node -> cluster.start(node, "troupe.raft.election-timeout = 300ms"));
 
       assertThat(cluster.read("node-2", "size")).isEqualTo("1000");
     }
@@ -47,7 +47,7 @@ class GroupTest {
 
   @Test
   void writing_goes_on_when_the_leader_stops() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+before");
       String leader = cluster.awaitLeader();
       cluster.stop(leader);

@@ -1,6 +1,8 @@
 package io.troupe.actors;
 
 import static io.troupe.protocols.raft.RoleKind.LEADER;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Outcome.Committed;
@@ -25,15 +27,15 @@ class LeadershipTest {
   @Test
   void the_preferred_leader_leads_again_when_it_is_back() {
     String preferred = "troupe.groups.ledger.preferred-leader = node-3";
-    try (TestCluster cluster = new TestCluster(directory, 3, preferred)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, preferred)) {
       cluster.writeUntilCommitted("node-1", "+a");
-      TestCluster.await("node-3 leads", () -> cluster.status("node-3").role() == LEADER);
+      until("node-3 leads", () -> cluster.status("node-3").role() == LEADER);
       cluster.stop("node-3");
       cluster.writeUntilCommitted("node-1", "+b");
 
       cluster.start("node-3");
 
-      TestCluster.await("node-3 leads", () -> cluster.status("node-3").role() == LEADER);
+      until("node-3 leads", () -> cluster.status("node-3").role() == LEADER);
       // What had no certain outcome was written again.
       assertThat(cluster.read("node-3", "all")).startsWith("+a").endsWith("+b");
     }
@@ -41,13 +43,13 @@ class LeadershipTest {
 
   @Test
   void leadership_goes_to_whom_it_is_transferred_and_a_stopping_leader_hands_it_over() {
-    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
       String first = cluster.elect("node-1");
       String second = cluster.anyBut(first);
       cluster.write(first, "+a");
 
       cluster.group(first).transferLeadership(Optional.of(new NodeId(second)));
-      TestCluster.await("transfer to " + second, () -> cluster.status(second).role() == LEADER);
+      until("transfer to " + second, () -> cluster.status(second).role() == LEADER);
 
       cluster.stop(second);
       // No waiting for an election: the next leader was there before the old one left.
@@ -60,7 +62,7 @@ class LeadershipTest {
 
   @Test
   void who_leads_is_told_and_only_the_leader_of_the_term_is_confirmed() {
-    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
       String first = cluster.elect("node-1");
       String second = cluster.anyBut(first);
       List<Leadership> seen = new CopyOnWriteArrayList<>();
@@ -68,28 +70,23 @@ class LeadershipTest {
       cluster.group(first).watchLeader(seen::add);
       Leadership before = seen.get(0);
       assertThat(before.isOf(new NodeId(first))).isTrue();
-      assertThat(TestCluster.get(cluster.group(first).confirmLeader(before.term())).leads())
-          .isTrue();
-      assertThat(TestCluster.get(cluster.group(second).confirmLeader(before.term())).leads())
-          .isFalse();
+      assertThat(get(cluster.group(first).confirmLeader(before.term())).leads()).isTrue();
+      assertThat(get(cluster.group(second).confirmLeader(before.term())).leads()).isFalse();
 
       cluster.group(first).transferLeadership(Optional.of(new NodeId(second)));
-      TestCluster.await(
-          "news of " + second, () -> seen.get(seen.size() - 1).isOf(new NodeId(second)));
+      until("news of " + second, () -> seen.get(seen.size() - 1).isOf(new NodeId(second)));
 
       long after = seen.get(seen.size() - 1).term();
       assertThat(after).isGreaterThan(before.term());
-      assertThat(TestCluster.get(cluster.group(first).confirmLeader(before.term())).leads())
-          .isFalse();
-      assertThat(TestCluster.get(cluster.group(second).confirmLeader(before.term())).leads())
-          .isFalse();
-      assertThat(TestCluster.get(cluster.group(second).confirmLeader(after)).leads()).isTrue();
+      assertThat(get(cluster.group(first).confirmLeader(before.term())).leads()).isFalse();
+      assertThat(get(cluster.group(second).confirmLeader(before.term())).leads()).isFalse();
+      assertThat(get(cluster.group(second).confirmLeader(after)).leads()).isTrue();
     }
   }
 
   @Test
   void who_uses_a_leader_may_refuse_an_offer_to_another_but_not_a_transfer() {
-    try (TestCluster cluster = new TestCluster(directory, 3, TestCluster.STEADY)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
       String first = cluster.elect("node-1");
       String second = cluster.anyBut(first);
       cluster.write(first, "+a");
@@ -105,7 +102,7 @@ class LeadershipTest {
                     : CompletableFuture.completedStage(Done.getInstance());
               });
 
-      TestCluster.await(
+      until(
           "an offer that is refused",
           () -> {
             cluster.group(first).offerLeadership(new NodeId(second));
@@ -116,7 +113,7 @@ class LeadershipTest {
       assertThat(cluster.status(first).term()).isEqualTo(term);
 
       cluster.group(first).transferLeadership(Optional.of(new NodeId(second)));
-      TestCluster.await("transfer to " + second, () -> cluster.status(second).role() == LEADER);
+      until("transfer to " + second, () -> cluster.status(second).role() == LEADER);
       assertThat(asked).contains(false);
     }
   }
@@ -127,19 +124,19 @@ class LeadershipTest {
 
   @Test
   void a_leader_without_a_quorum_is_not_confirmed() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       String leader = cluster.awaitLeader();
       long term = cluster.status(leader).term();
       cluster.running().stream().filter(node -> !node.equals(leader)).forEach(cluster::stop);
 
-      assertThat(TestCluster.get(cluster.group(leader).confirmLeader(term)).leads()).isFalse();
+      assertThat(get(cluster.group(leader).confirmLeader(term)).leads()).isFalse();
     }
   }
 
   @Test
   void without_a_quorum_nothing_is_promised_and_all_is_answered_in_time() {
     String timeout = "troupe.client.request-timeout = 2s";
-    try (TestCluster cluster = new TestCluster(directory, 3, timeout)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, timeout)) {
       cluster.writeUntilCommitted(cluster.awaitLeader(), "+a");
       cluster.awaitState("node-2", cluster.read("node-2", "all"));
       cluster.stop("node-1");
@@ -148,9 +145,9 @@ class LeadershipTest {
       long asked = System.nanoTime();
       var writing = cluster.group("node-2").write("+lost");
       var reading = cluster.group("node-2").read("all");
-      Outcome<String> local = TestCluster.get(cluster.group("node-2").readLocal("all"));
-      Outcome<String> write = TestCluster.get(writing);
-      Outcome<String> read = TestCluster.get(reading);
+      Outcome<String> local = get(cluster.group("node-2").readLocal("all"));
+      Outcome<String> write = get(writing);
+      Outcome<String> read = get(reading);
       Duration taken = Duration.ofNanos(System.nanoTime() - asked);
 
       assertThat(write).isInstanceOfAny(Rejected.class, Unknown.class);

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -19,7 +21,7 @@ class LostDataTest {
 
   @Test
   void a_node_with_a_damaged_journal_stays_out_until_it_is_mended() throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       for (int i = 0; i < 20; i++) {
         cluster.writeUntilCommitted("node-1", "+" + "x".repeat(100) + i);
       }
@@ -45,7 +47,7 @@ class LostDataTest {
   @Test
   void a_node_that_lost_its_disk_does_not_count_and_is_told_what_to_do() throws IOException {
     String timeout = "troupe.client.request-timeout = 1s";
-    try (TestCluster cluster = new TestCluster(directory, 3, timeout)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, timeout)) {
       cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
       delete(cluster.directory("node-3"));
@@ -61,10 +63,8 @@ class LostDataTest {
       cluster.writeUntilCommitted("node-1", "+b");
       cluster.stop("node-2");
 
-      assertThat(TestCluster.get(cluster.group("node-1").write("+c")))
-          .isNotInstanceOf(Outcome.Committed.class);
-      assertThat(TestCluster.get(cluster.group("node-3").write("+d")))
-          .isNotInstanceOf(Outcome.Committed.class);
+      assertThat(get(cluster.group("node-1").write("+c"))).isNotInstanceOf(Outcome.Committed.class);
+      assertThat(get(cluster.group("node-3").write("+d"))).isNotInstanceOf(Outcome.Committed.class);
 
       cluster.start("node-2");
       cluster.writeUntilCommitted("node-1", "+e");
@@ -74,11 +74,13 @@ class LostDataTest {
 
   @Test
   void a_node_with_the_id_of_another_stops_its_groups_and_the_other_goes_on() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
 
-      cluster.startAs("node-3", "node-1", directory.resolve("copy"));
+      cluster.start(
+          "node-3",
+          "troupe { node-id = node-1, data-dir = \"%s\" }".formatted(directory.resolve("copy")));
 
       assertThat(TestNode.failure(cluster.group("node-3")))
           .contains("group ledger stops on node node-1")
@@ -93,7 +95,7 @@ class LostDataTest {
     String small =
         "troupe.raft { snapshot-after-bytes = 8KiB, retained-bytes = 1KiB,"
             + " max-log-bytes = 24 KiB, snapshot-chunk-bytes = 1KiB }";
-    try (TestCluster cluster = new TestCluster(directory, 3, small)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, small)) {
       cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
       for (int i = 0; i < 60; i++) {
@@ -101,7 +103,7 @@ class LostDataTest {
       }
       String state = cluster.read("node-1", "all");
       for (String node : List.of("node-1", "node-2")) {
-        TestCluster.await("compaction", () -> cluster.status(node).snapshotIndex() > 30);
+        until("compaction", () -> cluster.status(node).snapshotIndex() > 30);
       }
 
       cluster.start("node-3");
@@ -114,14 +116,13 @@ class LostDataTest {
 
   @Test
   void a_command_that_throws_stops_the_group_everywhere_and_all_is_there_once_it_is_mended() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
 
-      assertThat(TestCluster.get(cluster.group("node-2").write("!")))
-          .isNotInstanceOf(Outcome.Committed.class);
+      assertThat(get(cluster.group("node-2").write("!"))).isNotInstanceOf(Outcome.Committed.class);
       // The leader applies it first and stops; the next leader has it committed, and so on, until
       // too few are left to commit anything.
-      TestCluster.await("stop of a majority", () -> stopped(cluster) >= 2);
+      until("stop of a majority", () -> stopped(cluster) >= 2);
 
       List<String> nodes = cluster.running();
       cluster.stopAll();
@@ -131,7 +132,7 @@ class LostDataTest {
     }
   }
 
-  private static long stopped(TestCluster cluster) {
+  private static long stopped(LedgerCluster cluster) {
     return cluster.running().stream()
         .filter(node -> cluster.group(node).failure().toCompletableFuture().isDone())
         .count();

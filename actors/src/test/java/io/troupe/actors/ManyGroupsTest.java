@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
@@ -19,10 +21,6 @@ class ManyGroupsTest {
   private static final Config VOTERS =
       ConfigFactory.parseString("voters = [node-1, node-2, node-3]");
 
-  /** Nothing is handed over, as if the process had been killed. */
-  private static final String SUDDEN_END =
-      "pekko.coordinated-shutdown.run-by-actor-system-terminate = off\n";
-
   private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
 
   @TempDir Path directory;
@@ -31,19 +29,19 @@ class ManyGroupsTest {
   @Tag("soak")
   @Timeout(120)
   void with_hundreds_of_groups_a_node_that_dies_stops_none_of_them() {
-    try (TestCluster cluster = new TestCluster(directory, 3, SUDDEN_END)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       start(cluster, "node-2");
       start(cluster, "node-3");
       List<Group<String, String, String>> groups = start(cluster, "node-1");
       awaitWrites(groups);
 
-      cluster.stop("node-3");
+      cluster.kill("node-3");
 
       awaitWrites(groups);
     }
   }
 
-  private static List<Group<String, String, String>> start(TestCluster cluster, String node) {
+  private static List<Group<String, String, String>> start(LedgerCluster cluster, String node) {
     List<Group<String, String, String>> groups = new ArrayList<>();
     for (int i = 1; i <= GROUPS; i++) {
       ReplicatedGroup<String, String, String> group =
@@ -60,7 +58,7 @@ class ManyGroupsTest {
         groups.stream()
             .map(group -> committed(group).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new);
-    TestCluster.get(CompletableFuture.allOf(all));
+    get(CompletableFuture.allOf(all));
   }
 
   private static CompletionStage<Outcome<String>> committed(Group<String, String, String> group) {

@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.internal.wire.WireSerializer;
@@ -37,7 +38,7 @@ class MeetingTest {
                             return true;
                           }));
 
-      assertThat(TestCluster.get(node.group.write("+b"))).isInstanceOf(Outcome.Committed.class);
+      assertThat(get(node.group.write("+b"))).isInstanceOf(Outcome.Committed.class);
     }
   }
 
@@ -52,22 +53,20 @@ class MeetingTest {
   @Test
   void nodes_whose_direct_ports_cannot_be_reached_talk_through_artery() {
     String closed = "troupe.gateway.direct { port = 1, bind-port = 0 }";
-    try (TestCluster cluster = new TestCluster(directory, 2, closed)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 2, closed)) {
       cluster.writeUntilCommitted("node-1", "+a");
 
-      assertThat(TestCluster.get(cluster.group("node-2").write("+b")))
-          .isInstanceOf(Outcome.Committed.class);
+      assertThat(get(cluster.group("node-2").write("+b"))).isInstanceOf(Outcome.Committed.class);
     }
   }
 
   @Test
   void nodes_meet_in_untrusted_mode_without_trusted_selection_paths() {
     String untrusted = "pekko.remote.artery.untrusted-mode = on";
-    try (TestCluster cluster = new TestCluster(directory, 2, untrusted)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 2, untrusted)) {
       cluster.writeUntilCommitted("node-1", "+a");
 
-      assertThat(TestCluster.get(cluster.group("node-2").write("+b")))
-          .isInstanceOf(Outcome.Committed.class);
+      assertThat(get(cluster.group("node-2").write("+b"))).isInstanceOf(Outcome.Committed.class);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,10 +35,10 @@ class MembersTest {
   private static void change(Group<?, ?, ?> group, String... names) {
     // An earlier request with an unknown outcome may have been carried out.
     String done = "the members are " + String.join(",", names) + " already";
-    TestCluster.await(
+    until(
         "a change of members",
         () ->
-            TestCluster.get(
+            get(
                 group
                     .changeMembers(nodes(names))
                     .handle(
@@ -44,8 +46,8 @@ class MembersTest {
                             refusal == null || refusal.toString().contains(done))));
   }
 
-  private static void awaitMembers(TestCluster cluster, String node, String... names) {
-    TestCluster.await(
+  private static void awaitMembers(LedgerCluster cluster, String node, String... names) {
+    until(
         "members " + List.of(names) + " at " + node,
         () -> {
           Members members = cluster.status(node).members();
@@ -56,10 +58,10 @@ class MembersTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void a_change_that_starts_from_an_old_list_removes_no_member(int level) {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       Stream.of("node-1", "node-2", "node-3")
           .forEach(node -> ReplicaHost.get(cluster.system(node)).compatibility().require(level));
-      cluster.join("node-4");
+      cluster.start("node-4");
       cluster.writeUntilCommitted("node-4", "+a");
       change(cluster.group("node-1"), "node-1", "node-2", "node-3", "node-4");
       String leader = cluster.awaitLeader();
@@ -68,25 +70,23 @@ class MembersTest {
       List<NodeId> old = nodes("node-1", "node-2", "node-3");
 
       for (String asked : List.of(leader, follower)) {
-        assertThatThrownBy(
-                () -> TestCluster.get(cluster.group(asked).changeMembers(old, old.subList(0, 2))))
+        assertThatThrownBy(() -> get(cluster.group(asked).changeMembers(old, old.subList(0, 2))))
             .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
             .hasMessageContaining("node-1,node-2,node-3,node-4");
-        assertThatThrownBy(() -> TestCluster.get(cluster.group(asked).changeMembers(old, old)))
+        assertThatThrownBy(() -> get(cluster.group(asked).changeMembers(old, old)))
             .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
       }
 
       List<NodeId> present = nodes("node-4", "node-3", "node-2", "node-1");
-      assertThat(TestCluster.get(cluster.group(follower).changeMembers(present, present)).next())
+      assertThat(get(cluster.group(follower).changeMembers(present, present)).next())
           .containsExactlyInAnyOrderElementsOf(present);
-      assertThat(TestCluster.get(cluster.group(follower).changeMembers(present, old)).next())
-          .isEqualTo(old);
+      assertThat(get(cluster.group(follower).changeMembers(present, old)).next()).isEqualTo(old);
     }
   }
 
   @Test
   void a_node_that_lost_its_disk_is_taken_in_again_and_counts() throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       String leader = cluster.awaitLeader();
       String lost = cluster.anyBut(leader);
@@ -95,7 +95,7 @@ class MembersTest {
       cluster.start(lost);
       long log = cluster.status(leader).members().logOf(new NodeId(lost));
 
-      TestCluster.get(cluster.group(leader).renewMember(new NodeId(lost)));
+      get(cluster.group(leader).renewMember(new NodeId(lost)));
 
       awaitMembers(cluster, leader, "node-1", "node-2", "node-3");
       assertThat(cluster.status(leader).members().logOf(new NodeId(lost))).isNotEqualTo(log);
@@ -107,12 +107,12 @@ class MembersTest {
 
   @Test
   void a_group_moves_to_other_nodes_and_every_node_can_call_it_all_the_time() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
-      Stream.of("node-4", "node-5", "node-6").forEach(cluster::join);
+      Stream.of("node-4", "node-5", "node-6").forEach(cluster::start);
       cluster.writeUntilCommitted("node-6", "+b");
 
-      TestCluster.get(cluster.group("node-6").changeMembers(nodes("node-4", "node-5", "node-6")));
+      get(cluster.group("node-6").changeMembers(nodes("node-4", "node-5", "node-6")));
 
       awaitMembers(cluster, "node-4", "node-4", "node-5", "node-6");
       cluster.writeUntilCommitted("node-1", "+c");
@@ -128,20 +128,19 @@ class MembersTest {
   @Test
   void with_a_majority_of_the_disks_lost_people_may_have_the_group_go_on_from_one_that_is_left()
       throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       assertThat(cluster.readWithoutRepeats("node-3")).isEqualTo("+a");
-      assertThatThrownBy(() -> TestCluster.get(cluster.group("node-3").goOnAlone()))
+      assertThatThrownBy(() -> get(cluster.group("node-3").goOnAlone()))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasMessageContaining("the group has a leader");
       for (String lost : List.of("node-1", "node-2")) {
         cluster.stop(lost);
         LostDataTest.delete(cluster.directory(lost));
       }
-      TestCluster.await(
-          "silence of the old leader", () -> cluster.status("node-3").leader().isEmpty());
+      until("silence of the old leader", () -> cluster.status("node-3").leader().isEmpty());
 
-      TestCluster.get(cluster.group("node-3").goOnAlone());
+      get(cluster.group("node-3").goOnAlone());
       cluster.writeUntilCommitted("node-3", "+b");
       cluster.start("node-1");
       cluster.start("node-2");
@@ -154,41 +153,39 @@ class MembersTest {
   }
 
   private static void awaitDeletion(Troupe troupe, GroupId group, Config others) {
-    TestCluster.await(
+    until(
         "the replica is deleted",
-        () ->
-            TestCluster.get(
-                troupe.deleteReplica(group, others).handle((done, refusal) -> refusal == null)));
+        () -> get(troupe.deleteReplica(group, others).handle((done, refusal) -> refusal == null)));
   }
 
   @Test
   void a_node_takes_a_replica_and_gives_it_up_while_its_handle_stays() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
-      Group<String, String, String> called = cluster.call("node-4");
+      Group<String, String, String> called = cluster.call("node-4", "");
       Troupe troupe = Troupe.get(cluster.system("node-4"));
       Config others = ConfigFactory.parseString("voters = [node-1, node-2, node-3]");
       Config begun = others.withFallback(ConfigFactory.parseString("raft.begin-groups = off"));
 
-      TestCluster.get(troupe.startReplica(called.id(), begun));
+      get(troupe.startReplica(called.id(), begun));
       change(called, "node-2", "node-3", "node-4");
       awaitMembers(cluster, "node-4", "node-2", "node-3", "node-4");
-      assertThatThrownBy(() -> TestCluster.get(troupe.deleteReplica(called.id(), others)))
+      assertThatThrownBy(() -> get(troupe.deleteReplica(called.id(), others)))
           .hasRootCauseInstanceOf(MembersChangeException.class);
       change(called, "node-1", "node-2", "node-3");
       awaitMembers(cluster, "node-2", "node-1", "node-2", "node-3");
       awaitDeletion(troupe, called.id(), others);
 
-      TestCluster.awaitReply("commit through the handle", () -> called.write("+b"));
+      LedgerCluster.awaitReply("commit through the handle", () -> called.write("+b"));
       assertThat(cluster.readWithoutRepeats("node-1")).isEqualTo("+a,+b");
     }
   }
 
   @Test
   void a_node_that_was_away_while_the_group_moved_finds_it_and_can_delete_its_replica() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
-      Stream.of("node-4", "node-5", "node-6").forEach(cluster::join);
+      Stream.of("node-4", "node-5", "node-6").forEach(cluster::start);
       cluster.stop("node-1");
       change(cluster.group("node-2"), "node-4", "node-5", "node-6");
       awaitMembers(cluster, "node-4", "node-4", "node-5", "node-6");
@@ -207,22 +204,22 @@ class MembersTest {
 
   @Test
   void a_group_is_closed_on_one_node_and_started_again_while_the_others_go_on() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       String leader = cluster.awaitLeader();
       Troupe troupe = Troupe.get(cluster.system(leader));
       Group<String, String, String> closed = cluster.group(leader);
 
-      TestCluster.get(troupe.close(closed.id()));
+      get(troupe.close(closed.id()));
 
-      assertThat(TestCluster.get(closed.write("+no"))).isInstanceOf(Outcome.Rejected.class);
+      assertThat(get(closed.write("+no"))).isInstanceOf(Outcome.Rejected.class);
       String other = cluster.anyBut(leader);
       cluster.writeUntilCommitted(other, "+b");
       Group<String, String, String> again = troupe.start(Ledger.GROUP);
-      TestCluster.await(
+      until(
           "the log at " + leader,
           () ->
-              TestCluster.get(again.readLocal("all"))
+              get(again.readLocal("all"))
                   .match(all -> all.reply().endsWith("+b"), no -> false, no -> false));
       assertThatThrownBy(() -> troupe.close(new GroupId("other")))
           .hasMessage("group other is not started on this node");
@@ -231,31 +228,30 @@ class MembersTest {
 
   @Test
   void a_destroyed_group_leaves_no_state_and_its_name_is_not_free() throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       cluster.stop("node-3");
       cluster.writeUntilCommitted("node-2", "+after"); // so it knows who leads now
 
-      TestCluster.get(cluster.group("node-2").destroy());
+      get(cluster.group("node-2").destroy());
       cluster.start("node-3");
 
       for (String node : cluster.running()) {
-        TestCluster.await("end at " + node, () -> isGone(cluster, node));
+        until("end at " + node, () -> isGone(cluster, node));
       }
       cluster.stop("node-1");
       cluster.start("node-1");
-      TestCluster.await(
-          "memory of the end", () -> cluster.status("node-1").members().isDestroyed());
-      assertThat(TestCluster.get(cluster.group("node-1").write("+b")))
+      until("memory of the end", () -> cluster.status("node-1").members().isDestroyed());
+      assertThat(get(cluster.group("node-1").write("+b")))
           .isEqualTo(new Rejected<>(Reason.DESTROYED, "the group was destroyed"));
-      assertThatThrownBy(() -> TestCluster.get(cluster.group("node-2").destroy()))
+      assertThatThrownBy(() -> get(cluster.group("node-2").destroy()))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage("group ledger: the group was destroyed");
     }
   }
 
   /** Returns whether the replica keeps nothing but that the group was destroyed. */
-  private static boolean isGone(TestCluster cluster, String node) {
+  private static boolean isGone(LedgerCluster cluster, String node) {
     GroupStatus status = cluster.status(node);
     return status.members().isDestroyed() && status.snapshotIndex() == status.lastIndex();
   }
@@ -263,35 +259,34 @@ class MembersTest {
   @Test
   void a_change_that_a_leader_has_begun_without_a_quorum_is_unknown_and_a_later_one_refused() {
     String patientLeader = "troupe { client.request-timeout = 1s, raft.disk-stall-timeout = 60s }";
-    try (TestCluster cluster = new TestCluster(directory, 3, patientLeader)) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, patientLeader)) {
       cluster.writeUntilCommitted("node-1", "+a");
       String leader = cluster.awaitLeader();
       Group<?, ?, ?> leading = cluster.group(leader);
       cluster.writeUntilCommitted(leader, "+b");
       cluster.running().stream()
           .filter(node -> !node.equals(leader))
-          .forEach(node -> TestCluster.get(Troupe.get(cluster.system(node)).close(leading.id())));
+          .forEach(node -> get(Troupe.get(cluster.system(node)).close(leading.id())));
 
-      assertThatThrownBy(() -> TestCluster.get(leading.changeMembers(nodes(leader))))
+      assertThatThrownBy(() -> get(leading.changeMembers(nodes(leader))))
           .hasRootCauseInstanceOf(MembersChangeException.Unknown.class);
-      assertThatThrownBy(() -> TestCluster.get(leading.destroy()))
+      assertThatThrownBy(() -> get(leading.destroy()))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
     }
   }
 
   @Test
   void a_change_that_cannot_be_is_refused_with_the_reason() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "")) {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       String leader = cluster.awaitLeader();
       Group<?, ?, ?> leading = cluster.group(leader);
       Group<?, ?, ?> other = cluster.group(cluster.anyBut(leader));
 
-      assertThatThrownBy(
-              () -> TestCluster.get(other.changeMembers(nodes("node-3", "node-2", "node-1"))))
+      assertThatThrownBy(() -> get(other.changeMembers(nodes("node-3", "node-2", "node-1"))))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage("group ledger: the members are node-1,node-2,node-3 already");
-      assertThatThrownBy(() -> TestCluster.get(leading.renewMember(new NodeId(leader))))
+      assertThatThrownBy(() -> get(leading.renewMember(new NodeId(leader))))
           .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
           .hasRootCauseMessage(
               "group ledger: only another voter can be renewed; the members are"

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.DataInputStream;
@@ -40,10 +42,9 @@ class NodeTrapsTest {
         for (int i = 0; i < 40 + 7 * life; i++) {
           outcomes.add(node.group.write("%0100d".formatted(++expected)));
         }
-        outcomes.forEach(
-            outcome -> assertThat(TestCluster.get(outcome)).isInstanceOf(Outcome.Committed.class));
+        outcomes.forEach(outcome -> assertThat(get(outcome)).isInstanceOf(Outcome.Committed.class));
         assertThat(node.read("last")).isEqualTo(String.valueOf(expected));
-        TestCluster.await("snapshot", () -> node.status().snapshotIndex() > 0);
+        until("snapshot", () -> node.status().snapshotIndex() > 0);
       }
     }
   }
@@ -96,7 +97,7 @@ class NodeTrapsTest {
       used.append(" was changed");
 
       for (int i = 0; i < 100; i++) {
-        Outcome<String> outcome = TestCluster.get(outcomes.get(i));
+        Outcome<String> outcome = get(outcomes.get(i));
         assertThat(outcome.match(Outcome.Committed::reply, Object::toString, Object::toString))
             .isEqualTo("command " + i);
       }

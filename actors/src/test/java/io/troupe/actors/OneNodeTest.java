@@ -1,5 +1,8 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -30,9 +33,9 @@ class OneNodeTest {
       TestProbe<String> actor = node.kit.createTestProbe();
 
       node.group.write("+a", actor.ref(), outcome -> "written " + reply(outcome));
-      actor.expectMessage(TestCluster.PATIENCE, "written 1");
+      actor.expectMessage(PATIENCE, "written 1");
       node.group.read("all", actor.ref(), outcome -> "read " + reply(outcome));
-      actor.expectMessage(TestCluster.PATIENCE, "read +a");
+      actor.expectMessage(PATIENCE, "read +a");
     }
   }
 
@@ -47,8 +50,8 @@ class OneNodeTest {
     outcomes.add(node.group.write("+after"));
     outcomes.add(node.group.readLocal("all"));
 
-    outcomes.forEach(outcome -> assertThat(TestCluster.get(outcome)).isNotNull());
-    assertThat(TestCluster.get(outcomes.get(1000))).isInstanceOf(Outcome.Rejected.class);
+    outcomes.forEach(outcome -> assertThat(get(outcome)).isNotNull());
+    assertThat(get(outcomes.get(1000))).isInstanceOf(Outcome.Rejected.class);
   }
 
   @Test
@@ -87,9 +90,9 @@ class OneNodeTest {
   void the_log_is_compacted_and_a_restart_reads_the_snapshot_and_what_came_after() {
     try (TestNode node = new TestNode(directory, SNAPSHOT_OFTEN)) {
       node.writeLines(300);
-      TestCluster.await("snapshot", () -> node.status().snapshotIndex() > 100);
+      until("snapshot", () -> node.status().snapshotIndex() > 100);
       // The journal no longer needs the older ones as soon as it refers to the newest.
-      TestCluster.await(
+      until(
           "pruning",
           () -> {
             String newest = String.valueOf(node.status().snapshotIndex());

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -40,8 +42,7 @@ class OverloadTest {
             .start(
                 ReplicatedGroup.of("slow", Slow::new, Codec.utf8(), Codec.utf8(), Codec.utf8()),
                 ConfigFactory.parseString("voters = [node-1]"));
-    TestCluster.await(
-        "a first commit", () -> TestCluster.get(group.write("")) instanceof Committed);
+    until("a first commit", () -> get(group.write("")) instanceof Committed);
   }
 
   @AfterEach
@@ -82,14 +83,13 @@ class OverloadTest {
         "troupe { client.request-timeout = 1s, dispatcher.fork-join-executor.parallelism-min = 2 }";
     node.close();
     start(settings);
-    TestCluster.askUntil(
-        "hanging", () -> group.write("hang"), outcome -> !(outcome instanceof Rejected));
+    until("hanging", () -> get(group.write("hang")), outcome -> !(outcome instanceof Rejected));
 
     // After a pause of the node, the caller may be told that its time is over before it is refused.
     assertThat(
-            TestCluster.askUntil(
+            until(
                 "certain outcome",
-                () -> group.write(""),
+                () -> get(group.write("")),
                 outcome -> !(outcome instanceof Outcome.Unknown)))
         .isEqualTo(refused());
   }

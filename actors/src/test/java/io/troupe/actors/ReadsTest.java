@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ class ReadsTest {
 
   @Test
   void every_replica_answers_reads_itself_and_knows_every_acknowledged_write() {
-    try (TestCluster cluster = new TestCluster(directory, 0, TestCluster.STEADY)) {
-      cluster.addPlaces(3);
+    try (LedgerCluster cluster = LedgerCluster.build(directory, 3, LedgerCluster.STEADY)) {
+
       for (String node : new String[] {"node-1", "node-2", "node-3"}) {
         cluster.start(node, Ledger.signedBy(node));
       }
@@ -34,7 +35,8 @@ class ReadsTest {
 
   @Test
   void a_read_that_may_be_old_needs_no_leader_and_no_other_does() {
-    try (TestCluster cluster = new TestCluster(directory, 3, "troupe.client.request-timeout=2s")) {
+    try (LedgerCluster cluster =
+        LedgerCluster.start(directory, 3, "troupe.client.request-timeout=2s")) {
       String leader = cluster.awaitLeader();
       String asked = cluster.anyBut(leader);
       cluster.writeUntilCommitted(asked, "+a");
@@ -46,9 +48,9 @@ class ReadsTest {
 
       Group<String, String, String> alone = cluster.group(asked);
       // The last of the others may have handed over to it, and then it leads for a moment.
-      assertThat(TestCluster.awaitReply("old read", () -> alone.read("all", Duration.ofHours(1))))
+      assertThat(LedgerCluster.awaitReply("old read", () -> alone.read("all", Duration.ofHours(1))))
           .isEqualTo(state);
-      assertThat(TestCluster.get(alone.read("all", Duration.ofMillis(1))))
+      assertThat(get(alone.read("all", Duration.ofMillis(1))))
           .isNotInstanceOf(Outcome.Committed.class);
     }
   }

@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -46,7 +47,7 @@ class RecoveryPermitsTest {
     CompletableFuture<ActorRef> recovering = new CompletableFuture<>();
     Adapter.toClassic(kit.system()).eventStream().subscribe(probe(recovering), ActorRef.class);
     start("holder", "silent-store");
-    holder = TestCluster.get(recovering);
+    holder = get(recovering);
   }
 
   @AfterEach
@@ -62,29 +63,28 @@ class RecoveryPermitsTest {
         troupe.call(Ledger.GROUP, ConfigFactory.parseString("voters = [node-2]"));
 
     for (Group<String, String, String> group : groups) {
-      assertThat(TestCluster.get(group.write("+a"))).isInstanceOf(Outcome.Committed.class);
+      assertThat(get(group.write("+a"))).isInstanceOf(Outcome.Committed.class);
     }
-    TestCluster.get(
-        troupe.deleteReplica(elsewhere.id(), ConfigFactory.parseString("voters = [node-2]")));
+    get(troupe.deleteReplica(elsewhere.id(), ConfigFactory.parseString("voters = [node-2]")));
   }
 
   @Test
   void a_synod_decides_while_the_application_holds_all_permits() {
     Synod<String> synod = troupe.synod(SynodSpec.of("choice", Codec.utf8()));
 
-    assertThat(TestCluster.get(synod.propose("yes"))).isInstanceOf(Decision.Chosen.class);
+    assertThat(get(synod.propose("yes"))).isInstanceOf(Decision.Chosen.class);
   }
 
   @Test
   void the_application_loses_no_permit_to_groups_that_started_meanwhile() {
     for (int i = 0; i < 3; i++) {
-      assertThat(TestCluster.get(group(i).write("+a"))).isInstanceOf(Outcome.Committed.class);
+      assertThat(get(group(i).write("+a"))).isInstanceOf(Outcome.Committed.class);
     }
 
     Adapter.toClassic(kit.system()).stop(holder);
 
     for (int i = 0; i < 3; i++) {
-      assertThat(TestCluster.get(start("next-" + i, "pekko.persistence.no-snapshot-store")))
+      assertThat(get(start("next-" + i, "pekko.persistence.no-snapshot-store")))
           .isEqualTo("next-" + i);
     }
   }

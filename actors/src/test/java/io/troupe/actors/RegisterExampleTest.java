@@ -1,6 +1,7 @@
 package io.troupe.actors;
 
 import static io.troupe.actors.Codec.utf8;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -56,9 +57,9 @@ class RegisterExampleTest {
     try {
       ReplicatedRegister<String> seats = startSeats(kit.system());
 
-      assertThat(TestCluster.get(take(seats, "12A", "ann"))).isEqualTo("yours");
-      assertThat(TestCluster.get(take(seats, "12A", "bob"))).isEqualTo("taken by ann");
-      assertThat(TestCluster.get(take(seats, "12B", "bob"))).isEqualTo("yours");
+      assertThat(get(take(seats, "12A", "ann"))).isEqualTo("yours");
+      assertThat(get(take(seats, "12A", "bob"))).isEqualTo("taken by ann");
+      assertThat(get(take(seats, "12B", "bob"))).isEqualTo("yours");
     } finally {
       kit.shutdownTestKit();
     }

@@ -1,8 +1,11 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.RegisterOutcome.Committed;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegisterLostDataTest {
   private static final String CONFIG =
       """
+      pekko.actor.provider = remote
       pekko.actor.testkit.typed.filter-leeway = 20s
       troupe.registers.seats.members = [node-1, node-2, node-3]
       """;
@@ -23,7 +27,7 @@ class RegisterLostDataTest {
   @Test
   void p5_a_member_that_lost_its_disk_makes_no_quorum() throws IOException {
     String timeout = "troupe.paxos.request-timeout = 1s";
-    try (PaxosCluster cluster = new PaxosCluster(directory, CONFIG + timeout)) {
+    try (TestCluster cluster = TestCluster.in(directory).settings(CONFIG + timeout).start()) {
       ReplicatedRegister<String> first = begin(cluster);
       cluster.stop("node-3");
       cluster.stop("node-2");
@@ -32,18 +36,18 @@ class RegisterLostDataTest {
       cluster.start("node-3");
       ReplicatedRegister<String> third = register(cluster, "node-3");
 
-      assertThat(TestCluster.get(first.write("12A", "bob"))).isNotInstanceOf(Committed.class);
-      assertThat(TestCluster.get(third.write("12A", "bob"))).isNotInstanceOf(Committed.class);
+      assertThat(get(first.write("12A", "bob"))).isNotInstanceOf(Committed.class);
+      assertThat(get(third.write("12A", "bob"))).isNotInstanceOf(Committed.class);
     }
   }
 
   @Test
   void a_member_that_lost_its_disk_learns_from_the_others_and_counts_again() throws IOException {
     String timeout = "troupe.paxos.request-timeout = 30s";
-    try (PaxosCluster cluster = new PaxosCluster(directory, CONFIG + timeout)) {
+    try (TestCluster cluster = TestCluster.in(directory).settings(CONFIG + timeout).start()) {
       ReplicatedRegister<String> first = begin(cluster);
       cluster.stop("node-3");
-      assertThat(TestCluster.get(first.write("12A", "bob"))).isInstanceOf(Committed.class);
+      assertThat(get(first.write("12A", "bob"))).isInstanceOf(Committed.class);
       LostDataTest.delete(cluster.directory("node-3"));
       cluster.start("node-3");
 
@@ -53,23 +57,21 @@ class RegisterLostDataTest {
               .expect(cluster.system("node-3"), () -> register(cluster, "node-3"));
       cluster.stop("node-2");
 
-      assertThat(TestCluster.get(third.read("12A")))
+      assertThat(get(third.read("12A")))
           .isEqualTo(new Committed<>(Optional.of("bob"), Optional.of("bob")));
-      TestCluster.await(
-          "write", () -> TestCluster.get(first.write("12A", "cid")) instanceof Committed);
+      until("write", () -> get(first.write("12A", "cid")) instanceof Committed);
     }
   }
 
-  private static ReplicatedRegister<String> begin(PaxosCluster cluster) {
+  private static ReplicatedRegister<String> begin(TestCluster cluster) {
     ReplicatedRegister<String> first = register(cluster, "node-1");
     register(cluster, "node-2");
     register(cluster, "node-3");
-    TestCluster.await(
-        "beginning", () -> TestCluster.get(first.write("12A", "ann")) instanceof Committed);
+    until("beginning", () -> get(first.write("12A", "ann")) instanceof Committed);
     return first;
   }
 
-  private static ReplicatedRegister<String> register(PaxosCluster cluster, String node) {
-    return cluster.troupe(node).register(RegisterSpec.of("seats", Codec.utf8()));
+  private static ReplicatedRegister<String> register(TestCluster cluster, String node) {
+    return Troupe.get(cluster.system(node)).register(RegisterSpec.of("seats", Codec.utf8()));
   }
 }

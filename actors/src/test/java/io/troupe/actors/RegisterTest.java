@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +9,8 @@ import io.troupe.actors.RegisterOutcome.Committed;
 import io.troupe.actors.RegisterOutcome.Reason;
 import io.troupe.actors.RegisterOutcome.Rejected;
 import io.troupe.actors.RegisterOutcome.Unknown;
+import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,19 +28,20 @@ import org.junit.jupiter.api.io.TempDir;
 class RegisterTest {
   private static final String CONFIG =
       """
+      pekko.actor.provider = remote
       troupe.paxos { compact-after-events = 50, max-pending-requests = 100, request-timeout = 15s }
       troupe.registers.counters.members = [node-1, node-2, node-3]
       """;
 
   @TempDir static Path directory;
-  private static PaxosCluster cluster;
+  private static TestCluster cluster;
   private static final Map<String, ReplicatedRegister<String>> REGISTERS = new HashMap<>();
 
   @BeforeAll
   static void start() {
-    cluster = new PaxosCluster(directory, CONFIG);
-    PaxosCluster.NODES.forEach(RegisterTest::startRegister);
-    PaxosCluster.NODES.forEach(node -> read(node, "any")); // so they have begun
+    cluster = TestCluster.in(directory).settings(CONFIG).start();
+    cluster.nodes().forEach(RegisterTest::startRegister);
+    cluster.nodes().forEach(node -> read(node, "any")); // so they have begun
   }
 
   @AfterAll
@@ -48,12 +53,12 @@ class RegisterTest {
   void concurrent_changes_from_all_nodes_keep_every_increment() {
     List<CompletionStage<RegisterOutcome<String>>> outcomes = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
-      outcomes.add(register(PaxosCluster.NODES.get(i % 3)).change("hits", RegisterTest::plusOne));
+      outcomes.add(register(cluster.nodes().get(i % 3)).change("hits", RegisterTest::plusOne));
     }
     long committed = 0;
     long unknown = 0;
     for (CompletionStage<RegisterOutcome<String>> outcome : outcomes) {
-      RegisterOutcome<String> what = TestCluster.get(outcome);
+      RegisterOutcome<String> what = get(outcome);
       committed += what instanceof Committed ? 1 : 0;
       unknown += what instanceof Unknown ? 1 : 0;
     }
@@ -68,7 +73,7 @@ class RegisterTest {
   void what_one_node_wrote_every_node_reads() {
     committed(register("node-1").write("seat", "ann"));
 
-    for (String node : PaxosCluster.NODES) {
+    for (String node : cluster.nodes()) {
       assertThat(read(node, "seat")).hasValue("ann");
     }
     assertThat(read("node-1", "another seat")).isEmpty();
@@ -103,13 +108,13 @@ class RegisterTest {
   @Test
   void all_is_there_after_all_nodes_restarted_and_journals_were_compacted() {
     for (int i = 0; i < 60; i++) {
-      committed(register(PaxosCluster.NODES.get(i / 20)).change("life", RegisterTest::plusOne));
+      committed(register(cluster.nodes().get(i / 20)).change("life", RegisterTest::plusOne));
     }
     committed(register("node-1").write("gone", "x"));
     committed(register("node-1").delete("gone"));
 
     cluster.stopAll();
-    for (String node : PaxosCluster.NODES) {
+    for (String node : cluster.nodes()) {
       cluster.start(node);
       startRegister(node);
     }
@@ -125,9 +130,10 @@ class RegisterTest {
     committed(register("node-1").write("quorum", "a"));
     cluster.stop("node-3");
     committed(register("node-1").write("quorum", "b"));
+    restart("node-1", "troupe.paxos.request-timeout = 1s");
     cluster.stop("node-2");
 
-    RegisterOutcome<String> alone = TestCluster.get(register("node-1").write("quorum", "c"));
+    RegisterOutcome<String> alone = get(register("node-1").write("quorum", "c"));
     assertThat(alone).isNotInstanceOf(Committed.class);
 
     for (String node : List.of("node-2", "node-3")) {
@@ -141,6 +147,8 @@ class RegisterTest {
       assertThat(found).hasValue("b");
     }
     assertThat(read("node-2", "quorum")).isEqualTo(found);
+
+    restart("node-1", "");
   }
 
   @Test
@@ -148,7 +156,7 @@ class RegisterTest {
     committed(register("node-1").write("fragile", "a"));
 
     RegisterOutcome<String> outcome =
-        TestCluster.get(
+        get(
             register("node-1")
                 .change(
                     "fragile",
@@ -168,7 +176,7 @@ class RegisterTest {
 
   @Test
   void a_value_that_is_too_large_is_rejected() {
-    assertThat(TestCluster.get(register("node-1").write("large", "x".repeat(200_000))))
+    assertThat(get(register("node-1").write("large", "x".repeat(200_000))))
         .isInstanceOfSatisfying(
             Rejected.class, rejected -> assertThat(rejected.reason()).isEqualTo(Reason.TOO_LARGE));
   }
@@ -183,7 +191,7 @@ class RegisterTest {
     }
     value.complete(Optional.of("x"));
 
-    List<RegisterOutcome<String>> all = outcomes.stream().map(TestCluster::get).toList();
+    List<RegisterOutcome<String>> all = outcomes.stream().map(Waiting::get).toList();
 
     // On a busy machine, the last of those that were let in run out of time.
     assertThat(all.subList(0, 100))
@@ -211,8 +219,16 @@ class RegisterTest {
     return Optional.of(String.valueOf(Long.parseLong(count.orElse("0")) + 1));
   }
 
+  private static void restart(String node, String settings) {
+    cluster.stop(node);
+    cluster.start(node, settings);
+    startRegister(node);
+    read(node, "any");
+  }
+
   private static void startRegister(String node) {
-    REGISTERS.put(node, cluster.troupe(node).register(RegisterSpec.of("counters", Codec.utf8())));
+    REGISTERS.put(
+        node, Troupe.get(cluster.system(node)).register(RegisterSpec.of("counters", Codec.utf8())));
   }
 
   private static ReplicatedRegister<String> register(String node) {
@@ -220,24 +236,18 @@ class RegisterTest {
   }
 
   private static Optional<String> read(String node, String key) {
-    List<Optional<String>> found = new ArrayList<>();
-    TestCluster.await(
-        "reading of " + key + " at " + node,
-        () ->
-            TestCluster.get(register(node).read(key))
-                .match(
-                    read -> {
-                      assertThat(read.after()).isEqualTo(read.before());
-                      found.add(read.after());
-                      return true;
-                    },
-                    rejected -> false,
-                    unknown -> false));
-    return found.get(0);
+    Committed<String> read =
+        (Committed<String>)
+            until(
+                "reading of " + key + " at " + node,
+                () -> get(register(node).read(key)),
+                Committed.class::isInstance);
+    assertThat(read.after()).isEqualTo(read.before());
+    return read.after();
   }
 
   private static Committed<String> committed(CompletionStage<RegisterOutcome<String>> stage) {
-    RegisterOutcome<String> outcome = TestCluster.get(stage);
+    RegisterOutcome<String> outcome = get(stage);
     assertThat(outcome).isInstanceOf(Committed.class);
     return (Committed<String>) outcome;
   }

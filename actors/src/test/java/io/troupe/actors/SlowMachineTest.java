@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -47,8 +48,7 @@ class SlowMachineTest {
         } finally {
           released.release(slow.size());
         }
-        outcomes.forEach(
-            outcome -> assertThat(TestCluster.get(outcome)).isInstanceOf(Outcome.Committed.class));
+        outcomes.forEach(outcome -> assertThat(get(outcome)).isInstanceOf(Outcome.Committed.class));
       }
     }
   }
@@ -73,8 +73,7 @@ class SlowMachineTest {
         start(node, "slow-snapshot").write("quick");
         assertThat(blocked.tryAcquire(20, TimeUnit.SECONDS)).as("snapshot").isTrue();
 
-        assertThat(TestCluster.get(startOnDisk(node, "none").write("a")))
-            .isInstanceOf(Outcome.Committed.class);
+        assertThat(get(startOnDisk(node, "none").write("a"))).isInstanceOf(Outcome.Committed.class);
       } finally {
         released.release(Short.MAX_VALUE);
       }
@@ -83,13 +82,11 @@ class SlowMachineTest {
 
   @Test
   void a_leader_whose_state_on_disk_hangs_is_replaced_while_its_journal_works() {
-    try (TestCluster cluster =
-        new TestCluster(
+    try (LedgerCluster cluster =
+        LedgerCluster.build(
             directory, 3, "troupe { raft.disk-stall-timeout = 1s, client.request-timeout = 2s }")) {
       Map<String, SlowOnDisk> machines = new ConcurrentHashMap<>();
-      for (String node : cluster.running()) {
-        cluster.stop(node);
-      }
+
       for (String node : List.of("node-1", "node-2", "node-3")) {
         machines.put(node, new SlowOnDisk("none"));
         cluster.start(

@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,17 +37,17 @@ class StateMachineFailureTest {
           waiting.add(node.group.readLocal("size"));
         }
       }
-      waiting.forEach(stage -> outcomes.add(TestCluster.get(stage)));
+      waiting.forEach(stage -> outcomes.add(get(stage)));
 
       assertThat(TestNode.failure(node.group))
           .contains("group ledger stops on node node-1")
           .containsPattern("applying index \\d+")
           .contains("told to");
       assertThat(outcomes).noneMatch(outcome -> outcome == null);
-      assertThat(TestCluster.get(node.group.write("+late")))
+      assertThat(get(node.group.write("+late")))
           .isInstanceOfSatisfying(
               Rejected.class, rejected -> assertThat(rejected.reason()).isEqualTo(Reason.STOPPED));
-      assertThatThrownBy(() -> TestCluster.get(node.group.status()))
+      assertThatThrownBy(() -> get(node.group.status()))
           .hasRootCauseMessage("group ledger is stopped on this node");
     }
 
@@ -56,7 +58,7 @@ class StateMachineFailureTest {
   void once_the_machine_is_mended_the_group_goes_on_where_it_stopped() {
     try (TestNode node = new TestNode(directory, "")) {
       node.write("+a");
-      assertThat(TestCluster.get(node.group.write("!"))).isInstanceOf(Unknown.class);
+      assertThat(get(node.group.write("!"))).isInstanceOf(Unknown.class);
       TestNode.failure(node.group);
     }
 
@@ -70,7 +72,7 @@ class StateMachineFailureTest {
   void a_command_on_which_the_machine_throws_can_be_left_out_by_configuration() {
     try (TestNode node = new TestNode(directory, "")) {
       node.write("+a");
-      assertThat(TestCluster.get(node.group.write("!"))).isInstanceOf(Unknown.class);
+      assertThat(get(node.group.write("!"))).isInstanceOf(Unknown.class);
       assertThat(TestNode.failure(node.group)).contains("troupe.groups.ledger.skip-indexes = [3]");
     }
 
@@ -110,7 +112,7 @@ class StateMachineFailureTest {
     try (TestNode node = new TestNode(directory, "")) {
       node.write("+a");
 
-      assertThat(TestCluster.get(node.group.read("deep")))
+      assertThat(get(node.group.read("deep")))
           .isInstanceOfSatisfying(
               Unknown.class,
               unknown -> assertThat(unknown.message()).contains("StackOverflowError"));
@@ -124,10 +126,10 @@ class StateMachineFailureTest {
     try (TestNode node = new TestNode(directory, "")) {
       node.write("+a");
 
-      assertThat(TestCluster.get(node.group.read("!")))
+      assertThat(get(node.group.read("!")))
           .isInstanceOfSatisfying(
               Unknown.class, unknown -> assertThat(unknown.message()).contains("asked to"));
-      assertThat(TestCluster.get(node.group.readLocal("!"))).isInstanceOf(Unknown.class);
+      assertThat(get(node.group.readLocal("!"))).isInstanceOf(Unknown.class);
 
       assertThat(node.write("+b")).isEqualTo("2");
       assertThat(node.group.failure().toCompletableFuture()).isNotDone();
@@ -146,7 +148,7 @@ class StateMachineFailureTest {
           });
 
       node.write("+b"); // perhaps before the other, which is under way at the same time
-      TestCluster.await("both are there", () -> node.read("size").equals("2"));
+      until("both are there", () -> node.read("size").equals("2"));
     }
   }
 }

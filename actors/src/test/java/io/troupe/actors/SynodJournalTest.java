@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Outcome.Reason;
@@ -34,15 +36,15 @@ class SynodJournalTest {
                   () -> {
                     Synod<String> started =
                         Troupe.get(kit.system()).synod(SynodSpec.of("seats", Codec.utf8()));
-                    assertThat(TestCluster.get(started.propose("12A")))
+                    assertThat(get(started.propose("12A")))
                         .isEqualTo(new Decision.Unknown<String>("the proposer stopped"));
                     return started;
                   });
 
-      TestCluster.await(
+      until(
           "proposal that is rejected during a pause",
           () ->
-              TestCluster.get(synod.propose("12B")) instanceof Decision.Rejected<String> rejected
+              get(synod.propose("12B")) instanceof Decision.Rejected<String> rejected
                   && rejected.reason() == Reason.STOPPED);
       assertThat(synod.failure().toCompletableFuture()).isNotDone();
     } finally {

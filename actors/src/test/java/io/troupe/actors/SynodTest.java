@@ -1,10 +1,11 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SynodTest {
   private static final String CONFIG =
       """
+      pekko.actor.provider = remote
       troupe.paxos.request-timeout = 2s
       members = [node-1, node-2, node-3]
       troupe.synods {
@@ -36,12 +38,11 @@ class SynodTest {
       """;
 
   @TempDir static Path directory;
-  private static PaxosCluster cluster;
+  private static TestCluster cluster;
 
   @BeforeAll
   static void start() {
-    cluster =
-        new PaxosCluster(directory, ConfigFactory.parseString(CONFIG).resolve().root().render());
+    cluster = TestCluster.in(directory).settings(CONFIG).start();
   }
 
   @AfterAll
@@ -51,7 +52,7 @@ class SynodTest {
 
   @Test
   void proposers_that_compete_choose_one_value_and_every_node_learns_it() {
-    List<Synod<String>> synods = PaxosCluster.NODES.stream().map(it -> synod(it, "duel")).toList();
+    List<Synod<String>> synods = cluster.nodes().stream().map(it -> synod(it, "duel")).toList();
     List<CompletionStage<Decision<String>>> decisions = new ArrayList<>();
     for (int i = 0; i < synods.size(); i++) {
       decisions.add(synods.get(i).propose("value " + i));
@@ -59,9 +60,9 @@ class SynodTest {
 
     Set<String> told = new HashSet<>();
     for (int i = 0; i < synods.size(); i++) {
-      told.add(chosen(TestCluster.get(decisions.get(i)), synods.get(i), "value " + i));
+      told.add(chosen(get(decisions.get(i)), synods.get(i), "value " + i));
     }
-    synods.forEach(synod -> told.add(TestCluster.get(synod.learned())));
+    synods.forEach(synod -> told.add(get(synod.learned())));
 
     assertThat(told).hasSize(1).first().asString().startsWith("value ");
   }
@@ -82,17 +83,15 @@ class SynodTest {
   /** Proposers and learners forget it: what is left is in the acceptors' journals. */
   @Test
   void what_is_chosen_stays_so_when_all_nodes_restart() {
-    List<Synod<String>> before =
-        PaxosCluster.NODES.stream().map(it -> synod(it, "restart")).toList();
+    List<Synod<String>> before = cluster.nodes().stream().map(it -> synod(it, "restart")).toList();
     assertThat(chosen(before.get(1), "before")).isEqualTo("before");
 
     cluster.stopAll();
-    PaxosCluster.NODES.forEach(cluster::start);
-    List<Synod<String>> synods =
-        PaxosCluster.NODES.stream().map(it -> synod(it, "restart")).toList();
+    cluster.nodes().forEach(cluster::start);
+    List<Synod<String>> synods = cluster.nodes().stream().map(it -> synod(it, "restart")).toList();
 
     assertThat(chosen(synods.get(0), "after")).isEqualTo("before");
-    synods.forEach(it -> assertThat(TestCluster.get(it.learned())).isEqualTo("before"));
+    synods.forEach(it -> assertThat(get(it.learned())).isEqualTo("before"));
   }
 
   @Test
@@ -107,20 +106,20 @@ class SynodTest {
 
     cluster.start("node-3");
     Synod<String> third = synod("node-3", "minority");
-    assertThat(TestCluster.get(third.learned())).isEqualTo("all");
+    assertThat(get(third.learned())).isEqualTo("all");
   }
 
   @Test
   void without_a_majority_nothing_is_known_and_nothing_is_decided_twice() {
     Synod<String> first = synod("node-1", "majority");
 
-    assertThat(TestCluster.get(first.propose("alone"))).isInstanceOf(Decision.Unknown.class);
+    assertThat(get(first.propose("alone"))).isInstanceOf(Decision.Unknown.class);
     assertThat(first.learned().toCompletableFuture()).isNotDone();
 
     Synod<String> second = synod("node-2", "majority");
     synod("node-3", "majority");
     String chosen = chosen(second, "together");
-    assertThat(TestCluster.get(first.learned())).isEqualTo(chosen);
+    assertThat(get(first.learned())).isEqualTo(chosen);
     assertThat(chosen(first, "late")).isEqualTo(chosen);
   }
 
@@ -131,7 +130,7 @@ class SynodTest {
     Synod<String> guest = synod("node-3", "guest");
 
     assertThat(chosen(guest, "by a guest")).isEqualTo("by a guest");
-    assertThat(TestCluster.get(guest.learned())).isEqualTo("by a guest");
+    assertThat(get(guest.learned())).isEqualTo("by a guest");
   }
 
   @Test
@@ -139,7 +138,7 @@ class SynodTest {
     Synod<String> first = synod("node-1", "all");
     synod("node-2", "all");
 
-    assertThat(TestCluster.get(first.propose("a"))).isInstanceOf(Decision.Unknown.class);
+    assertThat(get(first.propose("a"))).isInstanceOf(Decision.Unknown.class);
 
     synod("node-3", "all");
     assertThat(chosen(first, "b")).isEqualTo("a");
@@ -149,7 +148,7 @@ class SynodTest {
   void a_value_that_is_too_large_is_refused_and_a_second_start_is_a_mistake() {
     Synod<String> synod = synod("node-1", "large");
 
-    assertThat(TestCluster.get(synod.propose("x".repeat(200_000))))
+    assertThat(get(synod.propose("x".repeat(200_000))))
         .isInstanceOfSatisfying(
             Decision.Rejected.class,
             rejected -> {
@@ -165,18 +164,18 @@ class SynodTest {
   }
 
   private static Synod<String> synod(String node, String id) {
-    return cluster.troupe(node).synod(SynodSpec.of(id, Codec.utf8()));
+    return Troupe.get(cluster.system(node)).synod(SynodSpec.of(id, Codec.utf8()));
   }
 
   private static String chosen(Synod<String> synod, String value) {
-    return chosen(TestCluster.get(synod.propose(value)), synod, value);
+    return chosen(get(synod.propose(value)), synod, value);
   }
 
   /** Proposes again after a timeout, which is short here, as a client would. */
   private static String chosen(Decision<String> first, Synod<String> synod, String value) {
     Decision<String> decision = first;
     for (int tries = 0; decision instanceof Decision.Unknown && tries < 10; tries++) {
-      decision = TestCluster.get(synod.propose(value));
+      decision = get(synod.propose(value));
     }
     return chosen(decision);
   }

@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -54,7 +55,7 @@ final class TestNode implements AutoCloseable {
   }
 
   String write(String command) {
-    return committed(TestCluster.get(group.write(command)));
+    return committed(get(group.write(command)));
   }
 
   /** Writes that many lines of about 100 bytes each, some at a time. */
@@ -63,23 +64,23 @@ final class TestNode implements AutoCloseable {
     for (int i = 1; i <= count; i++) {
       outcomes.add(group.write("+" + "x".repeat(100) + i));
       if (i % 10 == 0 || i == count) {
-        outcomes.forEach(outcome -> committed(TestCluster.get(outcome)));
+        outcomes.forEach(outcome -> committed(get(outcome)));
         outcomes.clear();
       }
     }
   }
 
   String read(String query) {
-    return committed(TestCluster.get(group.read(query)));
+    return committed(get(group.read(query)));
   }
 
   GroupStatus status() {
-    return TestCluster.get(group.status());
+    return get(group.status());
   }
 
   /** Waits until the group has stopped, and gives the whole chain of messages that say why. */
   static String failure(Group<?, ?, ?> group) {
-    Throwable failed = TestCluster.get(group.failure().handle((done, thrown) -> thrown));
+    Throwable failed = get(group.failure().handle((done, thrown) -> thrown));
     StringBuilder all = new StringBuilder();
     for (Throwable next = failed; next != null; next = next.getCause()) {
       all.append(next.getMessage()).append('\n');

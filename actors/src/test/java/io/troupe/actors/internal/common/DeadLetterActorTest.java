@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.common;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
@@ -52,12 +53,10 @@ class DeadLetterActorTest {
     ActorRef<Question> other =
         kit.spawn(Behaviors.receiveMessage(any -> Behaviors.unhandled()), "other");
     Question question = new Question(new CompletableFuture<>());
-    kit.createTestProbe()
-        .awaitAssert(
-            () -> {
-              other.tell(question);
-              assertThat(question.answer()).isDone();
-              return null;
-            });
+    untilAsserted(
+        () -> {
+          other.tell(question);
+          assertThat(question.answer()).isDone();
+        });
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport.direct;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,11 +69,7 @@ class DirectPortTest {
 
   /** A connection takes nothing before it is made. */
   private static void sendFirst(DirectConnection connection, TestProbe<Envelope> probe) {
-    probe.awaitAssert(
-        () -> {
-          assertThat(connection.send(envelope(0))).isTrue();
-          return true;
-        });
+    untilAsserted(() -> assertThat(connection.send(envelope(0))).isTrue());
     probe.expectMessage(envelope(0));
   }
 
@@ -106,11 +103,7 @@ class DirectPortTest {
 
       there.close();
 
-      probe.awaitAssert(
-          () -> {
-            assertThat(connection.send(envelope(1))).isFalse();
-            return true;
-          });
+      untilAsserted(() -> assertThat(connection.send(envelope(1))).isFalse());
     }
   }
 
@@ -133,11 +126,10 @@ class DirectPortTest {
 
       old.accept().close();
 
-      probe.awaitAssert(
-          Duration.ofSeconds(30),
+      untilAsserted(
           () -> {
             connection.send(envelope(1));
-            return probe.expectMessage(Duration.ofMillis(20), envelope(1));
+            probe.expectMessage(Duration.ofMillis(20), envelope(1));
           });
     }
   }
@@ -171,11 +163,10 @@ class DirectPortTest {
           .forEach(i -> connection.send(new Envelope(HERE, i, THERE, List.of(request))));
       thawed.complete(Done.getInstance());
 
-      probe.awaitAssert(
-          Duration.ofSeconds(30),
+      untilAsserted(
           () -> {
             connection.send(envelope(1));
-            return probe.expectMessage(Duration.ofMillis(100), envelope(1));
+            probe.expectMessage(Duration.ofMillis(100), envelope(1));
           });
       // The buffers of the two sockets hold some, too.
       assertThat(arrived.get()).isBetween(250, sent * 2 / 3);
@@ -198,19 +189,13 @@ class DirectPortTest {
       sendFirst(connection, probe);
       int before = attempts.get();
 
-      probe.awaitAssert(
-          Duration.ofSeconds(30),
+      untilAsserted(
           () -> {
             connection.reconnect(); // does nothing while the connection is young
             assertThat(attempts).hasValueGreaterThan(before);
-            return true;
           });
 
-      probe.awaitAssert(
-          () -> {
-            assertThat(connection.send(envelope(2))).isTrue();
-            return true;
-          });
+      untilAsserted(() -> assertThat(connection.send(envelope(2))).isTrue());
       probe.fishForMessage(
           Duration.ofSeconds(30),
           arrived ->
