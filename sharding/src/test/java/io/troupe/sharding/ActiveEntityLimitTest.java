@@ -1,17 +1,15 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.Account.Deposit;
-import io.troupe.sharding.Account.GetBalance;
-import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limit of active entities, as Cluster Sharding's passivation strategies have it. */
 class ActiveEntityLimitTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final ActorTestKit kit =
       ActorTestKit.create(
@@ -45,10 +42,6 @@ class ActiveEntityLimitTest {
   @AfterEach
   void shutDown() {
     kit.shutdownTestKit();
-  }
-
-  private static <T> T get(CompletionStage<T> answer) {
-    return answer.toCompletableFuture().join();
   }
 
   private Set<String> awake() {
@@ -74,12 +67,11 @@ class ActiveEntityLimitTest {
                     settings
                         .passivationStrategySettings()
                         .withIdleEntityPassivation(Duration.ofMillis(100)))));
-    Nodes.ask(sharding.entityRefFor(Account.TYPE, "anna"), to -> new Deposit(5, to));
+    Accounts.deposit(kit.system(), "anna", 5);
 
-    Waiting.until("no entity is awake", PATIENCE, () -> Optional.of(awake()).filter(Set::isEmpty));
+    until("no entity is awake", this::awake, Set::isEmpty);
 
-    assertThat(Nodes.ask(sharding.entityRefFor(Account.TYPE, "anna"), GetBalance::new))
-        .isEqualTo(5);
+    assertThat(Accounts.balance(kit.system(), "anna")).isEqualTo(5);
   }
 
   @ParameterizedTest
@@ -95,14 +87,11 @@ class ActiveEntityLimitTest {
 
     for (int i = 0; i < 80; i++) {
       String id = i < 20 && i % 2 == 0 ? "regular" : "passer-" + i;
-      Nodes.ask(sharding.entityRefFor(Account.TYPE, id), GetBalance::new);
+      Accounts.balance(kit.system(), id);
     }
 
     Set<String> left =
-        Waiting.until(
-            "only few entities are awake",
-            PATIENCE,
-            () -> Optional.of(awake()).filter(awake -> awake.size() <= 20));
+        until("only few entities are awake", this::awake, awake -> awake.size() <= 20);
     assertThat(left).contains("regular");
   }
 
@@ -111,26 +100,12 @@ class ActiveEntityLimitTest {
     sharding.init(Account.entity());
 
     for (int i = 0; i < 12; i++) {
-      long amount = i;
-      assertThat(
-              get(
-                  sharding
-                      .entityRefFor(Account.TYPE, "account-" + i)
-                      .<Long>ask(to -> new Deposit(amount, to), PATIENCE)))
-          .isEqualTo(amount);
+      assertThat(Accounts.deposit(kit.system(), "account-" + i, i)).isEqualTo(i);
     }
 
     Set<String> left =
-        Waiting.until(
-            "only few entities are awake",
-            PATIENCE,
-            () -> Optional.of(awake()).filter(awake -> awake.size() <= 4));
+        until("only few entities are awake", this::awake, awake -> awake.size() <= 4);
     assertThat(left).contains("account-11").doesNotContain("account-0");
-    assertThat(
-            get(
-                sharding
-                    .entityRefFor(Account.TYPE, "account-7")
-                    .<Long>ask(GetBalance::new, PATIENCE)))
-        .isEqualTo(7);
+    assertThat(Accounts.balance(kit.system(), "account-7")).isEqualTo(7);
   }
 }

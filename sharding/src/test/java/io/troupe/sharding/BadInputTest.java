@@ -1,27 +1,24 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DurableFile;
-import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -37,54 +34,43 @@ import org.junit.jupiter.api.io.TempDir;
 class BadInputTest {
   @TempDir Path directory;
 
-  private static EntityRef<Account.Command> account(Nodes nodes, int node) {
-    return ReplicatedSharding.get(nodes.system(node)).entityRefFor(Account.TYPE, "anna");
-  }
-
-  private static void init(Nodes nodes, int node) {
-    ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-  }
-
   @Test
   void a_node_whose_configuration_differs_from_what_was_founded_says_so_and_serves() {
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      for (int node = 0; node < 3; node++) {
-        init(nodes, node);
-      }
-      get(account(nodes, 0).<Long>ask(replyTo -> new Deposit(5, replyTo), PATIENCE));
+    try (TestCluster cluster = Clusters.start(directory, 3, "")) {
+      cluster.systems().forEach(Accounts::init);
+      Accounts.deposit(cluster.system("node-1"), "anna", 5);
 
-      nodes.stop(2);
-      nodes.restart(2, "troupe.sharding { shards = 11, replicas = 2 }");
+      cluster.stop("node-3");
+      cluster.start("node-3", "troupe.sharding { shards = 11, replicas = 2 }");
       LoggingTestKit.error("differs from what the cluster was founded with")
-          .withMessageRegex("troupe.sharding.shards = 7, not 11")
+          .withMessageRegex("troupe.sharding.shards = 3, not 11")
           .withCheckExcess(false)
           .expect(
-              nodes.system(2),
+              cluster.system("node-3"),
               () -> {
-                init(nodes, 2);
-                return get(StoreNode.get(nodes.system(2)).shards().open());
+                Accounts.init(cluster.system("node-3"));
+                return get(StoreNode.get(cluster.system("node-3")).shards().open());
               });
 
-      assertThat(get(account(nodes, 2).<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
+      assertThat(Accounts.balance(cluster.system("node-3"), "anna")).isEqualTo(5);
     }
   }
 
   @Test
   void messages_for_a_type_that_a_node_does_not_know_are_reported_by_name() {
-    try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.entities.max-held-time = 2s")) {
-      init(nodes, 0);
-      for (int node = 0; node < 3; node++) {
-        ReplicatedSharding.get(nodes.system(node));
-      }
+    try (TestCluster cluster =
+        Clusters.start(directory, 3, "troupe.sharding.entities.max-held-time = 1s")) {
+      Accounts.init(cluster.system("node-1"));
+      cluster.systems().forEach(ReplicatedSharding::get);
 
       LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
           .withMessageRegex("type Account")
           .withCheckExcess(false)
           .expect(
-              nodes.system(0),
+              cluster.system("node-1"),
               () ->
                   keepSendingAway(
-                      nodes, Account.TYPE, new GetBalance(nodes.system(0).ignoreRef())));
+                      cluster, Account.TYPE, new GetBalance(cluster.system("node-1").ignoreRef())));
     }
   }
 
@@ -92,8 +78,9 @@ class BadInputTest {
    * Has the first node send a message again and again, to an entity whose shard another node shall
    * lead. The first node may lead it for a while.
    */
-  private static <M> Cancellable keepSendingAway(Nodes nodes, EntityTypeKey<M> type, M message) {
-    ActorSystem<?> system = nodes.system(0);
+  private static <M> Cancellable keepSendingAway(
+      TestCluster cluster, EntityTypeKey<M> type, M message) {
+    ActorSystem<?> system = cluster.system("node-1");
     StoreNode store = StoreNode.get(system);
     Shards shards = get(store.shards().open());
     String entityId =
@@ -109,7 +96,7 @@ class BadInputTest {
         .scheduler()
         .scheduleWithFixedDelay(
             Duration.ZERO,
-            Duration.ofSeconds(1),
+            Duration.ofMillis(200),
             () -> entity.tell(message),
             system.executionContext());
   }
@@ -118,9 +105,9 @@ class BadInputTest {
   void an_entity_that_does_not_stop_takes_no_more_than_its_bound_and_harms_no_other() {
     EntityTypeKey<String> type = EntityTypeKey.create(String.class, "Stubborn");
     String bounds = "troupe.sharding { shards = 2, entities.max-held-messages = 10 }";
-    try (Nodes nodes = new Nodes(directory, 1, bounds)) {
-      ReplicatedSharding sharding = ReplicatedSharding.get(nodes.system(0));
-      TestProbe<String> heard = TestProbe.create(nodes.system(0));
+    try (TestCluster cluster = Clusters.start(directory, 1, bounds)) {
+      ReplicatedSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));
+      TestProbe<String> heard = TestProbe.create(cluster.system("node-1"));
       sharding.init(
           Entity.of(
                   type,
@@ -142,7 +129,7 @@ class BadInputTest {
       LoggingTestKit.warn("are being passivated is full")
           .withCheckExcess(false)
           .expect(
-              nodes.system(0),
+              cluster.system("node-1"),
               () -> {
                 for (int i = 0; i < 11; i++) {
                   stubborn.tell("more");
@@ -160,9 +147,9 @@ class BadInputTest {
   @Test
   void entities_that_cannot_be_made_harm_no_other() {
     EntityTypeKey<String> type = EntityTypeKey.create(String.class, "Fragile");
-    try (Nodes nodes = new Nodes(directory, 1, "troupe.sharding.shards = 2")) {
-      ReplicatedSharding sharding = ReplicatedSharding.get(nodes.system(0));
-      TestProbe<String> heard = TestProbe.create(nodes.system(0));
+    try (TestCluster cluster = Clusters.start(directory, 1, "troupe.sharding.shards = 2")) {
+      ReplicatedSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));
+      TestProbe<String> heard = TestProbe.create(cluster.system("node-1"));
       sharding.init(
           Entity.of(
               type,
@@ -184,7 +171,7 @@ class BadInputTest {
       LoggingTestKit.error("there is no entity bad")
           .withOccurrences(8) // in both shards
           .expect(
-              nodes.system(0),
+              cluster.system("node-1"),
               () -> {
                 for (int i = 0; i < 8; i++) {
                   sharding.entityRefFor(type, "bad" + i).tell("hello");
@@ -195,7 +182,7 @@ class BadInputTest {
       LoggingTestKit.error("its id is empty")
           .withCheckExcess(false)
           .expect(
-              nodes.system(0),
+              cluster.system("node-1"),
               () -> {
                 sharding.entityRefFor(type, "").tell("hello");
                 return true;
@@ -209,9 +196,9 @@ class BadInputTest {
   @Test
   void a_message_that_cannot_be_serialized_is_reported_with_its_class() {
     EntityTypeKey<Unsendable> type = EntityTypeKey.create(Unsendable.class, "Unsendable");
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      for (int node = 0; node < 3; node++) {
-        ReplicatedSharding.get(nodes.system(node))
+    try (TestCluster cluster = Clusters.start(directory, 3, "")) {
+      for (String node : cluster.nodes()) {
+        ReplicatedSharding.get(cluster.system(node))
             .init(Entity.of(type, context -> Behaviors.ignore()));
       }
 
@@ -222,60 +209,59 @@ class BadInputTest {
                       .contains("a message of " + Unsendable.class + " to entity"))
           .withCheckExcess(false)
           .expect(
-              nodes.system(0), () -> keepSendingAway(nodes, type, new Unsendable(new Object())));
+              cluster.system("node-1"),
+              () -> keepSendingAway(cluster, type, new Unsendable(new Object())));
     }
   }
 
   /** Such as the volume of the same node of a cluster for tests. */
   @Test
   void a_node_with_the_directory_of_another_store_says_so_and_ends() throws IOException {
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
-      restartInOtherStore(nodes, known -> known, "This node ends");
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      restartInOtherStore(cluster, known -> known, "This node ends");
 
-      get(nodes.system(0).getWhenTerminated());
+      get(cluster.system("node-1").getWhenTerminated());
     }
   }
 
   @Test
   void a_node_that_hears_of_another_store_from_few_of_its_ring_voters_says_so_and_stays()
       throws IOException {
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
       restartInOtherStore(
-          nodes, known -> known.addKeepers("x").addKeepers("y"), "They are ignored");
+          cluster, known -> known.addKeepers("x").addKeepers("y"), "They are ignored");
 
-      init(nodes, 0);
-      assertThat(Nodes.ask(account(nodes, 0), GetBalance::new)).isZero();
+      Accounts.init(cluster.system("node-1"));
+      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isZero();
     }
   }
 
   /** Changes the store that the node knows from its file, so that the ring answers for another. */
   private static void restartInOtherStore(
-      Nodes nodes, UnaryOperator<RingState.Builder> change, String consequence) throws IOException {
-    get(StoreNode.get(nodes.system(0)).shards().open());
-    Path file = ReplicaHost.get(nodes.system(0)).directory("ring");
-    nodes.stop(0);
+      TestCluster cluster, UnaryOperator<RingState.Builder> change, String consequence)
+      throws IOException {
+    get(StoreNode.get(cluster.system("node-1")).shards().open());
+    Path file = ReplicaHost.get(cluster.system("node-1")).directory("ring");
+    cluster.stop("node-1");
     RingState.Builder known = RingState.parseFrom(DurableFile.readAll(file)).toBuilder();
     DurableFile.write(
         file, change.apply(known.setFoundedMillis(1).setVersion(99)).build()::writeTo);
-    nodes.restart(0);
+    cluster.start("node-1");
     LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
         .withMessageRegex(consequence)
         .withCheckExcess(false)
-        .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
+        .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-1")));
   }
 
   @Test
   void the_directory_of_another_node_is_refused() {
-    String settings = "troupe { node-id = %s, data-dir = \"" + directory.resolve("a") + "\" }";
-    Config first = ConfigFactory.parseString(settings.formatted("node-1"));
-    ActorTestKit kit = ActorTestKit.create("bank", first.withFallback(ConfigFactory.load()));
-    get(StoreNode.get(kit.system()).shards().open());
-    kit.shutdownTestKit();
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      get(StoreNode.get(cluster.system("node-1")).shards().open());
+      cluster.stop("node-1");
 
-    Config second = ConfigFactory.parseString(settings.formatted("node-2"));
-    assertThatExceptionOfType(TroupeConfigurationException.class)
-        .isThrownBy(() -> ActorTestKit.create("bank", second.withFallback(ConfigFactory.load())))
-        .withMessageContaining("node-1")
-        .withMessageContaining("node-2");
+      assertThatExceptionOfType(TroupeConfigurationException.class)
+          .isThrownBy(() -> cluster.start("node-1", "troupe.node-id = node-2"))
+          .withMessageContaining("expected node-2, found node-1");
+    }
   }
 }

@@ -1,6 +1,8 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.StoredAccounts.await;
+import static io.troupe.sharding.StoredAccounts.NODES;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.JournalException;
@@ -29,8 +31,6 @@ class DamagedStateTest {
   private static final String NO_SCAN = "troupe.sharding.state.scan-rate = 0";
   private static final String SCAN = "troupe.sharding.state.scan-interval = 1s";
 
-  private static final List<Integer> ALL = List.of(0, 1, 2);
-
   @TempDir Path directory;
 
   @Test
@@ -48,18 +48,18 @@ class DamagedStateTest {
   private void damageLeader(boolean useNative) throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, NO_SCAN)) {
       accounts.depositUntilCompacted();
-      int leader = leaderOf(accounts, accounts.shards(0).get(0));
+      String leader = leaderOf(accounts.shards("node-1").get(0));
       NodeId name = accounts.store(leader).run().self();
-      int other = (leader + 1) % StoredAccounts.NODES;
+      String other = StoredAccounts.after(leader);
 
       flipBits(accounts.stateOf(leader));
 
       CompletableFuture<Void> named =
           CompletableFuture.runAsync(
-              () -> await("another node names it", () -> refilled(accounts, other).contains(name)),
+              () -> until("another node names it", () -> refilled(accounts, other).contains(name)),
               task -> new Thread(task).start());
       accounts.assertWhole(leader); // reads the damage, and is answered by the others
-      Nodes.get(named);
+      get(named);
       accounts.assertServed(other);
       assertHealed(accounts);
     }
@@ -73,15 +73,17 @@ class DamagedStateTest {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
       accounts.depositUntilCompacted();
 
-      flipBits(accounts.stateOf(0));
-      flipBits(accounts.stateOf(1));
+      flipBits(accounts.stateOf("node-1"));
+      flipBits(accounts.stateOf("node-2"));
 
-      await("both are damaged", () -> isRefilled(accounts, 0) && isRefilled(accounts, 1));
+      until(
+          "both are damaged",
+          () -> isRefilled(accounts, "node-1") && isRefilled(accounts, "node-2"));
       assertHealed(accounts);
-      accounts.nodes.stop(2);
-      accounts.assertWhole(0);
-      accounts.assertWhole(1);
-      accounts.assertServed(0);
+      accounts.cluster.stop("node-3");
+      accounts.assertWhole("node-1");
+      accounts.assertWhole("node-2");
+      accounts.assertServed("node-1");
     }
   }
 
@@ -92,22 +94,22 @@ class DamagedStateTest {
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
       accounts.depositUntilCompacted();
-      Path state = accounts.stateOf(0);
-      IntStream.range(0, StoredAccounts.NODES).forEach(accounts.nodes::stop);
+      Path state = accounts.stateOf("node-1");
+      NODES.forEach(accounts.cluster::stop);
       Files.writeString(state.resolve("db/CURRENT"), "damaged");
 
-      accounts.restart(0, "");
-      accounts.shards(0);
+      accounts.cluster.start("node-1");
+      accounts.shards("node-1");
 
-      await(
+      until(
           "it waits for evidence",
-          () -> accounts.problems(0).toString().contains("stays in place"));
-      assertThat(accounts.problems(0).toString()).contains("CURRENT is damaged");
+          () -> accounts.problems("node-1").toString().contains("stays in place"));
+      assertThat(accounts.problems("node-1").toString()).contains("CURRENT is damaged");
       assertThat(state.resolve("db/CURRENT")).hasContent("damaged");
-      accounts.restart(1, "");
-      accounts.restart(2, "");
+      accounts.cluster.start("node-2");
+      accounts.cluster.start("node-3");
 
-      accounts.assertServed(1);
+      accounts.assertServed("node-2");
       assertHealed(accounts);
     }
   }
@@ -117,17 +119,17 @@ class DamagedStateTest {
   void a_node_that_ends_while_its_state_is_set_aside_goes_on_with_that() throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
       accounts.depositUntilCompacted();
-      Path first = accounts.stateOf(0);
-      Path second = accounts.stateOf(1);
-      accounts.nodes.stop(0);
-      accounts.nodes.stop(1);
+      Path first = accounts.stateOf("node-1");
+      Path second = accounts.stateOf("node-2");
+      accounts.cluster.stop("node-1");
+      accounts.cluster.stop("node-2");
       Files.move(first.resolve("db"), first.resolve("damaged-1"));
       StateDatabase.setAside(second, "damaged-1");
 
-      accounts.restart(0, "");
-      accounts.restart(1, "");
+      accounts.cluster.start("node-1");
+      accounts.cluster.start("node-2");
 
-      accounts.assertServed(2);
+      accounts.assertServed("node-3");
       assertHealed(accounts);
     }
   }
@@ -143,17 +145,17 @@ class DamagedStateTest {
       for (Path state : states) {
         Files.writeString(state.resolve("db/CURRENT"), "damaged");
       }
-      ALL.forEach(node -> accounts.restart(node, ""));
-      ALL.forEach(accounts::shards);
+      NODES.forEach(accounts.cluster::start);
+      NODES.forEach(accounts::shards);
 
-      await(
+      until(
           "health says that no state is whole",
-          () -> accounts.problems(0).toString().contains("no node has a whole state"));
-      assertThat(accounts.problems(0).toString()).doesNotContain("run `troupe recover`");
+          () -> accounts.problems("node-1").toString().contains("no node has a whole state"));
+      assertThat(accounts.problems("node-1").toString()).doesNotContain("run `troupe recover`");
       assertThat(states).allSatisfy(state -> assertThat(state.resolve("damaged-1")).doesNotExist());
       Files.write(states.get(2).resolve("db/CURRENT"), good);
 
-      accounts.assertServed(0);
+      accounts.assertServed("node-1");
       assertHealed(accounts);
     }
   }
@@ -164,24 +166,25 @@ class DamagedStateTest {
   void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third(
       boolean useNative) throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
-      accounts.assertServed(0);
-      List<Path> states = ALL.stream().map(accounts::stateOf).toList();
+      accounts.assertServed("node-1");
+      List<Path> states = NODES.stream().map(accounts::stateOf).toList();
       long stale =
-          accounts.shards(0).stream()
-              .mapToLong(shard -> Nodes.get(shard.group().status()).lastIndex())
+          accounts.shards("node-1").stream()
+              .mapToLong(shard -> get(shard.group().status()).lastIndex())
               .max()
               .orElseThrow();
-      accounts.nodes.stop(0);
-      accounts.depositUntilCompacted(List.of(1, 2), stale + 10 * StoredAccounts.ACCOUNTS);
-      accounts.nodes.stop(1);
-      accounts.nodes.stop(2);
+      accounts.cluster.stop("node-1");
+      accounts.depositUntilCompacted(
+          List.of("node-2", "node-3"), stale + 10 * StoredAccounts.ACCOUNTS);
+      accounts.cluster.stop("node-2");
+      accounts.cluster.stop("node-3");
       damageOnly(0, states.get(1));
       damageOnly(2, states.get(2));
 
-      List.of(1, 2, 0).forEach(node -> accounts.restart(node, ""));
-      ALL.forEach(accounts::shards);
+      List.of("node-2", "node-3", "node-1").forEach(accounts.cluster::start);
+      NODES.forEach(accounts::shards);
 
-      accounts.assertServed(0);
+      accounts.assertServed("node-1");
       assertHealed(accounts);
     }
   }
@@ -192,24 +195,25 @@ class DamagedStateTest {
   void the_last_node_serves_the_shards_that_its_damage_does_not_touch(boolean useNative)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
-      accounts.depositUntilCompacted(ALL, 10 * StoredAccounts.ACCOUNTS);
-      NodeId survivor = accounts.store(0).run().self();
+      accounts.depositUntilCompacted(NODES, 10 * StoredAccounts.ACCOUNTS);
+      NodeId survivor = accounts.store("node-1").run().self();
       Path state = stopAll(accounts).get(0);
       damageOnly(1, state);
-      accounts.restart(0, "");
-      accounts.shards(0);
-      await("the damage is found", () -> accounts.problems(0).toString().contains("damaged"));
+      accounts.cluster.start("node-1");
+      accounts.shards("node-1");
+      until(
+          "the damage is found", () -> accounts.problems("node-1").toString().contains("damaged"));
 
-      Nodes.get(ShardingAdmin.get(accounts.nodes.system(0)).recover(List.of(survivor)));
+      get(ShardingAdmin.get(accounts.cluster.system("node-1")).recover(List.of(survivor)));
 
-      await(
+      until(
           "the node says why it keeps the shard",
           () ->
               accounts
-                  .problems(0)
+                  .problems("node-1")
                   .toString()
                   .matches("(?s).*(confirmed a whole state of the shards \\[1]|is kept in).*"));
-      accounts.assertServed(0, shard -> shard != 1);
+      accounts.assertServed("node-1", shard -> shard != 1);
     }
   }
 
@@ -219,22 +223,22 @@ class DamagedStateTest {
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
       accounts.depositUntilCompacted();
-      NodeId survivor = accounts.store(0).run().self();
+      NodeId survivor = accounts.store("node-1").run().self();
       for (Path table : tables(stopAll(accounts).get(0))) {
         flipBit(table, Files.size(table) - 3);
       }
-      accounts.restart(0, "");
-      accounts.shards(0);
+      accounts.cluster.start("node-1");
+      accounts.shards("node-1");
 
-      Nodes.get(ShardingAdmin.get(accounts.nodes.system(0)).recover(List.of(survivor)));
+      get(ShardingAdmin.get(accounts.cluster.system("node-1")).recover(List.of(survivor)));
 
-      accounts.assertServed(0);
+      accounts.assertServed("node-1");
     }
   }
 
   private static List<Path> stopAll(StoredAccounts accounts) {
-    List<Path> states = ALL.stream().map(accounts::stateOf).toList();
-    ALL.forEach(accounts.nodes::stop);
+    List<Path> states = NODES.stream().map(accounts::stateOf).toList();
+    NODES.forEach(accounts.cluster::stop);
     return states;
   }
 
@@ -243,7 +247,7 @@ class DamagedStateTest {
     for (Path table : tables(state)) {
       for (long at = 100; at < Files.size(table); at += 1024) {
         flipBit(table, at);
-        if (ALL.stream().allMatch(each -> isWhole(state, each) == (each != shard))) {
+        if (IntStream.range(0, 3).allMatch(each -> isWhole(state, each) == (each != shard))) {
           return;
         }
         flipBit(table, at);
@@ -268,17 +272,16 @@ class DamagedStateTest {
         new StoredAccounts(directory, true, SCAN + ", troupe.sharding.replicas = 1")) {
       accounts.depositUntilCompacted();
 
-      flipBits(accounts.stateOf(0));
+      flipBits(accounts.stateOf("node-1"));
 
-      await(
+      until(
           "the node names the damage",
-          () -> accounts.problems(0).toString().contains("No other node has these shards"));
-      assertThat(accounts.stateOf(0).resolve("damaged-1")).doesNotExist();
-      assertThat(accounts.shards(0))
+          () -> accounts.problems("node-1").toString().contains("No other node has these shards"));
+      assertThat(accounts.stateOf("node-1").resolve("damaged-1")).doesNotExist();
+      assertThat(accounts.shards("node-1"))
           .filteredOn(Shard::isHere)
           .isNotEmpty()
-          .allSatisfy(
-              shard -> assertThat(Nodes.get(shard.group().status()).lacksState()).isFalse());
+          .allSatisfy(shard -> assertThat(get(shard.group().status()).lacksState()).isFalse());
     }
   }
 
@@ -290,18 +293,18 @@ class DamagedStateTest {
         new StoredAccounts(directory, true, "troupe.sharding.state.compare-interval = 3s")) {
       accounts.depositUntilCompacted();
       String id = "Account|a7";
-      int leader = leaderOf(accounts, Nodes.get(accounts.store(0).shards().open()).of(id));
-      int follower = (leader + 1) % StoredAccounts.NODES;
+      String leader = leaderOf(get(accounts.store("node-1").shards().open()).of(id));
+      String follower = StoredAccounts.after(leader);
       Path state = accounts.stateOf(follower);
-      accounts.nodes.stop(follower);
+      accounts.cluster.stop(follower);
       deleteKeysWith(id, state);
 
-      accounts.restart(follower, "");
+      accounts.cluster.start(follower);
       accounts.shards(follower);
-      await(
+      until(
           "it is outvoted",
           () -> {
-            Nodes.get(accounts.deposit(leader));
+            get(accounts.deposit(leader));
             return isRefilled(accounts, follower);
           });
 
@@ -331,32 +334,27 @@ class DamagedStateTest {
   }
 
   private static boolean lacksState(Shard shard) {
-    return Nodes.get(
-        shard.group().status().handle((now, stopped) -> now != null && now.lacksState()));
+    return get(shard.group().status().handle((now, stopped) -> now != null && now.lacksState()));
   }
 
-  private static int leaderOf(StoredAccounts accounts, Shard shard) {
-    await(
+  private static String leaderOf(Shard shard) {
+    until(
         "the preferred leader leads",
         () -> shard.leader().equals(Optional.of(shard.preferredLeader())));
-    return IntStream.range(0, StoredAccounts.NODES)
-        .filter(node -> accounts.store(node).run().self().equals(shard.preferredLeader()))
-        .findFirst()
-        .orElseThrow();
+    return shard.preferredLeader().value();
   }
 
-  private static List<NodeId> refilled(StoredAccounts accounts, int node) {
+  private static List<NodeId> refilled(StoredAccounts accounts, String node) {
     return accounts.store(node).health().now().orElseThrow().refilled();
   }
 
-  private static boolean isRefilled(StoredAccounts accounts, int node) {
+  private static boolean isRefilled(StoredAccounts accounts, String node) {
     return refilled(accounts, node).contains(accounts.store(node).run().self());
   }
 
   private static void assertHealed(StoredAccounts accounts) {
-    for (int each = 0; each < StoredAccounts.NODES; each++) {
-      int node = each;
-      await("node " + node + " sees no problem", () -> accounts.problems(node).isEmpty());
+    for (String node : NODES) {
+      until(node + " sees no problem", () -> accounts.problems(node).isEmpty());
       assertThat(accounts.stateOf(node).resolve("damaged-1")).doesNotExist();
       assertThat(accounts.shards(node)).noneMatch(DamagedStateTest::lacksState);
       accounts.assertWhole(node);

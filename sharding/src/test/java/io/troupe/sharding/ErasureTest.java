@@ -1,8 +1,10 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
-import static io.troupe.sharding.Nodes.done;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.sharding.Clusters.done;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +13,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
+import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.Serializable;
@@ -48,8 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ErasureTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Diary");
-  private static final String SETTINGS =
-      "troupe.sharding.shards = 3, pekko.cluster.sharding.remember-entities = on";
+  private static final String SETTINGS = "pekko.cluster.sharding.remember-entities = on";
   private static final Duration SCRUB = Duration.ofMinutes(3);
 
   /** In the id, the tag and the text of what is erased. */
@@ -130,12 +132,8 @@ class ErasureTest {
     List.of("a", "b", "c", "d").forEach(id -> write(system, id, id));
   }
 
-  private static NodeId idOf(ActorSystem<?> system) {
-    return ShardingAdmin.get(system).self();
-  }
-
-  private List<Path> filesWithSecret(NodeId node) {
-    try (Stream<Path> files = Files.walk(directory.resolve(node.value()))) {
+  private List<Path> filesWithSecret(String node) {
+    try (Stream<Path> files = Files.walk(directory.resolve(node))) {
       return files.filter(file -> file.toFile().isFile() && hasSecret(file)).toList();
     } catch (IOException | UncheckedIOException changed) {
       return filesWithSecret(node);
@@ -152,25 +150,23 @@ class ErasureTest {
 
   @Test
   void no_file_has_an_erased_entity_and_a_node_that_was_away_follows() {
-    try (Nodes nodes = new Nodes(directory, 3, SETTINGS)) {
-      List<NodeId> ids = Stream.of(0, 1, 2).map(node -> idOf(nodes.system(node))).toList();
-      Stream.of(0, 1, 2).map(nodes::system).forEach(ErasureTest::init);
-      ActorSystem<?> system = nodes.system(0);
+    try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS)) {
+
+      cluster.systems().forEach(ErasureTest::init);
+      ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       fill(system);
-      Waiting.until(
-          "the third node has it", PATIENCE, () -> filesWithSecret(ids.get(2)).stream().findAny());
-      nodes.stop(2);
-      Waiting.until(
-          "the third node is away",
-          PATIENCE,
-          () -> admin.health().filter(now -> !now.away().isEmpty()));
+      untilPresent("the third node has it", () -> filesWithSecret("node-3").stream().findAny());
+      cluster.stop("node-3");
+      untilPresent(
+          "the third node is away", () -> admin.health().filter(now -> !now.away().isEmpty()));
       assertThat(write(system, SECRET, "")).contains(SECRET);
 
-      assertThat(done(admin.erase("Diary", SECRET, progress -> {}))).containsExactly(ids.get(2));
+      assertThat(done(admin.erase("Diary", SECRET, progress -> {})))
+          .containsExactly(new NodeId("node-3"));
 
-      assertThat(filesWithSecret(ids.get(0))).isEmpty();
-      assertThat(filesWithSecret(ids.get(1))).isEmpty();
+      assertThat(filesWithSecret("node-1")).isEmpty();
+      assertThat(filesWithSecret("node-2")).isEmpty();
       ReplicatedReadJournal queries =
           PersistenceQuery.get(system)
               .getReadJournalFor(ReplicatedReadJournal.class, "troupe.sharding.query");
@@ -185,23 +181,22 @@ class ErasureTest {
           .containsExactlyInAnyOrder("a", "b", "c", "d");
       assertThat(get(states(system).getObject("Diary|" + SECRET)).value()).isEmpty();
 
-      nodes.restart(2);
-      init(nodes.system(2));
+      init(cluster.start("node-3"));
       Waiting.until(
           "the third node has erased it",
           SCRUB,
-          () -> Optional.of(filesWithSecret(ids.get(2))).filter(List::isEmpty));
-      assertThat(write(nodes.system(2), "a", "!")).isEqualTo("a!");
+          () -> Optional.of(filesWithSecret("node-3")).filter(List::isEmpty));
+      assertThat(write(cluster.system("node-3"), "a", "!")).isEqualTo("a!");
       assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
     }
   }
 
   @Test
   void an_id_under_which_nothing_is_stored_is_refused_and_so_are_children_without_their_entity() {
-    try (Nodes nodes = new Nodes(directory, 1, SETTINGS)) {
-      init(nodes.system(0));
-      write(nodes.system(0), "a", "a");
-      ShardingAdmin admin = ShardingAdmin.get(nodes.system(0));
+    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+      init(cluster.system("node-1"));
+      write(cluster.system("node-1"), "a", "a");
+      ShardingAdmin admin = ShardingAdmin.get(cluster.system("node-1"));
 
       assertThat(get(admin.erase("diary", "a", progress -> {})).toString())
           .startsWith("Refused")
@@ -211,25 +206,25 @@ class ErasureTest {
       assertThat(get(admin.erase("Diary", "\ud800", progress -> {})))
           .isInstanceOf(AdminResult.Refused.class);
       EntityTypeKey<Write> letter = EntityTypeKey.create(Write.class, "Letter");
-      ReplicatedSharding.get(nodes.system(0))
+      ReplicatedSharding.get(cluster.system("node-1"))
           .init(
               Entity.of(
                   letter, it -> new Diary(PersistenceId.of("Letter", it.getEntityId(), "-"))));
-      write(nodes.system(0), letter, "a", "a");
+      write(cluster.system("node-1"), letter, "a", "a");
       assertThat(get(admin.erase("Letter", "a", progress -> {})))
           .as("it is remembered, but its events are under another persistence id")
           .isInstanceOf(AdminResult.Refused.class);
 
-      write(nodes.system(0), "child", "child");
-      get(states(nodes.system(0)).upsertObject("Diary|b", 1, "b", ""));
+      write(cluster.system("node-1"), "child", "child");
+      get(states(cluster.system("node-1")).upsertObject("Diary|b", 1, "b", ""));
       for (String parent : List.of("a", "b")) {
         assertThat(get(admin.erase("Diary", parent, List.of("Diary|child"), progress -> {})))
             .isInstanceOf(AdminResult.Refused.class)
             .asString()
             .contains("TYPE|ID");
       }
-      assertThat(write(nodes.system(0), "a", "")).isEqualTo("a");
-      assertThat(write(nodes.system(0), "child", "more")).isEqualTo("childmore");
+      assertThat(write(cluster.system("node-1"), "a", "")).isEqualTo("a");
+      assertThat(write(cluster.system("node-1"), "child", "more")).isEqualTo("childmore");
     }
   }
 
@@ -237,22 +232,21 @@ class ErasureTest {
   @Tag("soak")
   void an_entity_that_is_only_remembered_is_erased_when_no_persistence_id_is_named() {
     EntityTypeKey<Write> echo = EntityTypeKey.create(Write.class, "Echo");
-    try (Nodes nodes = new Nodes(directory, 1, SETTINGS)) {
-      ActorSystem<?> system = nodes.system(0);
+    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+      ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       init(system);
       ReplicatedSharding.get(system)
           .init(Entity.of(echo, it -> Behaviors.receiveMessage(ErasureTest::echo)));
       write(system, echo, SECRET, "hello");
       write(system, "a", "a");
-      Waiting.until(
-          "a file has its id", PATIENCE, () -> filesWithSecret(idOf(system)).stream().findAny());
+      untilPresent("a file has its id", () -> filesWithSecret("node-1").stream().findAny());
 
       assertThat(get(admin.erase("Diary", "a", List.of(), progress -> {})))
           .isInstanceOf(AdminResult.Refused.class);
       done(admin.erase("Echo", SECRET, List.of(), progress -> {}));
 
-      assertThat(filesWithSecret(idOf(system))).isEmpty();
+      assertThat(filesWithSecret("node-1")).isEmpty();
       assertThat(StoreNode.get(system).shards().hosted().startingWith("Echo|")).isEmpty();
     }
   }
@@ -266,27 +260,21 @@ class ErasureTest {
   @Tag("soak")
   void a_remembered_entity_that_waits_for_its_restart_is_not_started_again() {
     String backoff = ", pekko.cluster.sharding.entity-restart-backoff = 5s";
-    try (Nodes nodes = new Nodes(directory, 1, SETTINGS + backoff)) {
-      ActorSystem<?> system = nodes.system(0);
+    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS + backoff)) {
+      ActorSystem<?> system = cluster.system("node-1");
       HostedEntities hosted = StoreNode.get(system).shards().hosted();
       init(system);
       fill(system);
       write(system, SECRET, STOP);
-      Waiting.until(
-          "it has stopped",
-          PATIENCE,
-          () -> Optional.of(hosted.startingWith("Diary|" + SECRET)).filter(List::isEmpty));
+      until("it has stopped", () -> hosted.startingWith("Diary|" + SECRET), List::isEmpty);
 
       done(ShardingAdmin.get(system).erase("Diary", SECRET, progress -> {}));
 
       write(system, "a", STOP);
-      Waiting.until(
-          "another one has stopped",
-          PATIENCE,
-          () -> Optional.of(hosted.startingWith("Diary|a")).filter(List::isEmpty));
-      Waiting.until("that one runs again", PATIENCE, () -> hosted.termOf("Diary|a"));
+      until("another one has stopped", () -> hosted.startingWith("Diary|a"), List::isEmpty);
+      untilPresent("that one runs again", () -> hosted.termOf("Diary|a"));
       assertThat(hosted.startingWith("Diary|" + SECRET)).isEmpty();
-      assertThat(filesWithSecret(idOf(system))).isEmpty();
+      assertThat(filesWithSecret("node-1")).isEmpty();
     }
   }
 
@@ -296,19 +284,18 @@ class ErasureTest {
   void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load(boolean useNative) {
     String engine =
         ", troupe.sharding.state.native = %s, troupe.persistence.leveldb.journal.native = %1$s";
-    try (Nodes nodes = new Nodes(directory, 3, SETTINGS + engine.formatted(useNative))) {
-      Stream.of(0, 1, 2).map(nodes::system).forEach(ErasureTest::init);
-      ActorSystem<?> system = nodes.system(0);
+    try (TestCluster cluster =
+        Clusters.start(directory, 3, SETTINGS + engine.formatted(useNative))) {
+      cluster.systems().forEach(ErasureTest::init);
+      ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       fill(system);
-      init(nodes.system(nodes.startHolder("node-4")));
-      Waiting.until(
+      init(cluster.start("node-4"));
+      until(
           "a fourth member",
-          PATIENCE,
-          () ->
-              Optional.of(get(admin.status()).placement().members())
-                  .filter(all -> all.size() == 4));
-      done(admin.drain(idOf(nodes.system(2))));
+          () -> get(admin.status()).placement().members(),
+          all -> all.size() == 4);
+      done(admin.drain(new NodeId("node-3")));
 
       CompletableFuture<AdminResult<List<NodeId>>> erased =
           admin.erase("Diary", SECRET, progress -> {}).toCompletableFuture();
@@ -318,8 +305,8 @@ class ErasureTest {
       }
 
       assertThat(done(erased)).isEmpty();
-      for (int node = 0; node < 4; node++) {
-        assertThat(filesWithSecret(idOf(nodes.system(node)))).isEmpty();
+      for (String node : cluster.nodes()) {
+        assertThat(filesWithSecret(node)).isEmpty();
       }
       assertThat(done(admin.erase("Diary", SECRET, progress -> {}))).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -125,7 +126,7 @@ class EventCopyTest {
     LeveldbReadJournal old =
         PersistenceQuery.get(kit.system())
             .getReadJournalFor(LeveldbReadJournal.class, LeveldbReadJournal.IDENTIFIER);
-    return Nodes.get(
+    return get(
         EventCopy.run(
             kit.system(), old, event -> event.equals("late") ? Set.of("rare") : Set.of()));
   }
@@ -136,7 +137,7 @@ class EventCopyTest {
   }
 
   private List<String> events(CurrentEventsByPersistenceIdQuery journal, String id) {
-    return Nodes.get(
+    return get(
         journal
             .currentEventsByPersistenceId(id, 0, Long.MAX_VALUE)
             .map(event -> event.sequenceNr() + " " + event.event())
@@ -156,7 +157,7 @@ class EventCopyTest {
     assertThat(events(replicated(), "anna")).containsExactly("1 one", "2 two", "3 three", "4 late");
     assertThat(events(replicated(), "berta")).containsExactly("1 one");
     assertThat(
-            Nodes.get(
+            get(
                 replicated()
                     .currentEventsByTag("rare", Offset.noOffset())
                     .map(EventEnvelope::persistenceId)
@@ -201,7 +202,7 @@ class EventCopyTest {
   void who_lacks_an_event_is_named_each_time(long last, long missing, String why) {
     for (int run = 0; run < 2; run++) {
       Copied copied =
-          Nodes.get(EventCopy.run(kit.system(), new WithGap(last, missing), event -> Set.of()));
+          get(EventCopy.run(kit.system(), new WithGap(last, missing), event -> Set.of()));
 
       assertThat(copied.refused()).isEqualTo(Map.of("anna", why));
     }
@@ -225,10 +226,10 @@ class EventCopyTest {
       }
     }
 
-    Copied copied = Nodes.get(EventCopy.run(kit.system(), new One(old), event -> Set.of()));
+    Copied copied = get(EventCopy.run(kit.system(), new One(old), event -> Set.of()));
 
     EventEnvelope copy =
-        Nodes.get(
+        get(
             replicated()
                 .currentEventsByPersistenceId("anna", 1, 1)
                 .runWith(Sink.head(), kit.system()));

@@ -1,10 +1,13 @@
 package io.troupe.sharding;
 
+import static io.troupe.sharding.StoredAccounts.NODES;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,31 +29,31 @@ class FailingDiskTest {
 
   private void failAndGoOn(boolean useNative) throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, "")) {
-      accounts.assertServed(0);
+      accounts.assertServed("node-1");
 
-      for (int node = 0; node < StoredAccounts.NODES; node++) {
+      for (String node : NODES) {
         Files.move(accounts.stateOf(node), directory.resolve("away-" + node));
         Files.createFile(accounts.stateOf(node));
       }
-      StoredAccounts.await(
+      until(
           "most nodes name their disk",
-          () -> !Nodes.get(accounts.deposit(0)) && failing(accounts) >= 2);
-      for (int node = 0; node < StoredAccounts.NODES; node++) {
+          () -> !get(accounts.deposit("node-1")) && failing(accounts) >= 2);
+      for (String node : NODES) {
         Path link = directory.resolve("link");
         Files.createSymbolicLink(link, directory.resolve("away-" + node));
         Files.move(link, accounts.stateOf(node), StandardCopyOption.ATOMIC_MOVE);
       }
 
-      accounts.assertServed(0);
-      for (int node = 0; node < StoredAccounts.NODES; node++) {
+      accounts.assertServed("node-1");
+      for (String node : NODES) {
         accounts.assertWhole(node);
       }
-      StoredAccounts.await("no node names its disk", () -> failing(accounts) == 0);
+      until("no node names its disk", () -> failing(accounts) == 0);
     }
   }
 
   private static long failing(StoredAccounts accounts) {
-    return IntStream.range(0, StoredAccounts.NODES)
+    return NODES.stream()
         .filter(
             node ->
                 accounts.problems(node).stream()

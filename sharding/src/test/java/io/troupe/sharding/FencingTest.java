@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.node.StoreNode;
@@ -7,6 +9,7 @@ import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -89,16 +92,18 @@ class FencingTest {
   @Test
   void an_entity_whose_persistence_id_is_not_made_of_its_type_and_id_is_fenced_by_its_term(
       @TempDir Path directory) {
-    String settings = "pekko.persistence.state.plugin = troupe.sharding.durable-state";
-    try (Nodes nodes = new Nodes(directory, 1, settings)) {
-      Shards first = Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
-      first.all().forEach(shard -> Nodes.get(shard.findLeader()));
-      nodes.stop(0);
-      nodes.restart(0); // term 1 is over in every shard
-      ClusterSharding sharding = ReplicatedSharding.get(nodes.system(0));
+    String settings =
+        "pekko.persistence.state.plugin = troupe.sharding.durable-state, troupe.sharding.shards ="
+            + " 7";
+    try (TestCluster cluster = Clusters.start(directory, 1, settings)) {
+      Shards first = get(StoreNode.get(cluster.system("node-1")).shards().open());
+      first.all().forEach(shard -> get(shard.findLeader()));
+      cluster.stop("node-1");
+      cluster.start("node-1"); // term 1 is over in every shard
+      ClusterSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));
       sharding.init(
           Entity.of(TYPE, entity -> create(entity.getEntityId(), "id-" + entity.getEntityId())));
-      Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
+      Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
 
       for (String entityId :
           List.of(
@@ -109,13 +114,13 @@ class FencingTest {
               "of-events",
               "of-state",
               "of-of-state")) {
-        Nodes.get(sharding.entityRefFor(TYPE, entityId).ask(Ping::new, Nodes.PATIENCE));
+        get(sharding.entityRefFor(TYPE, entityId).ask(Ping::new, PATIENCE));
         int ofEntity = shards.numberOf(TYPE.name() + "|" + entityId);
         String id = "id-" + entityId;
         Claim.Builder late = Claim.newBuilder().setPersistenceId(id).setHost(1).setClaim(1);
         late.setTerm(1).setTermShard(ofEntity == shards.numberOf(id) ? 0 : ofEntity + 1);
 
-        Reply reply = Nodes.get(shards.of(id).write(Command.newBuilder().setClaim(late).build()));
+        Reply reply = get(shards.of(id).write(Command.newBuilder().setClaim(late).build()));
 
         assertThat(reply.getRefused().getMessage()).as(id).contains("runs on another node");
       }

@@ -1,14 +1,16 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.Account.Deposit;
-import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,59 +21,61 @@ class FoundingTest {
 
   @Test
   void one_node_with_a_mistake_does_not_decide_how_the_cluster_is_founded() {
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      nodes.stop(0);
-      nodes.restart(0, "troupe.sharding.shards = 11");
-      for (int node = 0; node < 3; node++) {
-        init(nodes, node);
-      }
+    try (TestCluster cluster =
+        Clusters.describe(directory, 3, "").onStart(Accounts::init).build()) {
+      cluster.start("node-1", "troupe.sharding.shards = 11");
+      cluster.start("node-2");
+      cluster.start("node-3");
 
-      for (int node = 0; node < 3; node++) {
-        assertThat(get(StoreNode.get(nodes.system(node)).shards().open()).all()).hasSize(7);
+      for (ActorSystem<?> system : cluster.systems()) {
+        assertThat(get(StoreNode.get(system).shards().open()).all()).hasSize(3);
       }
     }
   }
 
   @Test
   void a_node_that_names_itself_as_founder_beside_a_cluster_founds_nothing_and_ends() {
-    String first = "troupe { node-id = node-1, sharding.founding-nodes = [node-1] }";
-    try (Nodes nodes =
-        new Nodes(
-            directory, 1, first + "\ntroupe.data-dir = \"" + directory.resolve("node-1") + "\"")) {
-      init(nodes, 0);
-      get(nodes.account(0, "anna").<Long>ask(replyTo -> new Deposit(5, replyTo), PATIENCE));
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      Accounts.init(cluster.system("node-1"));
+      Accounts.deposit(cluster.system("node-1"), "anna", 5);
 
       // It joins after its store has started, as the refusal ends its ActorSystem.
-      nodes.startHolder(
-          "node-2", "troupe.sharding.founding-nodes = [node-2], pekko.cluster.seed-nodes = []");
-      StoreNode second = StoreNode.get(nodes.system(1));
+      cluster.start(
+          "node-2",
+          """
+          troupe { sharding.founding-nodes = [node-2], gateway.contact-points = [] }
+          pekko.cluster.seed-nodes = []
+          """);
+      StoreNode second = StoreNode.get(cluster.system("node-2"));
 
       LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
           .withCheckExcess(false)
           .expect(
-              nodes.system(0),
+              cluster.system("node-1"),
               () -> {
-                nodes.join(1, 0);
+                Cluster.get(cluster.system("node-2"))
+                    .manager()
+                    .tell(new JoinSeedNodes(List.of(cluster.address("node-1"))));
                 return null;
               });
 
-      get(nodes.system(1).getWhenTerminated());
+      get(cluster.system("node-2").getWhenTerminated());
       assertThat(second.ring().placement()).isEmpty();
-      assertThat(get(nodes.account(0, "anna").<Long>ask(GetBalance::new, PATIENCE))).isEqualTo(5);
+      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
     }
   }
 
   /** The first node names no founding nodes, so Pekko lets the second one join. */
   @Test
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
-      get(StoreNode.get(nodes.system(0)).shards().open());
-      int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
+    try (TestCluster cluster = Clusters.describe(directory, 1, "").build()) {
+      get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
+      cluster.start("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
           LoggingTestKit.warn("has a store already")
               .withCheckExcess(false)
-              .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
+              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-2")));
 
       assertThat(second.ring().placement()).isEmpty();
     }
@@ -86,14 +90,14 @@ class FoundingTest {
         pekko.remote.artery.trusted-selection-paths = [
           "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
         """;
-    try (Nodes nodes = new Nodes(directory, 1, untrusted)) {
-      get(StoreNode.get(nodes.system(0)).shards().open());
-      int newcomer = nodes.startHolder("node-2", "troupe.sharding.founding-nodes = [node-2]");
+    try (TestCluster cluster = Clusters.describe(directory, 1, untrusted).build()) {
+      get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
+      cluster.start("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
           LoggingTestKit.warn("has a store already")
               .withCheckExcess(false)
-              .expect(nodes.system(0), () -> StoreNode.get(nodes.system(newcomer)));
+              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-2")));
 
       assertThat(second.ring().placement()).isEmpty();
     }
@@ -102,26 +106,23 @@ class FoundingTest {
   @Test
   void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
     String off = "troupe.sharding.may-found = off\n";
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
-      init(nodes, 0);
-      Nodes.ask(nodes.account(0, "anna"), to -> new Deposit(5, to));
-      nodes.stop(0);
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      Accounts.init(cluster.system("node-1"));
+      Accounts.deposit(cluster.system("node-1"), "anna", 5);
+      cluster.stop("node-1");
 
-      nodes.restart(0, off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
+      cluster.start(
+          "node-1", off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
       StoreNode empty =
           LoggingTestKit.warn("may-found is off")
               .withCheckExcess(false)
-              .expect(nodes.system(0), () -> StoreNode.get(nodes.system(0)));
+              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-1")));
       assertThat(empty.ring().placement()).isEmpty();
-      nodes.stop(0);
+      cluster.stop("node-1");
 
-      nodes.restart(0, off);
-      init(nodes, 0);
-      assertThat(Nodes.ask(nodes.account(0, "anna"), GetBalance::new)).isEqualTo(5);
+      cluster.start("node-1", off);
+      Accounts.init(cluster.system("node-1"));
+      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
     }
-  }
-
-  private static void init(Nodes nodes, int node) {
-    ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.node.StoreNode;
@@ -9,6 +10,7 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -27,20 +29,20 @@ class GuestQueriesTest {
   @Test
   void a_node_without_the_shard_reads_many_tiny_events_whatever_the_length_of_their_id(
       @TempDir Path directory) {
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
-      ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      Shards shards = Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      ActorSystem<?> guest = cluster.start("guest", Clusters.GUEST);
+      Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
       String cart = "ShoppingCartOfCustomer|" + UUID.randomUUID();
       String longest = "x".repeat(120 << 10);
-      Nodes.get(shards.of(cart).write(append(cart, 2_000, 1)));
-      Nodes.get(shards.of(longest).write(append(longest, 2, 150_000)));
+      get(shards.of(cart).write(append(cart, 2_000, 1)));
+      get(shards.of(longest).write(append(longest, 2, 150_000)));
 
       ReplicatedReadJournal queries =
           PersistenceQuery.get(guest)
               .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
 
       List<Long> numbers =
-          Nodes.get(
+          get(
               queries
                   .currentEventsByTag("red", Offset.noOffset())
                   .map(event -> event.sequenceNr())
@@ -48,8 +50,7 @@ class GuestQueriesTest {
 
       assertThat(numbers).hasSize(2_002);
       assertThat(
-              Nodes.get(
-                  queries.currentEventsByPersistenceId(longest, 1, 2).runWith(Sink.seq(), guest)))
+              get(queries.currentEventsByPersistenceId(longest, 1, 2).runWith(Sink.seq(), guest)))
           .hasSize(2);
     }
   }

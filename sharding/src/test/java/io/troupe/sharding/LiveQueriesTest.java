@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.contract.Streams.Live;
@@ -12,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +48,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Live queries cost what they deliver, on a node with all shards and on one with none. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LiveQueriesTest {
-  private static final int HOLDER = 0;
-  private static final int GUEST = 1;
+  private static final String HOLDER = "node-1";
+  private static final String GUEST = "guest";
   private static final int SHARDS = 3;
   private static final int QUERIES = 200;
   private static final int BYTE_ARRAY_SERIALIZER = 4;
@@ -55,14 +58,14 @@ class LiveQueriesTest {
       "troupe.sharding { shards = %d, query.refresh-interval = %d }"
           .formatted(SHARDS, REFRESH_MILLIS);
 
-  private Nodes nodes;
+  private TestCluster cluster;
   private SharedKillSwitch end;
   private String prefix;
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    nodes = new Nodes(directory, 1, SETTINGS);
-    nodes.startGuest();
+    cluster = Clusters.start(directory, 1, SETTINGS);
+    cluster.start(GUEST, Clusters.GUEST);
   }
 
   @BeforeEach
@@ -78,27 +81,27 @@ class LiveQueriesTest {
 
   @AfterAll
   void stop() {
-    nodes.close();
+    cluster.close();
   }
 
-  private ReplicatedReadJournal queries(int node) {
-    return PersistenceQuery.get(nodes.system(node))
+  private ReplicatedReadJournal queries(String node) {
+    return PersistenceQuery.get(cluster.system(node))
         .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
   }
 
-  private <T> Live<T> run(int node, Source<T, NotUsed> query) {
-    return new Live<>(query.via(end.flow()), Adapter.toClassic(nodes.system(node)));
+  private <T> Live<T> run(String node, Source<T, NotUsed> query) {
+    return new Live<>(query.via(end.flow()), Adapter.toClassic(cluster.system(node)));
   }
 
-  private Shards shards(int node) {
-    return Nodes.get(StoreNode.get(nodes.system(node)).shards().open());
+  private Shards shards(String node) {
+    return get(StoreNode.get(cluster.system(node)).shards().open());
   }
 
-  private long reads(int node) {
+  private long reads(String node) {
     return shards(node).all().stream().mapToLong(Shard::readCount).sum();
   }
 
-  private long writes(int node) {
+  private long writes(String node) {
     return shards(node).all().stream().mapToLong(Shard::writeCount).sum();
   }
 
@@ -112,13 +115,13 @@ class LiveQueriesTest {
         Append.newBuilder()
             .setPersistenceId(id)
             .setAfter(sequenceNr - 1)
-            .setClock(StoreNode.get(nodes.system(HOLDER)).run().currentMicros())
+            .setClock(StoreNode.get(cluster.system(HOLDER)).run().currentMicros())
             .addEvents(event);
     return shards(HOLDER).of(id).write(Command.newBuilder().setAppend(append).build());
   }
 
   /** Returns the sequence numbers of the id {@code NAME|a}, which has the tag NAME. */
-  private Source<Long, NotUsed> query(int node, int kind, String name) {
+  private Source<Long, NotUsed> query(String node, int kind, String name) {
     ReplicatedReadJournal queries = queries(node);
     return switch (kind % 3) {
       case 0 -> queries.eventsByTag(name, Offset.noOffset()).map(it -> it.sequenceNr());
@@ -129,9 +132,9 @@ class LiveQueriesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {HOLDER, GUEST})
-  void idle_queries_read_nothing_while_others_write(int node) {
-    shards(node).all().forEach(shard -> Nodes.get(shard.awaitLevel2()));
+  @ValueSource(strings = {HOLDER, GUEST})
+  void idle_queries_read_nothing_while_others_write(String node) {
+    shards(node).all().forEach(shard -> get(shard.awaitLevel2()));
     List<Live<Long>> idle =
         IntStream.range(0, QUERIES).mapToObj(i -> run(node, query(node, i, prefix + i))).toList();
     for (int sequenceNr = 1; sequenceNr <= 2; sequenceNr++) {
@@ -139,17 +142,17 @@ class LiveQueriesTest {
       IntStream.range(0, QUERIES)
           .mapToObj(i -> write(prefix + i + "|a", number, prefix + i))
           .toList()
-          .forEach(Nodes::get);
+          .forEach(Waiting::get);
       idle.forEach(query -> assertThat(query.take(1)).containsExactly(number));
     }
     long begunNanos = System.nanoTime();
     long readsBefore = reads(node);
 
     for (int i = 0; i < 100; i++) {
-      Nodes.get(write(prefix + "busy|" + i, 1, "busy"));
+      get(write(prefix + "busy|" + i, 1, "busy"));
     }
     for (int i = 0; i < 3; i++) {
-      Nodes.get(write(prefix + i + "|a", 3, prefix + i));
+      get(write(prefix + i + "|a", 3, prefix + i));
       assertThat(idle.get(i).take(1)).containsExactly(3L);
     }
 
@@ -163,15 +166,15 @@ class LiveQueriesTest {
         IntStream.range(0, QUERIES).mapToObj(i -> run(GUEST, query(GUEST, 0, prefix))).toList();
     long before = writes(GUEST);
 
-    Nodes.get(write(prefix + "|a", 1, prefix));
+    get(write(prefix + "|a", 1, prefix));
 
     all.forEach(query -> assertThat(query.take(1)).containsExactly(1L));
     assertThat(writes(GUEST) - before).isLessThanOrEqualTo(SHARDS);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {HOLDER, GUEST})
-  void a_query_beside_writers_gives_what_a_later_one_finds_in_the_same_order(int node) {
+  @ValueSource(strings = {HOLDER, GUEST})
+  void a_query_beside_writers_gives_what_a_later_one_finds_in_the_same_order(String node) {
     int ids = 20;
     int rounds = 30;
     Live<EventEnvelope> live = run(node, queries(node).eventsByTag(prefix, Offset.noOffset()));
@@ -187,7 +190,7 @@ class LiveQueriesTest {
 
     List<Offset> seen = live.take(ids * rounds / 3).stream().map(it -> it.offset()).toList();
 
-    writers.forEach(Nodes::get);
+    writers.forEach(Waiting::get);
     assertThat(
             run(
                     node,
@@ -202,12 +205,11 @@ class LiveQueriesTest {
   @Test
   void an_event_among_more_changes_than_a_shard_remembers_is_not_missed() {
     Live<Long> live = run(GUEST, query(GUEST, 0, prefix));
-    Nodes.get(write(prefix + "|a", 1, prefix));
+    get(write(prefix + "|a", 1, prefix));
     live.take(1);
     Stream<String> others = IntStream.range(0, 20_000).mapToObj(Integer::toString);
 
-    Nodes.get(
-        write(prefix + "|a", 2, Stream.concat(Stream.of(prefix), others).toArray(String[]::new)));
+    get(write(prefix + "|a", 2, Stream.concat(Stream.of(prefix), others).toArray(String[]::new)));
 
     assertThat(live.take(1)).containsExactly(2L);
   }
@@ -216,15 +218,14 @@ class LiveQueriesTest {
   @Tag("soak")
   void a_node_whose_queries_have_ended_reads_no_more() {
     Live<Long> live = run(GUEST, query(GUEST, 0, prefix));
-    Nodes.get(write(prefix + "|a", 1, prefix));
+    get(write(prefix + "|a", 1, prefix));
     live.take(1);
 
     end.shutdown();
 
     long[] last = {-1, 0};
-    Waiting.until(
+    untilPresent(
         "nothing is read for ten refresh intervals",
-        Nodes.PATIENCE,
         () -> {
           if (reads(GUEST) != last[0]) {
             last[0] = reads(GUEST);
@@ -238,18 +239,22 @@ class LiveQueriesTest {
   @Test
   @Tag("soak")
   void a_cluster_at_level_1_serves_live_queries_of_a_node_without_shards(@TempDir Path directory) {
-    Nodes usual = nodes;
-    try (Nodes old = new Nodes(directory, 1, SETTINGS + "\ntroupe.compatibility.max-level = 1")) {
-      nodes = old;
-      old.startGuest();
+    TestCluster usual = cluster;
+    try (TestCluster old =
+        Clusters.start(directory, 1, SETTINGS + "\ntroupe.compatibility.max-level = 1")) {
+      cluster = old;
+      old.start(GUEST, Clusters.GUEST);
+      List<String> both = List.of(HOLDER, GUEST);
       List<Live<Long>> all =
-          IntStream.range(0, 6).mapToObj(i -> run(i / 3, query(i / 3, i, prefix))).toList();
+          IntStream.range(0, 6)
+              .mapToObj(i -> run(both.get(i / 3), query(both.get(i / 3), i, prefix)))
+              .toList();
       for (long number : List.of(1L, 2L, 3L)) {
-        Nodes.get(write(prefix + "|a", number, prefix));
+        get(write(prefix + "|a", number, prefix));
         all.forEach(query -> assertThat(query.take(1)).containsExactly(number));
       }
     } finally {
-      nodes = usual;
+      cluster = usual;
     }
   }
 }

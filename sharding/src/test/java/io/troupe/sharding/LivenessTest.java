@@ -1,12 +1,13 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node of which a part has ended asks for its restart. */
 class LivenessTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final List<String> ACTORS =
       List.of(
@@ -36,19 +36,18 @@ class LivenessTest {
 
   @Test
   void the_end_of_each_actor_shows_in_liveness(@TempDir Path directory) {
-    try (Nodes nodes =
-        new Nodes(directory, 1, "pekko.coordinated-shutdown.run-by-actor-system-terminate = off")) {
-      ActorSystem<?> system = nodes.system(0);
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      ActorSystem<?> system = cluster.system("node-1");
       ReplicatedDaemonProcess.get(system).init(String.class, "workers", 1, n -> Behaviors.empty());
       ShardingAdmin admin = ShardingAdmin.get(system);
-      TestProbe<Object> probe = TestProbe.create(system);
-      probe.awaitAssert(TIMEOUT, () -> assertThat(admin.readiness().isYes()).isTrue());
+
+      untilAsserted(() -> assertThat(admin.readiness().isYes()).isTrue());
       assertThat(admin.liveness().isYes()).isTrue();
 
       for (String name : ACTORS) {
         String path = "/system/" + name;
         system.classicSystem().stop(find(system, path));
-        probe.awaitAssert(
+        untilAsserted(
             () -> assertThat(admin.liveness().reasons()).anyMatch(it -> it.contains(path + " ")));
       }
     }
@@ -58,7 +57,7 @@ class LivenessTest {
     return system
         .classicSystem()
         .actorSelection(path)
-        .resolveOne(TIMEOUT)
+        .resolveOne(PATIENCE)
         .toCompletableFuture()
         .join();
   }

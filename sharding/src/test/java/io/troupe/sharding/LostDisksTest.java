@@ -1,8 +1,8 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.done;
-import static io.troupe.sharding.Nodes.get;
-import static io.troupe.sharding.StoredAccounts.await;
+import static io.troupe.sharding.Clusters.done;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Group;
@@ -13,6 +13,7 @@ import io.troupe.protocols.raft.Members;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,195 +33,197 @@ class LostDisksTest {
   private static final int ACCOUNTS = 12;
 
   @TempDir private Path directory;
-  private Nodes nodes;
-  private final List<NodeId> ids = new ArrayList<>();
+  private TestCluster cluster;
+
   private long balance;
 
   private void start(int size, int replicas) {
-    nodes =
-        new Nodes(directory, size, "troupe.sharding { shards = 5, replicas = " + replicas + " }");
-    for (int node = 0; node < size; node++) {
-      ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-      ids.add(admin(node).self());
-    }
-    deposit(0);
-    await("all nodes have all deposits", this::areReplicasEqual);
+    cluster =
+        Clusters.withAccounts(
+            directory, size, "troupe.sharding { shards = 5, replicas = " + replicas + " }");
+
+    deposit("node-1");
+    until("all nodes have all deposits", this::areReplicasEqual);
   }
 
   @AfterEach
   void stop() {
-    nodes.close();
+    cluster.close();
   }
 
   @Test
   void a_node_with_a_new_disk_counts_again_in_all_its_groups() throws IOException {
     start(3, 3);
-    lose(2);
-    awaitUnreachable(0, 1);
-    assertThat(get(admin(0).replace(ids.get(2)))).isInstanceOf(AdminResult.Refused.class);
-    startEmpty(2);
-    awaitUnreachable(0, 0);
-    awaitUnreachable(1, 0);
+    lose("node-3");
+    awaitUnreachable("node-1", 1);
+    assertThat(get(admin("node-1").replace(new NodeId("node-3"))))
+        .isInstanceOf(AdminResult.Refused.class);
+    startEmpty("node-3");
+    awaitUnreachable("node-1", 0);
+    awaitUnreachable("node-2", 0);
 
-    assertThat(done(admin(0).replace(ids.get(2)))).hasSize(6).contains(new GroupId("ring"));
-    assertThat(done(admin(1).replace(ids.get(2)))).as("asked again").hasSize(6);
+    assertThat(done(admin("node-1").replace(new NodeId("node-3"))))
+        .hasSize(6)
+        .contains(new GroupId("ring"));
+    assertThat(done(admin("node-2").replace(new NodeId("node-3")))).as("asked again").hasSize(6);
 
-    awaitVoters(2, 3);
-    nodes.stop(1);
-    assertServed(0);
+    awaitVoters("node-3", 3);
+    cluster.stop("node-2");
+    assertServed("node-1");
   }
 
   @Test
   void one_of_three_nodes_continues_all_groups_and_the_others_come_back_empty() throws IOException {
     start(3, 3);
-    lose(1);
-    assertThat(get(admin(0).recover(ids.subList(0, 1))))
+    lose("node-2");
+    assertThat(get(admin("node-1").recover(List.of(new NodeId("node-1")))))
         .as("a node that runs is left out")
         .isInstanceOf(AdminResult.Refused.class);
-    lose(2);
-    awaitUnreachable(0, 2);
+    lose("node-3");
+    awaitUnreachable("node-1", 2);
 
-    assertThat(done(admin(0).recover(ids.subList(0, 1)))).hasSize(6);
-    assertThat(done(admin(0).recover(ids.subList(0, 1)))).as("asked again").isEmpty();
+    assertThat(done(admin("node-1").recover(List.of(new NodeId("node-1"))))).hasSize(6);
+    assertThat(done(admin("node-1").recover(List.of(new NodeId("node-1")))))
+        .as("asked again")
+        .isEmpty();
 
-    assertServed(0);
-    startEmpty(1);
-    startEmpty(2);
-    awaitVoters(1, 3);
-    awaitVoters(2, 3);
-    nodes.stop(0);
-    assertServed(1);
+    assertServed("node-1");
+    startEmpty("node-2");
+    startEmpty("node-3");
+    awaitVoters("node-2", 3);
+    awaitVoters("node-3", 3);
+    cluster.stop("node-1");
+    assertServed("node-2");
   }
 
   @Test
   void of_two_survivors_the_first_continues_and_the_second_gets_the_state() throws IOException {
     start(5, 5);
-    for (int node = 2; node < 5; node++) {
+    for (String node : List.of("node-3", "node-4", "node-5")) {
       lose(node);
     }
-    awaitUnreachable(0, 3);
-    awaitUnreachable(1, 3);
-    List<NodeId> survivors = List.of(ids.get(1), ids.get(0));
+    awaitUnreachable("node-1", 3);
+    awaitUnreachable("node-2", 3);
+    List<NodeId> survivors = List.of(new NodeId("node-2"), new NodeId("node-1"));
 
-    assertThat(admin(0).recover(survivors).toCompletableFuture().join())
+    assertThat(admin("node-1").recover(survivors).toCompletableFuture().join())
         .as("the second is asked first")
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
         .contains("call recover there first");
-    await("its replicas run again", () -> replicas(0).size() == 6);
-    assertThat(replicas(0)).allMatch(replica -> replica.lastIndex() > 0);
-    assertThat(done(admin(1).recover(survivors))).hasSize(6);
-    assertThat(done(admin(0).recover(survivors))).hasSize(6);
+    until("its replicas run again", () -> replicas("node-1").size() == 6);
+    assertThat(replicas("node-1")).allMatch(replica -> replica.lastIndex() > 0);
+    assertThat(done(admin("node-2").recover(survivors))).hasSize(6);
+    assertThat(done(admin("node-1").recover(survivors))).hasSize(6);
 
-    assertServed(0);
-    for (int node = 2; node < 5; node++) {
+    assertServed("node-1");
+    for (String node : List.of("node-3", "node-4", "node-5")) {
       startEmpty(node);
     }
-    awaitVoters(0, 5);
-    nodes.stop(1);
-    nodes.stop(2);
-    assertServed(0);
+    awaitVoters("node-1", 5);
+    cluster.stop("node-2");
+    cluster.stop("node-3");
+    assertServed("node-1");
   }
 
   /** The shard that has the events remembers the term in which the entity's own shard ran it. */
   @Test
   void an_entity_whose_events_are_in_another_shard_runs_on_a_survivor_that_has_missed_terms()
       throws IOException {
-    nodes = new Nodes(directory, 4, "troupe.sharding { shards = 5, replicas = 3 }");
-    IntStream.range(0, 4).forEach(node -> ids.add(admin(node).self()));
-    Shards shards = get(StoreNode.get(nodes.system(0)).shards().open());
-    Placement placement = StoreNode.get(nodes.system(0)).ring().placement().orElseThrow();
+    cluster = Clusters.start(directory, 4, "troupe.sharding { shards = 5, replicas = 3 }");
+    cluster.nodes().forEach(this::admin);
+    Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
+    Placement placement = StoreNode.get(cluster.system("node-1")).ring().placement().orElseThrow();
     int own = shards.of("Account|a").number();
-    List<Integer> holders = placement.nodesOf(own).stream().map(ids::indexOf).toList();
-    int other = IntStream.range(0, 4).filter(it -> !holders.contains(it)).findAny().orElseThrow();
-    int behind = holders.get(0);
+    List<String> holders = placement.nodesOf(own).stream().map(NodeId::value).toList();
+    String other =
+        cluster.nodes().stream().filter(it -> !holders.contains(it)).findAny().orElseThrow();
+    String behind = holders.get(0);
     String persistenceId =
         IntStream.range(0, 1000)
             .mapToObj(number -> "plain-" + number)
-            .filter(id -> placement.nodesOf(shards.of(id).number()).contains(ids.get(other)))
+            .filter(id -> placement.nodesOf(shards.of(id).number()).contains(new NodeId(other)))
             .findFirst()
             .orElseThrow();
     Entity<Account.Command, ?> entity =
         Entity.of(Account.TYPE, context -> Account.storedAs(persistenceId));
-    IntStream.range(0, 4).forEach(node -> ReplicatedSharding.get(nodes.system(node)).init(entity));
-    assertThat(Nodes.ask(nodes.account(other, "a"), to -> new Account.Deposit(1, to))).isEqualTo(1);
-    IntStream.range(0, 4)
-        .forEach(node -> await("it is ready", () -> admin(node).readiness().isYes()));
+    cluster.nodes().forEach(node -> ReplicatedSharding.get(cluster.system(node)).init(entity));
+    assertThat(Accounts.deposit(cluster.system(other), "a", 1)).isEqualTo(1);
+    cluster.nodes().forEach(node -> until("it is ready", () -> admin(node).readiness().isYes()));
 
-    nodes.stop(behind);
+    cluster.stop(behind);
     raiseTerm(own, holders.subList(1, 3));
-    assertThat(Nodes.ask(nodes.account(other, "a"), to -> new Account.Deposit(1, to))).isEqualTo(2);
+    assertThat(Accounts.deposit(cluster.system(other), "a", 1)).isEqualTo(2);
     lose(holders.get(1));
     lose(holders.get(2));
-    nodes.restart(behind);
-    ReplicatedSharding.get(nodes.system(behind)).init(entity);
-    List<NodeId> survivors = List.of(ids.get(other), ids.get(behind));
-    for (int node : List.of(other, behind)) {
+    cluster.start(behind);
+    ReplicatedSharding.get(cluster.system(behind)).init(entity);
+    List<NodeId> survivors = List.of(new NodeId(other), new NodeId(behind));
+    for (String node : List.of(other, behind)) {
       awaitUnreachable(node, 2);
     }
-    for (int node : List.of(other, behind)) {
-      await("it recovers", () -> get(admin(node).recover(survivors)) instanceof AdminResult.Done);
+    for (String node : List.of(other, behind)) {
+      until("it recovers", () -> get(admin(node).recover(survivors)) instanceof AdminResult.Done);
     }
 
-    assertThat(Nodes.ask(nodes.account(other, "a"), to -> new Account.Deposit(1, to))).isEqualTo(3);
+    assertThat(Accounts.deposit(cluster.system(other), "a", 1)).isEqualTo(3);
   }
 
   /** Has two replicas of a shard pass the lead to and fro. */
-  private void raiseTerm(int shard, List<Integer> two) {
+  private void raiseTerm(int shard, List<String> two) {
     List<Group<?, ?, ?>> groups = new ArrayList<>();
     two.forEach(
         node ->
             groups.add(
-                get(StoreNode.get(nodes.system(node)).shards().open()).all().get(shard).group()));
+                get(StoreNode.get(cluster.system(node)).shards().open()).all().get(shard).group()));
     long wanted = get(groups.get(0).status()).term() + 5;
-    await(
+    until(
         "the term has risen",
         () -> {
           if (get(groups.get(0).status()).term() >= wanted) {
             return true;
           }
-          groups.get(0).transferLeadership(Optional.of(ids.get(two.get(1))));
-          groups.get(1).transferLeadership(Optional.of(ids.get(two.get(0))));
+          groups.get(0).transferLeadership(Optional.of(new NodeId(two.get(1))));
+          groups.get(1).transferLeadership(Optional.of(new NodeId(two.get(0))));
           return false;
         });
   }
 
-  private ShardingAdmin admin(int node) {
-    return ShardingAdmin.get(nodes.system(node));
+  private ShardingAdmin admin(String node) {
+    return ShardingAdmin.get(cluster.system(node));
   }
 
-  private List<GroupStatus> replicas(int node) {
+  private List<GroupStatus> replicas(String node) {
     return get(admin(node).status()).replicas();
   }
 
   private boolean areReplicasEqual() {
-    return IntStream.range(0, ids.size())
-            .mapToObj(node -> replicas(node).stream().map(GroupStatus::lastIndex).toList())
+    return cluster.nodes().stream()
+            .map(node -> replicas(node).stream().map(GroupStatus::lastIndex).toList())
             .distinct()
             .count()
         == 1;
   }
 
-  private void lose(int node) throws IOException {
-    nodes.stop(node);
-    Files.move(directory.resolve(ids.get(node).value()), directory.resolve("lost-" + node));
+  private void lose(String node) throws IOException {
+    cluster.stop(node);
+    Files.move(cluster.directory(node), directory.resolve("lost-" + node));
   }
 
-  private void startEmpty(int node) {
-    nodes.restart(node, "troupe.raft.begin-groups = off");
-    ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
+  private void startEmpty(String node) {
+    cluster.start(node, "troupe.raft.begin-groups = off");
   }
 
-  private void awaitUnreachable(int node, int count) {
-    await(
+  private void awaitUnreachable(String node, int count) {
+    until(
         count + " nodes are unreachable",
         () -> get(admin(node).status()).unreachable().size() == count);
   }
 
   /** Waits until a node's own logs say that all its groups have so many voters. */
-  private void awaitVoters(int node, int count) {
-    await(
-        "node " + node + " votes in all groups",
+  private void awaitVoters(String node, int count) {
+    until(
+        node + " votes in all groups",
         () ->
             replicas(node).stream()
                     .filter(replica -> replica.lastIndex() > 0)
@@ -232,18 +235,17 @@ class LostDisksTest {
   }
 
   /** Checks that the ring group and all shards take writes, and that no deposit is lost. */
-  private void assertServed(int node) {
-    await(
+  private void assertServed(String node) {
+    until(
         "the ring group takes writes",
-        () -> get(admin(node).admit(ids.get(node))) instanceof AdminResult.Done);
+        () -> get(admin(node).admit(new NodeId(node))) instanceof AdminResult.Done);
     deposit(node);
   }
 
-  private void deposit(int node) {
+  private void deposit(String node) {
     balance++;
     for (int id = 0; id < ACCOUNTS; id++) {
-      assertThat(Nodes.ask(nodes.account(node, "a" + id), to -> new Account.Deposit(1, to)))
-          .isEqualTo(balance);
+      assertThat(Accounts.deposit(cluster.system(node), "a" + id, 1)).isEqualTo(balance);
     }
   }
 }

@@ -1,12 +1,15 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +65,7 @@ class NeighboursTest {
               .map(
                   (ActorRef<Account.Command> account) ->
                       AskPattern.<Account.Command, Long>ask(
-                          account, Account.GetBalance::new, Nodes.PATIENCE, kit.scheduler()))
+                          account, Account.GetBalance::new, PATIENCE, kit.scheduler()))
               .toList();
 
       assertThat(balances).allSatisfy(balance -> assertThat(get(balance)).isZero());
@@ -83,31 +86,28 @@ class NeighboursTest {
         troupe.sharding { shards = 3, replicas = 2 }
         """;
     Semaphore end = new Semaphore(0);
-    try (Nodes nodes = new Nodes(directory, 3, config)) {
+    try (TestCluster cluster = Clusters.start(directory, 3, config)) {
       try {
-        connectAll(nodes);
-        for (int node = 0; node < 3; node++) {
-          block(nodes.system(node), DispatcherSelector.defaultDispatcher(), 2, end);
-          block(nodes.system(node), DispatcherSelector.blocking(), 16, end);
-          ReplicatedSharding.get(nodes.system(node))
+        connectAll(cluster);
+        for (String node : cluster.nodes()) {
+          block(cluster.system(node), DispatcherSelector.defaultDispatcher(), 2, end);
+          block(cluster.system(node), DispatcherSelector.blocking(), 16, end);
+          ReplicatedSharding.get(cluster.system(node))
               .init(
                   Account.entity()
                       .withEntityProps(DispatcherSelector.fromConfig("own-dispatcher")));
         }
-        assertDeposits(nodes, 1);
+        assertDeposits(cluster, 1);
 
-        StoreNode store = StoreNode.get(nodes.system(0));
-        NodeId leaving = StoreNode.get(nodes.system(2)).run().self();
-        Nodes.done(ShardingAdmin.get(nodes.system(0)).drain(leaving));
-        Waiting.until(
+        StoreNode store = StoreNode.get(cluster.system("node-1"));
+        NodeId leaving = StoreNode.get(cluster.system("node-3")).run().self();
+        Clusters.done(ShardingAdmin.get(cluster.system("node-1")).drain(leaving));
+        until(
             "no shard on the drained node",
-            Nodes.PATIENCE,
             () ->
                 store.shards().placedNow().orElseThrow().all().stream()
-                        .noneMatch(shard -> shard.nodes().contains(leaving))
-                    ? Optional.of(leaving)
-                    : Optional.empty());
-        assertDeposits(nodes, 2);
+                    .noneMatch(shard -> shard.nodes().contains(leaving)));
+        assertDeposits(cluster, 2);
       } finally {
         end.release(1_000);
       }
@@ -143,24 +143,23 @@ class NeighboursTest {
                   .withMessageExtractor(extractor))
           .tell("a");
 
-      assertThat(threads.receiveMessage(Nodes.PATIENCE)).contains("troupe.sharding.dispatcher");
-      assertThat(threads.receiveMessage(Nodes.PATIENCE)).contains("default-dispatcher");
+      assertThat(threads.receiveMessage(PATIENCE)).contains("troupe.sharding.dispatcher");
+      assertThat(threads.receiveMessage(PATIENCE)).contains("default-dispatcher");
     } finally {
       kit.shutdownTestKit();
     }
   }
 
   /** Artery itself needs the default dispatcher to accept a connection. */
-  private static void connectAll(Nodes nodes) {
-    for (int from = 0; from < 3; from++) {
-      for (int to = 0; to < 3; to++) {
+  private static void connectAll(TestCluster cluster) {
+    for (String from : cluster.nodes()) {
+      for (String to : cluster.nodes()) {
         ActorSelection there =
-            Adapter.toClassic(nodes.system(from))
-                .actorSelection(nodes.system(to).address() + "/system/cluster");
+            Adapter.toClassic(cluster.system(from))
+                .actorSelection(cluster.system(to).address() + "/system/cluster");
         // A message is lost if it is sent while Artery waits to connect again.
-        Waiting.until(
+        untilPresent(
             "a connection to " + there,
-            Nodes.PATIENCE,
             () ->
                 get(
                     there
@@ -170,12 +169,9 @@ class NeighboursTest {
     }
   }
 
-  private static void assertDeposits(Nodes nodes, long balance) {
+  private static void assertDeposits(TestCluster cluster, long balance) {
     for (int account = 0; account < 9; account++) {
-      assertThat(
-              Nodes.ask(
-                  nodes.account(account % 3, "a" + account),
-                  replyTo -> new Account.Deposit(1, replyTo)))
+      assertThat(Accounts.deposit(cluster.systems().get(account % 3), "a" + account, 1))
           .isEqualTo(balance);
     }
   }

@@ -1,10 +1,13 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.spi.StoreListener;
 import io.troupe.sharding.spi.StoreMetrics;
-import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,12 +57,12 @@ class OverloadedGuestTest {
 
   @Test
   void its_asks_are_refused_at_once_and_are_answered_again_afterwards(@TempDir Path directory) {
-    try (Nodes nodes = new Nodes(directory, 1, "")) {
-      ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      ReplicatedSharding.get(nodes.system(0)).init(Entity.of(TYPE, context -> clerk()));
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      ActorSystem<?> guest = cluster.start("guest", Clusters.GUEST);
+      ReplicatedSharding.get(cluster.system("node-1")).init(Entity.of(TYPE, context -> clerk()));
       ReplicatedSharding.get(guest).init(Entity.of(TYPE, context -> clerk()));
       EntityRef<Object> clerk = ReplicatedSharding.get(guest).entityRefFor(TYPE, "a");
-      Nodes.get(clerk.<String>ask(Question::new, Nodes.PATIENCE));
+      get(clerk.<String>ask(Question::new, PATIENCE));
       CompletableFuture<String> counted = new CompletableFuture<>();
       StoreMetrics.get(guest)
           .addListener(
@@ -76,15 +79,14 @@ class OverloadedGuestTest {
               .scheduler()
               .scheduleAtFixedRate(
                   TICK, TICK, () -> askTenTimesTooMany(clerk, refused), guest.executionContext());
-      assertThat(refused).succeedsWithin(Nodes.PATIENCE);
+      assertThat(refused).succeedsWithin(PATIENCE);
       overload.cancel();
       assertThat(counted).isCompletedWithValue(clerk.getTypeKey().name());
 
-      Waiting.until(
+      untilPresent(
           "an ask is answered in time",
-          Nodes.PATIENCE,
           () ->
-              Nodes.get(
+              get(
                   clerk
                       .<String>ask(Question::new, TIMEOUT)
                       .handle((answer, failure) -> Optional.ofNullable(answer))));

@@ -1,18 +1,18 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
-import static io.troupe.sharding.Nodes.ask;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Command;
-import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.apache.pekko.actor.SuppressedDeadLetter;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -39,18 +38,18 @@ class ReachTest {
   @Test
   void nodes_that_were_greeted_before_they_started_stay_within_reach() {
     String soon = "pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval = 1s";
-    try (Nodes nodes = new Nodes(directory, 3, soon)) {
+    try (TestCluster cluster = Clusters.start(directory, 3, Clusters.UNNAMED + soon)) {
       List<TestProbe<SuppressedDeadLetter>> greetings = new ArrayList<>();
-      for (int node = 1; node < 3; node++) {
+      for (String node : List.of("node-2", "node-3")) {
         TestProbe<SuppressedDeadLetter> probe =
-            TestProbe.create(SuppressedDeadLetter.class, nodes.system(node));
-        nodes
+            TestProbe.create(SuppressedDeadLetter.class, cluster.system(node));
+        cluster
             .system(node)
             .eventStream()
             .tell(new Subscribe<>(SuppressedDeadLetter.class, probe.ref()));
         greetings.add(probe);
       }
-      ReplicatedSharding.get(nodes.system(0)).init(Account.entity());
+      Accounts.init(cluster.system("node-1"));
       greetings.forEach(
           probe ->
               probe.fishForMessage(
@@ -59,32 +58,28 @@ class ReachTest {
                       letter.message().toString().contains("Hello")
                           ? FishingOutcomes.complete()
                           : FishingOutcomes.continueAndIgnore()));
-      for (int node = 1; node < 3; node++) {
-        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
+      for (String node : List.of("node-2", "node-3")) {
+        Accounts.init(cluster.system(node));
       }
 
       long untilNanos = System.nanoTime() + Duration.ofSeconds(3).toNanos();
       for (int i = 0; System.nanoTime() - untilNanos < 0; i++) {
-        ask(nodes.account(i % 3, "account-" + i % 20), GetBalance::new);
+        Accounts.balance(cluster.systems().get(i % 3), "account-" + i % 20);
       }
     }
   }
 
   @Test
   void a_node_that_holds_nothing_reaches_all_entities_also_when_their_node_has_died() {
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      int guest = nodes.startGuest();
-      for (int node = 0; node <= guest; node++) {
-        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-      }
+    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "")) {
+      ActorSystem<?> guest = cluster.start("guest", GUEST);
       for (int i = 0; i < 20; i++) {
-        assertThat(ask(nodes.account(guest, "account-" + i), to -> new Deposit(5, to)))
-            .isEqualTo(5);
+        assertThat(Accounts.deposit(guest, "account-" + i, 5)).isEqualTo(5);
       }
 
-      nodes.stop(1);
+      cluster.stop("node-2");
       for (int i = 0; i < 20; i++) {
-        assertThat(askAgain(nodes.account(guest, "account-" + i))).isEqualTo(5);
+        assertThat(askAgain(Accounts.ref(guest, "account-" + i))).isEqualTo(5);
       }
     }
   }
@@ -99,34 +94,24 @@ class ReachTest {
 
   @Test
   void a_guest_finds_the_next_leader_when_the_replica_of_the_last_has_stopped_on_a_live_node() {
-    try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 2")) {
-      int guest = nodes.startGuest();
-      for (int node = 0; node <= guest; node++) {
-        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-      }
-      EntityRef<Account.Command> account = nodes.account(guest, "anna");
-      Nodes.ask(account, to -> new Account.Deposit(5, to));
-      Group<?, ?, ?> group =
-          Nodes.get(StoreNode.get(nodes.system(guest)).shards().open()).of("Account|anna").group();
+    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 2")) {
+      ActorSystem<?> guest = cluster.start("guest", GUEST);
+      EntityRef<Account.Command> account = Accounts.ref(guest, "anna");
+      Accounts.deposit(guest, "anna", 5);
+      Group<?, ?, ?> group = get(StoreNode.get(guest).shards().open()).of("Account|anna").group();
       CompletableFuture<NodeId> known = new CompletableFuture<>();
       group.watchLeader(now -> now.leader().ifPresent(known::complete));
-      ActorSystem<?> leader =
-          IntStream.range(0, guest)
-              .mapToObj(nodes::system)
-              .filter(node -> StoreNode.get(node).run().self().equals(Nodes.get(known)))
-              .findAny()
-              .orElseThrow();
+      ActorSystem<?> leader = cluster.system(get(known).value());
 
       Adapter.toClassic(leader)
           .actorSelection("/system/troupe/keeper/group-" + group.id() + ":replica")
           .tell(new ReplicaCommand.Failed("a test", new IOException("broken"), true), null);
 
       long balance =
-          Waiting.until(
+          untilPresent(
               "the account answers",
-              Nodes.PATIENCE,
               () ->
-                  Nodes.get(
+                  get(
                       account
                           .<Long>ask(Account.GetBalance::new, Duration.ofMillis(500))
                           .handle((answer, timeout) -> Optional.ofNullable(answer))));

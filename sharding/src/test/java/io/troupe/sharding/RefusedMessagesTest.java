@@ -1,6 +1,8 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.PeerLink;
@@ -9,6 +11,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import io.troupe.sharding.spi.StoreListener;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.InvalidObjectException;
 import java.io.ObjectStreamException;
 import java.io.Serializable;
@@ -30,7 +33,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All nodes are in untrusted mode. Node 0 runs the entities, and node 1 sends to them. */
+/**
+ * All nodes are in untrusted mode. Node 1 runs the entities, and node 2, a guest, sends to them.
+ */
 class RefusedMessagesTest {
   private static final String UNTRUSTED =
       """
@@ -42,7 +47,7 @@ class RefusedMessagesTest {
       """;
 
   @SuppressWarnings("NullAway.Init")
-  private static Nodes nodes;
+  private static TestCluster cluster;
 
   private record Harmful() implements PossiblyHarmful, Serializable {}
 
@@ -52,31 +57,30 @@ class RefusedMessagesTest {
     }
   }
 
-  private final TestProbe<Object> got = TestProbe.create(nodes.system(0));
+  private final TestProbe<Object> got = TestProbe.create(cluster.system("node-1"));
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    nodes = new Nodes(directory, 1, UNTRUSTED.formatted("\"/system/troupe-entities\""));
-    ReplicatedSharding.get(nodes.system(0));
-    Nodes.get(StoreNode.get(nodes.system(0)).shards().open());
-    ReplicatedSharding.get(nodes.system(nodes.startGuest()));
-    TestProbe.create(nodes.system(0))
-        .awaitAssert(PATIENCE, () -> assertThat(host(1).compatibility().level()).isGreaterThan(1));
+    cluster = Clusters.start(directory, 1, UNTRUSTED.formatted("\"/system/troupe-entities\""));
+    ReplicatedSharding.get(cluster.system("node-1"));
+    get(StoreNode.get(cluster.system("node-1")).shards().open());
+    ReplicatedSharding.get(cluster.start("node-2", Clusters.GUEST));
+    untilAsserted(() -> assertThat(host("node-2").compatibility().level()).isGreaterThan(1));
   }
 
   @AfterAll
   static void stop() {
-    nodes.close();
+    cluster.close();
   }
 
-  private static ReplicaHost host(int node) {
-    return ReplicaHost.get(nodes.system(node));
+  private static ReplicaHost host(String node) {
+    return ReplicaHost.get(cluster.system(node));
   }
 
   /** Returns the type of each message that a node counts as dropped from now on. */
-  private static Queue<String> droppedOn(int node) {
+  private static Queue<String> droppedOn(String node) {
     Queue<String> types = new ConcurrentLinkedQueue<>();
-    StoreNode.get(nodes.system(node))
+    StoreNode.get(cluster.system(node))
         .run()
         .measurements()
         .addListener(
@@ -90,8 +94,8 @@ class RefusedMessagesTest {
   }
 
   /** Starts entities that pass all on to {@link #got}. */
-  private ActorRef<ShardingEnvelope<Object>> region(int node, String type) {
-    return ReplicatedSharding.get(nodes.system(node))
+  private ActorRef<ShardingEnvelope<Object>> region(String node, String type) {
+    return ReplicatedSharding.get(cluster.system(node))
         .init(
             Entity.of(
                 EntityTypeKey.create(Object.class, type),
@@ -103,9 +107,9 @@ class RefusedMessagesTest {
   }
 
   private void assertDroppedAndCounted(String type, Object message) {
-    Queue<String> dropped = droppedOn(0);
-    region(0, type);
-    ActorRef<ShardingEnvelope<Object>> remote = region(1, type);
+    Queue<String> dropped = droppedOn("node-1");
+    region("node-1", type);
+    ActorRef<ShardingEnvelope<Object>> remote = region("node-2", type);
 
     List.of(message, "next").forEach(each -> remote.tell(new ShardingEnvelope<>("a", each)));
 
@@ -117,7 +121,7 @@ class RefusedMessagesTest {
   void a_possibly_harmful_message_is_delivered_only_from_the_same_node() {
     assertDroppedAndCounted("harmful", new Harmful());
 
-    region(0, "harmful").tell(new ShardingEnvelope<>("a", new Harmful()));
+    region("node-1", "harmful").tell(new ShardingEnvelope<>("a", new Harmful()));
 
     got.expectMessage(PATIENCE, new Harmful());
   }
@@ -129,10 +133,10 @@ class RefusedMessagesTest {
 
   @Test
   void a_message_that_an_extractor_refuses_is_counted() {
-    Queue<String> dropped = droppedOn(0);
+    Queue<String> dropped = droppedOn("node-1");
 
-    region(0, "typed").tell(new ShardingEnvelope<>("", "has no id"));
-    ClassicReplicatedSharding.get(nodes.system(0).classicSystem())
+    region("node-1", "typed").tell(new ShardingEnvelope<>("", "has no id"));
+    ClassicReplicatedSharding.get(cluster.system("node-1").classicSystem())
         .start(
             "classic",
             Props.empty(),
@@ -144,31 +148,31 @@ class RefusedMessagesTest {
             })
         .tell("unknown", org.apache.pekko.actor.ActorRef.noSender());
 
-    got.awaitAssert(PATIENCE, () -> assertThat(dropped).containsOnlyOnce("typed", "classic"));
+    untilAsserted(() -> assertThat(dropped).containsOnlyOnce("typed", "classic"));
   }
 
   @Test
   void a_node_that_does_not_trust_the_path_of_entities_takes_no_batch_at_its_direct_port() {
-    int wary = nodes.startGuest(UNTRUSTED.formatted(""));
-    ReplicatedSharding.get(nodes.system(wary));
+    String wary = "wary";
+    cluster.start(wary, Clusters.GUEST + UNTRUSTED.formatted(""));
+    ReplicatedSharding.get(cluster.system(wary));
     Queue<String> dropped = droppedOn(wary);
     RegionEnvelope emptyString =
         RegionEnvelope.newBuilder().setKind("A").setReplyTo("ask").setSerializerId(20).build();
 
-    got.awaitAssert(
-        PATIENCE,
+    untilAsserted(
         () -> {
-          PeerLink link = host(0).linkTo(host(wary).self().orElseThrow()).orElseThrow();
+          PeerLink link = host("node-1").linkTo(host(wary).self().orElseThrow()).orElseThrow();
           RegionBatch batch =
               RegionBatch.newBuilder()
-                  .setNode(host(0).self().orElseThrow().value())
+                  .setNode(host("node-1").self().orElseThrow().value())
                   .setIncarnation(link.ownIncarnation())
                   .setToIncarnation(link.incarnation())
                   .setNumber(1)
                   .addEnvelopes(emptyString.toByteString())
                   .build();
           link.connection().orElseThrow().send(batch.toByteArray());
-          return assertThat(dropped).contains(StoreListener.OTHER_TYPE);
+          assertThat(dropped).contains(StoreListener.OTHER_TYPE);
         });
   }
 }

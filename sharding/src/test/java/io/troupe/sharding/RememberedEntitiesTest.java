@@ -1,7 +1,8 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.node.StoreNode;
@@ -12,10 +13,9 @@ import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -31,20 +31,15 @@ class RememberedEntitiesTest {
   private static final String REMEMBER =
       "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 100ms }";
 
-  private record Start(int node, String entityId) {}
+  private record Start(String node, String entityId) {}
 
   @TempDir Path directory;
 
   private final List<Start> starts = new CopyOnWriteArrayList<>();
 
-  private void init(Nodes nodes) {
-    init(nodes, 3);
-  }
-
-  private void init(Nodes nodes, int count) {
-    for (int i = 0; i < count; i++) {
-      int node = i;
-      ReplicatedSharding.get(nodes.system(node))
+  private void init(TestCluster cluster) {
+    for (String node : cluster.nodes()) {
+      ReplicatedSharding.get(cluster.system(node))
           .init(
               Entity.of(
                   TYPE,
@@ -65,15 +60,14 @@ class RememberedEntitiesTest {
         });
   }
 
-  private static void tell(Nodes nodes, String entityId, String message) {
-    ReplicatedSharding.get(nodes.system(1)).entityRefFor(TYPE, entityId).tell(message);
+  private static void tell(TestCluster cluster, String entityId, String message) {
+    ReplicatedSharding.get(cluster.system("node-2")).entityRefFor(TYPE, entityId).tell(message);
   }
 
   /** Returns the first start of an entity behind the first {@code seen} ones of all. */
   private Start awaitStart(String entityId, int seen) {
-    return Waiting.until(
+    return untilPresent(
         entityId + " starts",
-        PATIENCE,
         () ->
             starts.stream()
                 .skip(seen)
@@ -83,58 +77,55 @@ class RememberedEntitiesTest {
 
   @Test
   void they_start_without_a_message_wherever_their_shard_is_led() {
-    try (Nodes nodes = new Nodes(directory, 3, REMEMBER)) {
-      init(nodes);
+    try (TestCluster cluster = Clusters.start(directory, 3, REMEMBER)) {
+      init(cluster);
       for (String id : List.of("a", "b", "c")) {
-        tell(nodes, id, "begin");
+        tell(cluster, id, "begin");
         awaitStart(id, 0);
       }
       int seen = starts.size();
-      tell(nodes, "a", "stop");
+      tell(cluster, "a", "stop");
       Start again = awaitStart("a", seen);
 
-      nodes.stop(again.node());
-      Waiting.until(
+      cluster.stop(again.node());
+      untilPresent(
           "a runs on another node",
-          PATIENCE,
           () ->
               starts.stream()
                   .filter(start -> start.entityId().equals("a"))
                   .reduce((earlier, later) -> later)
-                  .filter(last -> last.node() != again.node()));
+                  .filter(last -> !last.node().equals(again.node())));
     }
   }
 
   @Test
   void one_that_is_passivated_is_forgotten() {
-    try (Nodes nodes = new Nodes(directory, 3, REMEMBER)) {
-      init(nodes);
-      Shards shards = get(StoreNode.get(nodes.system(1)).shards().open());
+    try (TestCluster cluster = Clusters.start(directory, 3, REMEMBER)) {
+      init(cluster);
+      Shards shards = get(StoreNode.get(cluster.system("node-2")).shards().open());
       Shard shard = shards.all().get(shards.numberOf(TYPE.name() + "|a"));
-      tell(nodes, "a", "begin");
+      tell(cluster, "a", "begin");
       awaitStart("a", 0);
       assertThat(remembered(shard)).containsExactly("a");
 
-      tell(nodes, "a", "passivate");
+      tell(cluster, "a", "passivate");
 
-      Waiting.until(
-          "a is forgotten",
-          PATIENCE,
-          () -> Optional.of(remembered(shard)).filter(List<String>::isEmpty));
+      until("a is forgotten", () -> remembered(shard), List<String>::isEmpty);
     }
   }
 
   @Test
   void one_that_runs_under_a_new_leader_is_not_forgotten_by_the_old_one() {
-    try (Nodes nodes = new Nodes(directory, 1, REMEMBER)) {
-      init(nodes, 1);
-      ReplicatedSharding.get(nodes.system(0)).entityRefFor(TYPE, "a").tell("begin");
+    try (TestCluster cluster = Clusters.start(directory, 1, REMEMBER)) {
+      init(cluster);
+      ReplicatedSharding.get(cluster.system("node-1")).entityRefFor(TYPE, "a").tell("begin");
       awaitStart("a", 0);
-      nodes.stop(0);
-      nodes.restart(0); // term 1 is over
-      init(nodes, 1);
+      cluster.stop("node-1");
+      cluster.start("node-1"); // term 1 is over
+      init(cluster);
       awaitStart("a", 1);
-      Shard shard = get(StoreNode.get(nodes.system(0)).shards().open()).of(TYPE.name() + "|a");
+      Shard shard =
+          get(StoreNode.get(cluster.system("node-1")).shards().open()).of(TYPE.name() + "|a");
       Remember.Builder late =
           Remember.newBuilder().setType(TYPE.name()).addEntityIds("a").setForget(true).setTerm(1);
 

@@ -1,10 +1,15 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
+import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -29,43 +34,40 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Node 0 runs all entities. Guests send to them: node 1 directly, node 2 through Artery. */
+/** Node 1 runs all entities. Guests send to them: node 2 directly, node 3 through Artery. */
 @Execution(ExecutionMode.SAME_THREAD) // one test breaks the connection of all
 class RemoteMessagesTest {
   @SuppressWarnings("NullAway.Init")
-  private static Nodes nodes;
+  private static TestCluster cluster;
 
   private record Question(ActorRef<Object> replyTo) implements Serializable {}
 
-  private final TestProbe<Object> got = TestProbe.create(nodes.system(0));
+  private final TestProbe<Object> got = TestProbe.create(cluster.system("node-1"));
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     // At worst, each message is a batch of its own, and Artery sends none until all are queued.
     String queue = "pekko.remote.artery.advanced.outbound-message-queue-size = 20000";
-    nodes = new Nodes(directory, 1, "troupe.sharding.shards = 2, " + queue);
-    nodes.startGuest();
-    nodes.startGuest("troupe.gateway.direct.enabled = off");
-    for (int node = 0; node < 3; node++) {
-      ReplicatedSharding.get(nodes.system(node));
-    }
-    for (int node = 0; node < 3; node++) {
-      ReplicaHost host = ReplicaHost.get(nodes.system(node));
-      TestProbe.create(nodes.system(0))
-          .awaitAssert(PATIENCE, () -> assertThat(host.compatibility().level()).isGreaterThan(1));
+    cluster = Clusters.start(directory, 1, "troupe.sharding.shards = 2, " + queue);
+    cluster.start("node-2", GUEST);
+    cluster.start("node-3", GUEST + "troupe.gateway.direct.enabled = off");
+    cluster.systems().forEach(ReplicatedSharding::get);
+    for (String node : cluster.nodes()) {
+      ReplicaHost host = ReplicaHost.get(cluster.system(node));
+      untilAsserted(() -> assertThat(host.compatibility().level()).isGreaterThan(1));
     }
   }
 
   @AfterAll
   static void stop() {
-    nodes.close();
+    cluster.close();
   }
 
   /** Returns an entity that passes all on to {@link #got}, as a node reaches it. */
-  private EntityRef<Object> entity(int node, String type) {
+  private EntityRef<Object> entity(String node, String type) {
     EntityTypeKey<Object> key = EntityTypeKey.create(Object.class, type);
-    for (int each : List.of(0, node)) {
-      ReplicatedSharding.get(nodes.system(each))
+    for (String each : List.of("node-1", node)) {
+      ReplicatedSharding.get(cluster.system(each))
           .init(
               Entity.of(
                   key,
@@ -75,18 +77,18 @@ class RemoteMessagesTest {
                           got.ref(),
                           Behaviors.receiveMessage(any -> Behaviors.same()))));
     }
-    return ReplicatedSharding.get(nodes.system(node)).entityRefFor(key, "a");
+    return ReplicatedSharding.get(cluster.system(node)).entityRefFor(key, "a");
   }
 
-  private static Optional<PeerLink.Connection> connectionOf(int node) {
-    return ReplicaHost.get(nodes.system(node))
-        .linkTo(ReplicaHost.get(nodes.system(0)).self().orElseThrow())
+  private static Optional<PeerLink.Connection> connectionOf(String node) {
+    return ReplicaHost.get(cluster.system(node))
+        .linkTo(ReplicaHost.get(cluster.system("node-1")).self().orElseThrow())
         .flatMap(PeerLink::connection);
   }
 
   @Test
   void messages_keep_their_order_while_the_direct_connection_breaks_and_comes_back() {
-    EntityRef<Object> entity = entity(1, "broken");
+    EntityRef<Object> entity = entity("node-2", "broken");
     entity.tell("start");
     got.expectMessage(PATIENCE, "start");
     Set<PeerLink.Connection> closed = new HashSet<>();
@@ -95,8 +97,9 @@ class RemoteMessagesTest {
 
     for (int part = 0; part < parts; part++) {
       PeerLink.Connection connection =
-          got.awaitAssert(
-              PATIENCE, () -> connectionOf(1).filter(open -> !closed.contains(open)).orElseThrow());
+          untilPresent(
+              "a new connection",
+              () -> connectionOf("node-2").filter(open -> !closed.contains(open)));
       closed.add(connection);
       IntStream.range(part * each, (part + 1) * each).forEach(entity::tell);
       got.expectMessage(PATIENCE, part * each);
@@ -108,7 +111,7 @@ class RemoteMessagesTest {
 
   @Test
   void without_direct_connections_messages_keep_their_order_and_asks_are_answered() {
-    EntityRef<Object> entity = entity(2, "indirect");
+    EntityRef<Object> entity = entity("node-3", "indirect");
     List<Integer> sent = IntStream.range(0, 5_000).boxed().toList();
 
     sent.forEach(entity::tell);
@@ -116,13 +119,13 @@ class RemoteMessagesTest {
 
     assertThat(got.receiveSeveralMessages(sent.size(), PATIENCE)).isEqualTo(sent);
     got.expectMessageClass(Question.class, PATIENCE).replyTo().tell("answer");
-    assertThat(Nodes.get(answer)).isEqualTo("answer");
-    assertThat(connectionOf(2)).isEmpty();
+    assertThat(get(answer)).isEqualTo("answer");
+    assertThat(connectionOf("node-3")).isEmpty();
   }
 
   @Test
   void a_message_that_is_too_large_or_cannot_be_serialized_fails_alone() {
-    EntityRef<Object> entity = entity(1, "bad");
+    EntityRef<Object> entity = entity("node-2", "bad");
 
     List.of("first", new Object(), "second", new byte[300 << 10], "third").forEach(entity::tell);
     entity.tell(new byte[250 << 10]);
@@ -135,29 +138,31 @@ class RemoteMessagesTest {
   void the_reference_for_a_reply_is_the_callers_and_can_be_watched_and_sent_on() {
     // Only members are watched.
     got.awaitAssert(
-        PATIENCE, () -> assertThat(Cluster.get(nodes.system(0)).state().getMembers()).hasSize(3));
-    CompletionStage<Object> answer = entity(1, "asked").ask(Question::new, PATIENCE);
+        PATIENCE,
+        () -> assertThat(Cluster.get(cluster.system("node-1")).state().getMembers()).hasSize(3));
+    CompletionStage<Object> answer = entity("node-2", "asked").ask(Question::new, PATIENCE);
     ActorRef<Object> replyTo = got.expectMessageClass(Question.class, PATIENCE).replyTo();
-    String path = ActorRefResolver.get(nodes.system(0)).toSerializationFormat(replyTo);
+    String path = ActorRefResolver.get(cluster.system("node-1")).toSerializationFormat(replyTo);
 
     assertThat(Adapter.toClassic(replyTo).getClass().getName()).startsWith("io.troupe.");
-    assertThat(path).startsWith(nodes.system(1).address() + "/temp/asked-a$");
-    assertThat(replyTo).isEqualTo(ActorRefResolver.get(nodes.system(0)).resolveActorRef(path));
+    assertThat(path).startsWith(cluster.system("node-2").address() + "/temp/asked-a$");
+    assertThat(replyTo)
+        .isEqualTo(ActorRefResolver.get(cluster.system("node-1")).resolveActorRef(path));
 
-    ActorRefResolver.get(nodes.system(2)).resolveActorRef(path).tell("from a third node");
-    assertThat(Nodes.get(answer)).isEqualTo("from a third node");
+    ActorRefResolver.get(cluster.system("node-3")).resolveActorRef(path).tell("from a third node");
+    assertThat(get(answer)).isEqualTo("from a third node");
     got.expectTerminated(replyTo, PATIENCE);
   }
 
   @Test
   void a_reply_arrives_whether_it_fits_into_a_batch_or_not() {
-    EntityRef<Object> entity = entity(1, "replying");
+    EntityRef<Object> entity = entity("node-2", "replying");
 
     for (int bytes : List.of(1, 200 << 10)) {
       CompletionStage<Object> answer = entity.ask(Question::new, PATIENCE);
       got.expectMessageClass(Question.class, PATIENCE).replyTo().tell(new byte[bytes]);
 
-      assertThat(Nodes.get(answer)).isEqualTo(new byte[bytes]);
+      assertThat(get(answer)).isEqualTo(new byte[bytes]);
     }
   }
 }

@@ -1,7 +1,9 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,14 +17,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
-import org.apache.pekko.remote.RemoteActorRefProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,12 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class ReplicatedDaemonProcessTest {
   private static final int WORKERS = 20;
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String SHARDS = "troupe.sharding.shards = 7\n";
 
-  private static final String DIES =
-      "pekko.coordinated-shutdown.run-by-actor-system-terminate = off\n";
-
-  private record Step(int worker, int incarnation, int node, long nanos) {}
+  private record Step(int worker, int incarnation, String node, long nanos) {}
 
   private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
   private final AtomicInteger incarnations = new AtomicInteger();
@@ -44,19 +40,22 @@ class ReplicatedDaemonProcessTest {
   @Test
   void with_quick_takeover_the_workers_of_a_node_that_ends_go_on_at_once_and_never_run_twice(
       @TempDir Path directory) {
-    try (Nodes nodes =
-        new Nodes(directory, 3, DIES + "troupe.sharding.entities.quick-takeover = [workers]")) {
-      for (int node = 0; node < 3; node++) {
-        start(nodes, node);
+    try (TestCluster cluster =
+        Clusters.start(
+            directory, 3, SHARDS + "troupe.sharding.entities.quick-takeover = [workers]")) {
+      for (String node : cluster.nodes()) {
+        start(cluster, node);
       }
-      TestProbe<Object> probe = TestProbe.create(nodes.system(2));
-      probe.awaitAssert(
-          TIMEOUT,
-          () -> assertThat(latest().values()).hasSize(WORKERS).anyMatch(s -> s.node() == 0));
 
-      nodes.stop(0);
+      untilAsserted(
+          () ->
+              assertThat(latest().values())
+                  .hasSize(WORKERS)
+                  .anyMatch(s -> s.node().equals("node-1")));
 
-      probe.awaitAssert(TIMEOUT, () -> assertThat(latest().values()).noneMatch(s -> s.node() == 0));
+      cluster.kill("node-1");
+
+      untilAsserted(() -> assertThat(latest().values()).noneMatch(s -> s.node().equals("node-1")));
     }
 
     Map<Integer, Step> last = new HashMap<>();
@@ -74,43 +73,33 @@ class ReplicatedDaemonProcessTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Artery's test mode takes the commands of classic remoting
   void the_workers_of_a_node_that_is_cut_off_wait_until_it_has_stopped_them(
       @TempDir Path directory) {
-    try (Nodes nodes =
-        new Nodes(
-            directory,
-            3,
-            DIES
-                + "pekko.remote.artery.advanced.test-mode = on, troupe.gateway.direct.enabled ="
-                + " off")) {
-      startAll(nodes);
+    try (TestCluster cluster = Clusters.describe(directory, 3, SHARDS).withProxies().start()) {
+      startAll(cluster);
 
-      throttle(
-          nodes,
-          org.apache.pekko.remote.transport.ThrottlerTransportAdapter.blackholeThrottleMode());
-      requireWaiting(nodes, 0);
+      cluster.cutOff("node-1");
+      requireWaiting(cluster, "node-1");
       long healed = System.nanoTime();
-      throttle(
-          nodes,
-          org.apache.pekko.remote.transport.ThrottlerTransportAdapter.unthrottledThrottleMode());
+      cluster.heal();
 
-      awaitAllRunningSince(nodes, healed);
+      awaitAllRunningSince(healed);
     }
   }
 
   @Test
   void the_workers_of_a_node_that_dies_wait_for_its_removal_and_the_margin(
       @TempDir Path directory) {
-    try (Nodes nodes = new Nodes(directory, 3, DIES + "pekko.cluster.down-removal-margin = 3s")) {
-      startAll(nodes);
+    try (TestCluster cluster =
+        Clusters.start(directory, 3, SHARDS + "pekko.cluster.down-removal-margin = 3s")) {
+      startAll(cluster);
 
-      nodes.stop(0);
-      requireWaiting(nodes, 0);
+      cluster.kill("node-1");
+      requireWaiting(cluster, "node-1");
       long downed = System.nanoTime();
-      Set<Integer> waited = workersOn(0);
-      Cluster.get(nodes.system(2)).down(nodes.system(0).address());
-      awaitAllRunningSince(nodes, downed);
+      Set<Integer> waited = workersOn("node-1");
+      Cluster.get(cluster.system("node-3")).down(cluster.system("node-1").address());
+      awaitAllRunningSince(downed);
       assertThat(steps)
           .filteredOn(step -> waited.contains(step.worker()) && step.nanos() > downed)
           .allMatch(step -> step.nanos() - downed >= Duration.ofSeconds(3).toNanos());
@@ -119,105 +108,80 @@ class ReplicatedDaemonProcessTest {
 
   @Test
   void a_restart_or_a_hand_over_needs_no_margin(@TempDir Path directory) {
-    try (Nodes nodes = new Nodes(directory, 3, DIES + "pekko.cluster.down-removal-margin = 1h")) {
-      startAll(nodes);
+    try (TestCluster cluster =
+        Clusters.start(directory, 3, SHARDS + "pekko.cluster.down-removal-margin = 1h")) {
+      startAll(cluster);
 
-      nodes.stop(1);
+      cluster.kill("node-2");
       long stopped = System.nanoTime();
-      nodes.restart(1);
-      start(nodes, 1);
-      awaitAllRunningSince(nodes, stopped);
-      await(
-          nodes, () -> assertThat(ShardingAdmin.get(nodes.system(1)).readiness().isYes()).isTrue());
+      cluster.start("node-2");
+      start(cluster, "node-2");
+      awaitAllRunningSince(stopped);
+      untilAsserted(
+          () ->
+              assertThat(ShardingAdmin.get(cluster.system("node-2")).readiness().isYes()).isTrue());
 
-      await(nodes, () -> assertThat(workersOn(0)).isNotEmpty());
+      untilAsserted(() -> assertThat(workersOn("node-1")).isNotEmpty());
       var unused =
-          CoordinatedShutdown.get(nodes.system(0)).runAll(CoordinatedShutdown.unknownReason());
-      nodes.system(0).getWhenTerminated().toCompletableFuture().join();
-      awaitAllRunningSince(nodes, System.nanoTime());
+          CoordinatedShutdown.get(cluster.system("node-1"))
+              .runAll(CoordinatedShutdown.unknownReason());
+      cluster.system("node-1").getWhenTerminated().toCompletableFuture().join();
+      awaitAllRunningSince(System.nanoTime());
     }
   }
 
-  private void startAll(Nodes nodes) {
-    for (int node = 0; node < 3; node++) {
-      start(nodes, node);
+  private void startAll(TestCluster cluster) {
+    for (String node : cluster.nodes()) {
+      start(cluster, node);
     }
-    await(
-        nodes,
+    untilAsserted(
         () -> {
           assertThat(latest()).hasSize(WORKERS);
-          for (int node = 0; node < 3; node++) {
+          for (String node : cluster.nodes()) {
             assertThat(workersOn(node)).isNotEmpty();
-            assertThat(Cluster.get(nodes.system(node)).selfMember().status())
+            assertThat(Cluster.get(cluster.system(node)).selfMember().status())
                 .isEqualTo(MemberStatus.up());
-            assertThat(ShardingAdmin.get(nodes.system(node)).readiness().isYes()).isTrue();
+            assertThat(ShardingAdmin.get(cluster.system(node)).readiness().isYes()).isTrue();
           }
         });
-    awaitAllRunningSince(nodes, System.nanoTime());
+    awaitAllRunningSince(System.nanoTime());
   }
 
-  private Set<Integer> workersOn(int node) {
+  private Set<Integer> workersOn(String node) {
     return latest().values().stream()
-        .filter(step -> step.node() == node)
+        .filter(step -> step.node().equals(node))
         .map(Step::worker)
         .collect(Collectors.toSet());
   }
 
   /** Health names a wait only after some seconds, in which the shards have got other leaders. */
-  private void requireWaiting(Nodes nodes, int node) {
-    await(
-        nodes,
+  private void requireWaiting(TestCluster cluster, String node) {
+    untilAsserted(
         () ->
-            assertThat(ShardingAdmin.get(nodes.system(2)).health().orElseThrow().problems())
+            assertThat(
+                    ShardingAdmin.get(cluster.system("node-3")).health().orElseThrow().problems())
                 .anyMatch(line -> line.contains("workers of the daemon process workers wait")));
     assertThat(workersOn(node)).isNotEmpty();
   }
 
-  private void awaitAllRunningSince(Nodes nodes, long nanos) {
-    await(nodes, () -> assertThat(latest().values()).allMatch(step -> step.nanos() > nanos));
-  }
-
-  private static void await(Nodes nodes, Runnable check) {
-    TestProbe.create(nodes.system(2))
-        .awaitAssert(
-            TIMEOUT,
-            () -> {
-              check.run();
-              return true;
-            });
-  }
-
-  @SuppressWarnings("deprecation") // Artery's test mode takes the commands of classic remoting
-  private static void throttle(
-      Nodes nodes, org.apache.pekko.remote.transport.ThrottlerTransportAdapter.ThrottleMode mode) {
-    RemoteActorRefProvider provider =
-        (RemoteActorRefProvider) ((ExtendedActorSystem) nodes.system(0).classicSystem()).provider();
-    for (int other : List.of(1, 2)) {
-      var unused =
-          provider
-              .transport()
-              .managementCommand(
-                  new org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle(
-                      nodes.system(other).address(),
-                      org.apache.pekko.remote.transport.ThrottlerTransportAdapter.bothDirection(),
-                      mode));
-    }
+  private void awaitAllRunningSince(long nanos) {
+    untilAsserted(() -> assertThat(latest().values()).allMatch(step -> step.nanos() > nanos));
   }
 
   /** Within this test, only a change of leader can start a worker. */
-  private void start(Nodes nodes, int node) {
-    ReplicatedDaemonProcess.get(nodes.system(node))
+  private void start(TestCluster cluster, String node) {
+    ReplicatedDaemonProcess.get(cluster.system(node))
         .init(
             String.class,
             "workers",
             WORKERS,
             number -> worker(number, node),
-            ShardedDaemonProcessSettings.create(nodes.system(node))
+            ShardedDaemonProcessSettings.create(cluster.system(node))
                 .withKeepAliveInterval(Duration.ofHours(1)),
             Optional.empty());
   }
 
-  private Behavior<String> worker(int number, int node) {
+  private Behavior<String> worker(int number, String node) {
     return Behaviors.withTimers(
         timers -> {
           int incarnation = incarnations.incrementAndGet();

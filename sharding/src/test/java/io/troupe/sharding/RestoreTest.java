@@ -1,15 +1,14 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
-import static io.troupe.sharding.Nodes.ask;
-import static io.troupe.sharding.Nodes.done;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.sharding.Clusters.done;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.Account.Deposit;
-import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -23,13 +22,12 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -63,27 +61,26 @@ class RestoreTest {
     this.target = directory.resolve("backups").toUri();
   }
 
-  private static ShardingAdmin admin(Nodes nodes, int node) {
-    return ShardingAdmin.get(nodes.system(node));
+  private static ShardingAdmin admin(TestCluster cluster, String node) {
+    return ShardingAdmin.get(cluster.system(node));
   }
 
-  private static ReplicatedReadJournal queries(Nodes nodes, int node) {
-    return PersistenceQuery.get(nodes.system(node))
+  private static ReplicatedReadJournal queries(TestCluster cluster, String node) {
+    return PersistenceQuery.get(cluster.system(node))
         .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
   }
 
-  private static Source<Long, ?> offsetsAfter(Nodes nodes, long offset) {
-    return queries(nodes, 0)
+  private static Source<Long, ?> offsetsAfter(TestCluster cluster, long offset) {
+    return queries(cluster, "node-1")
         .eventsBySlices("Account", 0, 1023, Offset.sequence(offset))
         .map(event -> ((Sequence) event.offset()).value());
   }
 
-  private static void awaitProblem(Nodes nodes, int node, String words) {
-    Waiting.until(
+  private static void awaitProblem(TestCluster cluster, String node, String words) {
+    untilPresent(
         "health says: " + words,
-        PATIENCE,
         () ->
-            admin(nodes, node)
+            admin(cluster, node)
                 .health()
                 .filter(health -> health.problems().stream().anyMatch(it -> it.contains(words))));
   }
@@ -91,24 +88,24 @@ class RestoreTest {
   @Test
   void the_application_waits_for_its_restore_and_goes_on_with_fewer_shards_beside_the_old_cluster()
       throws IOException {
-    try (Nodes old = new Nodes(directory.resolve("old"), 1, REMEMBER);
-        Nodes fresh =
-            new Nodes(
-                directory.resolve("new"), 1, REMEMBER + AWAIT + "troupe.sharding.shards = 3")) {
-      ReplicatedSharding.get(old.system(0)).init(Account.entity());
-      NAMES.forEach(name -> ask(old.account(0, name), to -> new Deposit(5, to)));
-      done(admin(old, 0).backup(target, true, progress -> {}));
-      ask(old.account(0, "anna"), to -> new Deposit(2, to));
-      Backup increment = done(admin(old, 0).backup(target, false, progress -> {}));
-      ask(old.account(0, "anna"), to -> new Deposit(100, to));
-      List<Long> offsets = get(offsetsAfter(old, 0).take(7).runWith(Sink.seq(), old.system(0)));
-      assertThat(get(admin(old, 0).restore(target, progress -> {})))
+    try (TestCluster old =
+            Clusters.start(directory.resolve("old"), 1, REMEMBER + "troupe.sharding.shards = 5");
+        TestCluster fresh = Clusters.start(directory.resolve("new"), 1, REMEMBER + AWAIT)) {
+      Accounts.init(old.system("node-1"));
+      NAMES.forEach(name -> Accounts.deposit(old.system("node-1"), name, 5));
+      done(admin(old, "node-1").backup(target, true, progress -> {}));
+      Accounts.deposit(old.system("node-1"), "anna", 2);
+      Backup increment = done(admin(old, "node-1").backup(target, false, progress -> {}));
+      Accounts.deposit(old.system("node-1"), "anna", 100);
+      List<Long> offsets =
+          get(offsetsAfter(old, 0).take(7).runWith(Sink.seq(), old.system("node-1")));
+      assertThat(get(admin(old, "node-1").restore(target, progress -> {})))
           .isInstanceOf(AdminResult.Refused.class)
           .asString()
           .contains("not empty");
 
       List<String> started = new CopyOnWriteArrayList<>();
-      ReplicatedSharding.get(fresh.system(0))
+      ReplicatedSharding.get(fresh.system("node-1"))
           .init(
               Entity.of(
                   Account.TYPE,
@@ -116,7 +113,7 @@ class RestoreTest {
                     started.add(context.getEntityId());
                     return Account.create(context);
                   }));
-      ReplicatedDaemonProcess.get(fresh.system(0))
+      ReplicatedDaemonProcess.get(fresh.system("node-1"))
           .init(
               String.class,
               "projection",
@@ -126,14 +123,15 @@ class RestoreTest {
                 return Behaviors.ignore();
               });
       CompletionStage<Long> early =
-          fresh.account(0, "anna").ask(to -> new Deposit(1, to), Duration.ofMinutes(10));
+          Accounts.ref(fresh.system("node-1"), "anna")
+              .ask(to -> new Deposit(1, to), Duration.ofMinutes(10));
       CompletionStage<List<Long>> resumed =
-          offsetsAfter(fresh, offsets.get(2)).take(4).runWith(Sink.seq(), fresh.system(0));
-      awaitProblem(fresh, 0, "serves nothing until a backup is restored");
-      assertThat(get(admin(fresh, 0).status())).isNotNull();
-      assertThat(admin(fresh, 0).readiness().isYes()).isFalse();
-      assertThat(admin(fresh, 0).liveness().isYes()).isTrue();
-      assertThat(get(admin(fresh, 0).backup(target, false, progress -> {})))
+          offsetsAfter(fresh, offsets.get(2)).take(4).runWith(Sink.seq(), fresh.system("node-1"));
+      awaitProblem(fresh, "node-1", "serves nothing until a backup is restored");
+      assertThat(get(admin(fresh, "node-1").status())).isNotNull();
+      assertThat(admin(fresh, "node-1").readiness().isYes()).isFalse();
+      assertThat(admin(fresh, "node-1").liveness().isYes()).isTrue();
+      assertThat(get(admin(fresh, "node-1").backup(target, false, progress -> {})))
           .isInstanceOf(AdminResult.Refused.class)
           .asString()
           .contains("waits for a restore");
@@ -141,7 +139,7 @@ class RestoreTest {
       List<String> startedDuringRestore = new CopyOnWriteArrayList<>();
       assertThat(
               done(
-                  admin(fresh, 0)
+                  admin(fresh, "node-1")
                       .restore(target, progress -> startedDuringRestore.addAll(started))))
           .isEqualTo(increment);
 
@@ -149,14 +147,13 @@ class RestoreTest {
       assertThat(get(early)).isEqualTo(8);
       assertThat(get(resumed)).startsWith(offsets.get(3), offsets.get(4), offsets.get(5));
       assertThat(get(resumed).get(3)).isGreaterThan(offsets.get(6));
-      Waiting.until(
+      until(
           "remembered entities and workers start",
-          PATIENCE,
-          () ->
-              Optional.of(started).filter(all -> all.containsAll(NAMES) && all.contains("worker")));
-      assertThat(ask(old.account(0, "anna"), GetBalance::new)).isEqualTo(107);
+          () -> started,
+          all -> all.containsAll(NAMES) && all.contains("worker"));
+      assertThat(Accounts.balance(old.system("node-1"), "anna")).isEqualTo(107);
 
-      Backup ofNew = done(admin(fresh, 0).backup(target, false, progress -> {}));
+      Backup ofNew = done(admin(fresh, "node-1").backup(target, false, progress -> {}));
       assertThat(ofNew.isFull()).isTrue();
       assertThat(ofNew.store()).isNotEqualTo(increment.store());
       assertThat(Backups.verify(target, progress -> {})).isEmpty();
@@ -167,8 +164,8 @@ class RestoreTest {
   @Tag("soak")
   void a_cluster_that_does_not_wait_for_it_is_refused_although_it_is_empty() throws IOException {
     writeBackup(1);
-    try (Nodes nodes = new Nodes(directory.resolve("new"), 1, "")) {
-      assertThat(get(admin(nodes, 0).restore(target, progress -> {})))
+    try (TestCluster cluster = Clusters.start(directory.resolve("new"), 1, "")) {
+      assertThat(get(admin(cluster, "node-1").restore(target, progress -> {})))
           .isInstanceOf(AdminResult.Refused.class)
           .asString()
           .contains("troupe.sharding.await-restore = on");
@@ -180,11 +177,11 @@ class RestoreTest {
   void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part() throws Exception {
     int entities = 20_000;
     writeBackup(entities);
-    try (Nodes nodes = new Nodes(directory.resolve("new"), 3, AWAIT)) {
-      List.of(0, 1, 2).forEach(node -> admin(nodes, node));
+    try (TestCluster cluster = Clusters.start(directory.resolve("new"), 3, AWAIT)) {
+      cluster.nodes().forEach(node -> admin(cluster, node));
       CountDownLatch halfWay = new CountDownLatch(1);
       CompletionStage<AdminResult<Backup>> first =
-          admin(nodes, 1)
+          admin(cluster, "node-2")
               .restore(
                   target,
                   progress -> {
@@ -196,29 +193,30 @@ class RestoreTest {
                     }
                   });
       assertThat(halfWay.await(2, TimeUnit.MINUTES)).isTrue();
-      assertThat(get(admin(nodes, 1).restore(target, progress -> {})))
+      assertThat(get(admin(cluster, "node-2").restore(target, progress -> {})))
           .asString()
           .contains("a restore is running");
-      int careless = nodes.startGuest("troupe.sharding.await-restore = off");
-      CompletionStage<Long> seenByCareless = countIds(nodes, careless);
-      get(StoreNode.get(nodes.system(careless)).shards().open());
-      nodes.stop(1);
+      String careless = "careless";
+      cluster.start(careless, Clusters.GUEST + "troupe.sharding.await-restore = off");
+      CompletionStage<Long> seenByCareless = countIds(cluster, careless);
+      get(StoreNode.get(cluster.system(careless)).shards().open());
+      cluster.stop("node-2");
       assertThat(get(first)).isInstanceOf(AdminResult.Unknown.class);
-      awaitProblem(nodes, 2, "If that was interrupted");
+      awaitProblem(cluster, "node-3", "If that was interrupted");
 
-      done(admin(nodes, 2).restore(target, progress -> {}));
+      done(admin(cluster, "node-3").restore(target, progress -> {}));
 
       assertThat(get(seenByCareless)).isEqualTo(entities);
-      nodes.restart(1);
-      assertThat(get(countIds(nodes, 1))).isEqualTo(entities);
+      cluster.start("node-2");
+      assertThat(get(countIds(cluster, "node-2"))).isEqualTo(entities);
     }
   }
 
   @Test
   @Tag("soak")
   void shards_that_the_caller_left_closed_are_opened_by_the_waiting_nodes() {
-    try (Nodes nodes = new Nodes(directory.resolve("new"), 1, AWAIT)) {
-      List<Shard> shards = get(StoreNode.get(nodes.system(0)).shards().placed()).all();
+    try (TestCluster cluster = Clusters.start(directory.resolve("new"), 1, AWAIT)) {
+      List<Shard> shards = get(StoreNode.get(cluster.system("node-1")).shards().placed()).all();
       get(shards.get(0).loadStatus());
       shards.forEach(shard -> get(shard.load(Load.newBuilder().setBegin("1-1.0").build())));
       get(
@@ -227,7 +225,7 @@ class RestoreTest {
               .load(
                   Load.newBuilder().setOpen(Opening.newBuilder().setPassedOffset(1_000)).build()));
 
-      assertThat(get(countIds(nodes, 0))).isZero();
+      assertThat(get(countIds(cluster, "node-1"))).isZero();
       assertThat(shards).allMatch(shard -> get(shard.passedOffset()) >= 1_000);
     }
   }
@@ -238,22 +236,22 @@ class RestoreTest {
   void many_entities_are_restored_into_three_nodes() throws IOException {
     int entities = Integer.getInteger("restore.entities", 50_000);
     writeBackup(entities);
-    try (Nodes nodes =
-        new Nodes(directory.resolve("new"), 3, AWAIT + "troupe.sharding.shards = 31")) {
-      List.of(0, 1, 2).forEach(node -> admin(nodes, node));
-      get(StoreNode.get(nodes.system(0)).shards().placed())
+    try (TestCluster cluster =
+        Clusters.start(directory.resolve("new"), 3, AWAIT + "troupe.sharding.shards = 31")) {
+      cluster.nodes().forEach(node -> admin(cluster, node));
+      get(StoreNode.get(cluster.system("node-1")).shards().placed())
           .all()
           .forEach(shard -> get(shard.loadStatus()));
       long began = System.nanoTime();
       Duration cpuBefore = cpu();
-      done(admin(nodes, 0).restore(target, progress -> {}));
+      done(admin(cluster, "node-1").restore(target, progress -> {}));
       System.out.printf(
           "%d entities of 1 KB were restored in %.1f s, with %d us of CPU for each%n",
           entities,
           (System.nanoTime() - began) / 1e9,
           cpu().minus(cpuBefore).dividedBy(entities).toNanos() / 1_000);
 
-      assertThat(countIds(nodes, 1).toCompletableFuture().join()).isEqualTo(entities);
+      assertThat(countIds(cluster, "node-2").toCompletableFuture().join()).isEqualTo(entities);
     }
   }
 
@@ -261,10 +259,10 @@ class RestoreTest {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  private static CompletionStage<Long> countIds(Nodes nodes, int node) {
-    return queries(nodes, node)
+  private static CompletionStage<Long> countIds(TestCluster cluster, String node) {
+    return queries(cluster, node)
         .currentPersistenceIds()
-        .runFold(0L, (count, id) -> count + 1, nodes.system(node));
+        .runFold(0L, (count, id) -> count + 1, cluster.system(node));
   }
 
   /** Writes a backup of 31 shards, one after the other, with one event of 1 KB for each entity. */

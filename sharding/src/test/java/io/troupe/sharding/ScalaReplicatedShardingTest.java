@@ -1,7 +1,8 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ScalaReplicatedShardingTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Guest");
 
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());

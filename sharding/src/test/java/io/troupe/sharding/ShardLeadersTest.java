@@ -1,12 +1,15 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.ask;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,22 +37,20 @@ class ShardLeadersTest {
 
   @Test
   void no_request_is_lost_while_leadership_is_handed_over() {
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      for (int node = 0; node < 3; node++) {
-        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-      }
-      assertThat(ask(nodes.account(0, "anna"), to -> new Deposit(5, to))).isEqualTo(5);
+    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "")) {
+      assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 5)).isEqualTo(5);
 
       for (int round = 1; round <= 25; round++) {
         List<CompletionStage<Long>> deposits = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
           deposits.add(
-              nodes.account(i % 3, "anna").ask(to -> new Deposit(5, to), Duration.ofSeconds(20)));
+              Accounts.ref(cluster.systems().get(i % 3), "anna")
+                  .ask(to -> new Deposit(5, to), Duration.ofSeconds(20)));
           if (i == 5) {
-            moveLeader(nodes, "Account|anna");
+            moveLeader(cluster, "Account|anna");
           }
         }
-        assertThat(deposits.stream().map(Nodes::get).max(Long::compare))
+        assertThat(deposits.stream().map(Waiting::get).max(Long::compare))
             .as("balance after round " + round)
             .contains(5 + round * 60L);
       }
@@ -59,18 +60,15 @@ class ShardLeadersTest {
   /** I31. Each answer is the balance, so the answers to one sender must rise. */
   @Test
   void messages_of_one_node_keep_their_order_while_leadership_is_handed_over() {
-    try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 2")) {
-      int guest = nodes.startGuest();
+    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 2")) {
+      cluster.start("guest", GUEST);
       Set<Long> terms = ConcurrentHashMap.newKeySet();
       List<Sender> senders = new ArrayList<>();
-      for (int node = 0; node <= guest; node++) {
-        ReplicatedSharding.get(nodes.system(node)).init(Account.entity());
-        senders.add(new Sender(nodes.account(node, "anna")));
-      }
-      for (int node = 0; node <= guest; node++) {
-        Sender sender = senders.get(node);
-        ask(nodes.account(node, "anna"), Account.GetBalance::new);
-        get(StoreNode.get(nodes.system(node)).shards().open())
+      for (String node : cluster.nodes()) {
+        Sender sender = new Sender(Accounts.ref(cluster.system(node), "anna"));
+        senders.add(sender);
+        Accounts.balance(cluster.system(node), "anna");
+        get(StoreNode.get(cluster.system(node)).shards().open())
             .of("Account|anna")
             .group()
             .watchLeader(
@@ -82,11 +80,11 @@ class ShardLeadersTest {
 
       for (int round = 0; terms.size() < 10; round++) {
         assertThat(round).as("rounds for ten terms").isLessThan(200);
-        moveLeader(nodes, "Account|anna");
+        moveLeader(cluster, "Account|anna");
         for (int i = 0; i < 10; i++) {
           senders.forEach(Sender::deposit);
         }
-        senders.forEach(sender -> assertThat(sender.answers.stream().map(Nodes::get)).isSorted());
+        senders.forEach(sender -> assertThat(sender.answers.stream().map(Waiting::get)).isSorted());
       }
     }
   }
@@ -105,24 +103,25 @@ class ShardLeadersTest {
             });
     String shutdown =
         """
+        pekko.remote.artery.advanced.shutdown-flush-timeout = 1s
         pekko.coordinated-shutdown {
           run-by-actor-system-terminate = on
           phases.cluster-sharding-shutdown-region.timeout = 60s
         }
         """;
-    try (Nodes nodes = new Nodes(directory, 1, shutdown)) {
-      ActorSystem<?> guest = nodes.system(nodes.startGuest());
-      get(StoreNode.get(nodes.system(0)).shards().open());
+    try (TestCluster cluster = Clusters.start(directory, 1, shutdown)) {
+      ActorSystem<?> guest = cluster.start("guest", GUEST);
+      get(StoreNode.get(cluster.system("node-1")).shards().open());
       get(StoreNode.get(guest).shards().open());
       ReplicatedSharding.get(guest).init(Entity.of(type, context -> counter));
       for (int i = 0; i < messages; i++) {
         ReplicatedSharding.get(guest).entityRefFor(type, "one").tell("count");
       }
 
-      ReplicatedSharding.get(nodes.system(0)).init(Entity.of(type, context -> counter));
+      ReplicatedSharding.get(cluster.system("node-1")).init(Entity.of(type, context -> counter));
       guest.terminate();
 
-      missing.await(Nodes.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      missing.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       assertThat(missing.getCount()).isZero();
     }
   }
@@ -136,13 +135,13 @@ class ShardLeadersTest {
     }
 
     private synchronized void deposit() {
-      answers.add(account.ask(to -> new Deposit(1, to), Nodes.PATIENCE));
+      answers.add(account.ask(to -> new Deposit(1, to), PATIENCE));
     }
   }
 
-  private static void moveLeader(Nodes nodes, String persistenceId) {
-    for (int node = 0; node < 3; node++) {
-      get(StoreNode.get(nodes.system(node)).shards().open())
+  private static void moveLeader(TestCluster cluster, String persistenceId) {
+    for (String node : List.of("node-1", "node-2", "node-3")) {
+      get(StoreNode.get(cluster.system(node)).shards().open())
           .of(persistenceId)
           .group()
           .transferLeadership(Optional.empty());
@@ -151,22 +150,20 @@ class ShardLeadersTest {
 
   @Test
   void leaders_are_spread_as_the_table_prefers_also_after_a_node_was_away() {
-    try (Nodes nodes = new Nodes(directory, 3, "")) {
-      for (int node = 0; node < 3; node++) {
-        ReplicatedSharding.get(nodes.system(node));
-      }
-      awaitSpread(nodes);
+    try (TestCluster cluster = Clusters.start(directory, 3, "")) {
+      cluster.systems().forEach(ReplicatedSharding::get);
+      awaitSpread(cluster);
 
-      nodes.stop(1);
-      nodes.restart(1);
-      ReplicatedSharding.get(nodes.system(1));
-      awaitSpread(nodes);
+      cluster.stop("node-2");
+      cluster.start("node-2");
+      ReplicatedSharding.get(cluster.system("node-2"));
+      awaitSpread(cluster);
     }
   }
 
-  private static void awaitSpread(Nodes nodes) {
-    for (int node = 0; node < 3; node++) {
-      StoreNode store = StoreNode.get(nodes.system(node));
+  private static void awaitSpread(TestCluster cluster) {
+    for (String node : List.of("node-1", "node-2", "node-3")) {
+      StoreNode store = StoreNode.get(cluster.system(node));
       Shards shards = get(store.shards().open());
       for (int shard = 0; shard < shards.all().size(); shard++) {
         if (shards.all().get(shard).preferredLeader().equals(store.run().self())) {

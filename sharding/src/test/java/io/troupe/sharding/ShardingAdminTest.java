@@ -1,12 +1,15 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.done;
-import static io.troupe.sharding.Nodes.get;
+import static io.troupe.sharding.Clusters.done;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -19,21 +22,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ShardingAdminTest {
   private static final NodeId STRANGER = new NodeId("stranger");
 
-  private static Nodes nodes;
+  private static TestCluster cluster;
   private static ShardingAdmin admin;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    nodes = new Nodes(directory, 1, "troupe.sharding { shards = 2, replicas = 1 }");
-    admin = ShardingAdmin.get(nodes.system(0));
-    StoredAccounts.await(
-        "all shards have a leader", () -> get(admin.status()).leaders().size() == 2);
-    StoredAccounts.await("the node is ready", () -> admin.readiness().isYes());
+    cluster = Clusters.start(directory, 1, "troupe.sharding { shards = 2, replicas = 1 }");
+    admin = ShardingAdmin.get(cluster.system("node-1"));
+    until("all shards have a leader", () -> get(admin.status()).leaders().size() == 2);
+    until("the node is ready", () -> admin.readiness().isYes());
   }
 
   @AfterAll
   static void stop() {
-    nodes.close();
+    cluster.close();
   }
 
   private static void assertRefused(CompletionStage<? extends AdminResult<?>> change, String why) {
@@ -83,12 +85,12 @@ class ShardingAdminTest {
   @Test
   @SuppressWarnings("deprecation")
   void the_classes_of_earlier_releases_forward_and_fail_with_their_exceptions() {
-    var store = io.troupe.sharding.store.ShardedStore.get(nodes.system(0));
+    var store = io.troupe.sharding.store.ShardedStore.get(cluster.system("node-1"));
 
-    assertThat(store).isSameAs(io.troupe.sharding.store.ShardedStore.get(nodes.system(0)));
+    assertThat(store).isSameAs(io.troupe.sharding.store.ShardedStore.get(cluster.system("node-1")));
     assertThat(get(get(store.ring()).admit(admin.self())).nodes()).containsExactly(store.self());
     assertThat(get(store.ring()).drain(STRANGER))
-        .failsWithin(Nodes.PATIENCE)
+        .failsWithin(PATIENCE)
         .withThrowableThat()
         .withCauseInstanceOf(MembersChangeException.Refused.class);
   }

@@ -1,14 +1,13 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
+import io.troupe.testkit.cluster.TestCluster;
+import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -17,10 +16,9 @@ import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Pekko's own Cluster Sharding, without anything else of Troupe. */
 @Timeout(120)
@@ -29,43 +27,34 @@ class TableAllocationStrategyTest {
   private static final int ENTITIES = 400;
   private static final EntityTypeKey<String> KEY = EntityTypeKey.create(String.class, "entity");
 
-  private static Config config(String role) {
-    return ConfigFactory.parseString(
-            """
-            pekko.actor.provider = cluster
-            pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-            pekko.cluster.roles = ["%s"]
-            pekko.cluster.jmx.multi-mbeans-in-same-jvm = on
-            pekko.cluster.sharding { number-of-shards = %d, rebalance-interval = 200ms }
-            pekko.coordinated-shutdown { exit-jvm = off, run-by-jvm-shutdown-hook = off }
-            """
-                .formatted(role, SHARDS))
-        .withFallback(ConfigFactory.load());
+  /** Returns a cluster whose nodes have no troupe.node-id, and so run nothing of Troupe. */
+  private static TestCluster build(Path directory) {
+    return TestCluster.in(directory)
+        .size(1)
+        .settings(Clusters.UNNAMED)
+        .settings(
+            "pekko.cluster.sharding { number-of-shards = %d, rebalance-interval = 200ms }"
+                .formatted(SHARDS))
+        .onStart(
+            system ->
+                ClusterSharding.get(system)
+                    .init(
+                        Entity.of(KEY, context -> Behaviors.<String>empty())
+                            .withAllocationStrategy(TableAllocationStrategy.of(system))))
+        .build();
   }
 
-  private static ActorTestKit start(String role) {
-    ActorTestKit kit = ActorTestKit.create("stock", config(role));
-    ClusterSharding.get(kit.system())
-        .init(
-            Entity.of(KEY, context -> Behaviors.<String>empty())
-                .withAllocationStrategy(TableAllocationStrategy.of(kit.system())));
-    return kit;
-  }
-
-  private static int shardsAt(ActorTestKit kit) {
-    TestProbe<CurrentShardRegionState> probe = kit.createTestProbe();
-    ClusterSharding.get(kit.system()).shardState().tell(new GetShardRegionState(KEY, probe.ref()));
+  private static int shardsAt(ActorSystem<?> system) {
+    TestProbe<CurrentShardRegionState> probe = TestProbe.create(system);
+    ClusterSharding.get(system).shardState().tell(new GetShardRegionState(KEY, probe.ref()));
     return probe.receiveMessage().getShards().size();
   }
 
   @Test
-  void a_role_that_is_no_weight_is_named_on_its_node() {
-    ActorTestKit kit = ActorTestKit.create("stock", config("weight-heavy"));
-    try {
-      assertThatThrownBy(() -> TableAllocationStrategy.of(kit.system()))
+  void a_role_that_is_no_weight_is_named_on_its_node(@TempDir Path directory) {
+    try (TestCluster cluster = build(directory)) {
+      assertThatThrownBy(() -> cluster.start("node-1", "pekko.cluster.roles = [weight-heavy]"))
           .hasMessageContaining("pekko.cluster.roles: \"weight-heavy\" is not a valid weight");
-    } finally {
-      kit.shutdownTestKit();
     }
   }
 
@@ -79,35 +68,17 @@ class TableAllocationStrategyTest {
   }
 
   @Test
-  void a_heavier_node_that_joins_gets_its_share_of_the_shards() {
-    ActorTestKit light = start("weight-1");
-    ActorTestKit heavy = start("weight-3");
-    try {
-      ActorSystem<?> first = light.system();
-      Cluster.get(first).manager().tell(new Join(Cluster.get(first).selfMember().address()));
+  void a_heavier_node_that_joins_gets_its_share_of_the_shards(@TempDir Path directory) {
+    try (TestCluster cluster = build(directory)) {
+      ActorSystem<?> light = cluster.start("node-1", "pekko.cluster.roles = [weight-1]");
       IntStream.range(0, ENTITIES)
-          .forEach(i -> ClusterSharding.get(first).entityRefFor(KEY, "e" + i).tell("start"));
-      TestProbe<?> patient = light.createTestProbe();
-      patient.awaitAssert(
-          Duration.ofSeconds(30),
-          () -> {
-            assertThat(shardsAt(light)).isEqualTo(SHARDS);
-            return true;
-          });
+          .forEach(i -> ClusterSharding.get(light).entityRefFor(KEY, "e" + i).tell("start"));
+      untilAsserted(() -> assertThat(shardsAt(light)).isEqualTo(SHARDS));
 
-      Cluster.get(heavy.system())
-          .manager()
-          .tell(new Join(Cluster.get(first).selfMember().address()));
+      ActorSystem<?> heavy = cluster.start("node-2", "pekko.cluster.roles = [weight-3]");
 
-      patient.awaitAssert(
-          Duration.ofSeconds(60),
-          () -> {
-            assertThat(shardsAt(heavy)).isBetween(SHARDS * 3 / 4 - 1, SHARDS * 3 / 4 + 1);
-            return true;
-          });
-    } finally {
-      heavy.shutdownTestKit();
-      light.shutdownTestKit();
+      untilAsserted(
+          () -> assertThat(shardsAt(heavy)).isBetween(SHARDS * 3 / 4 - 1, SHARDS * 3 / 4 + 1));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +67,7 @@ class TestKitsTest {
   }
 
   private static long deposit(ActorTestKit kit) {
-    ReplicatedSharding.get(kit.system()).init(Account.entity());
+    Accounts.init(kit.system());
     TestProbe<Long> probe = kit.createTestProbe();
     ReplicatedSharding.get(kit.system())
         .entityRefFor(Account.TYPE, "anna")
@@ -91,7 +91,7 @@ class TestKitsTest {
   void a_second_node_on_port_0_uses_the_store_of_the_first() {
     ActorTestKit first = start("two", CLUSTER);
     ActorTestKit second = start("two", CLUSTER);
-    ReplicatedSharding.get(second.system()).init(Account.entity());
+    Accounts.init(second.system());
     join(first, first);
     join(second, first);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -59,15 +60,16 @@ class TlsTest {
 
   /** A write needs both nodes, and one of the two calls for each account comes from afar. */
   private void assertEntitiesAnswer(String settings) {
-    try (Nodes nodes = new Nodes(directory, 2, tls("") + settings)) {
-      List.of(0, 1)
-          .forEach(node -> ReplicatedSharding.get(nodes.system(node)).init(Account.entity()));
+    try (TestCluster cluster = Clusters.withAccounts(directory, 2, tls("") + settings)) {
 
-      for (int node : List.of(0, 1)) {
-        assertThat(Nodes.ask(nodes.account(node, "anna"), to -> new Account.Deposit(1, to)))
-            .isEqualTo(node + 1);
-      }
-      assertThat(StoreNode.get(nodes.system(0)).ring().placement().orElseThrow().isReplicated())
+      assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(1);
+      assertThat(Accounts.deposit(cluster.system("node-2"), "anna", 1)).isEqualTo(2);
+      assertThat(
+              StoreNode.get(cluster.system("node-1"))
+                  .ring()
+                  .placement()
+                  .orElseThrow()
+                  .isReplicated())
           .isTrue();
     }
   }
@@ -86,12 +88,10 @@ class TlsTest {
           protocol = TLSv9                | TLS cannot be set up
           """)
   void keys_that_cannot_be_used_are_refused_before_a_file_is_written(String line, String words) {
-    String settings =
-        tls(line.replace("KEYS", keys.toString()))
-            + "troupe { node-id = a, sharding.founding-nodes = [a] }";
+    String settings = tls(line.replace("KEYS", keys.toString()));
 
     assertThatExceptionOfType(TroupeConfigurationException.class)
-        .isThrownBy(() -> new Nodes(directory, 1, settings).close())
+        .isThrownBy(() -> Clusters.start(directory, 1, settings).close())
         .withMessageContainingAll("pekko.remote.artery.ssl", words.replace("KEYS", keys.toString()))
         .withMessageNotContaining("secret");
     assertThat(directory).isEmptyDirectory();

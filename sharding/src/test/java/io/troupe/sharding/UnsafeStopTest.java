@@ -1,15 +1,15 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Nodes.get;
-import static io.troupe.sharding.StoredAccounts.await;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,30 +17,30 @@ import org.junit.jupiter.api.io.TempDir;
 /** Health on real nodes. The simulator's {@code HealthTest} has the other cases. */
 @Tag("soak")
 class UnsafeStopTest {
+  private static final String SYSTEM = "unsafeStop";
+
   @Test
   void a_node_that_stops_beside_a_wiped_one_says_that_this_is_not_safe(@TempDir Path directory)
       throws IOException {
-    try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 3");
-        LoggedWarnings log = new LoggedWarnings("bank")) {
+    try (TestCluster cluster = Clusters.describe(directory, 3, "").systemName(SYSTEM).start();
+        LoggedWarnings log = new LoggedWarnings(SYSTEM)) {
       List<NodeId> ids =
-          IntStream.range(0, 3)
-              .mapToObj(node -> ShardingAdmin.get(nodes.system(node)).self())
-              .toList();
-      ShardingAdmin admin = ShardingAdmin.get(nodes.system(0));
-      await("the third node may stop", () -> get(admin.canStop(ids.get(2))).isYes());
-      nodes.stop(2);
+          cluster.systems().stream().map(system -> ShardingAdmin.get(system).self()).toList();
+      ShardingAdmin admin = ShardingAdmin.get(cluster.system("node-1"));
+      until("the third node may stop", () -> get(admin.canStop(ids.get(2))).isYes());
+      cluster.stop("node-3");
       assertThat(log.lines()).noneMatch(line -> line.contains(ids.get(2) + " stops although"));
 
-      Files.move(directory.resolve(ids.get(2).value()), directory.resolve("lost"));
-      nodes.restart(2);
-      ShardingAdmin.get(nodes.system(2));
+      Files.move(cluster.directory("node-3"), directory.resolve("lost"));
+      cluster.start("node-3");
+      ShardingAdmin.get(cluster.system("node-3"));
       String fix = "troupe replace " + ids.get(2);
-      await(
+      until(
           "health names it",
           () -> admin.health().orElseThrow().problems().toString().contains(fix));
       assertThat(get(admin.canStop(ids.get(1))).isYes()).isFalse();
 
-      nodes.stop(1);
+      cluster.stop("node-2");
       assertThat(log.lines())
           .anyMatch(line -> line.contains(ids.get(1) + " stops although that is not safe"));
     }
@@ -48,11 +48,11 @@ class UnsafeStopTest {
 
   @Test
   void nodes_that_all_stop_do_not_warn(@TempDir Path directory) {
-    try (LoggedWarnings log = new LoggedWarnings("bank")) {
-      try (Nodes nodes = new Nodes(directory, 3, "troupe.sharding.shards = 3")) {
-        List<ShardingAdmin> admins =
-            IntStream.range(0, 3).mapToObj(node -> ShardingAdmin.get(nodes.system(node))).toList();
-        await("all are ready", () -> admins.stream().allMatch(it -> it.readiness().isYes()));
+    try (LoggedWarnings log = new LoggedWarnings(SYSTEM)) {
+      try (TestCluster cluster = Clusters.describe(directory, 3, "").systemName(SYSTEM).start()) {
+        List<ShardingAdmin> admins = cluster.systems().stream().map(ShardingAdmin::get).toList();
+        until("all are ready", () -> admins.stream().allMatch(it -> it.readiness().isYes()));
+        cluster.stopAll();
       }
 
       assertThat(log.lines()).noneMatch(line -> line.contains("stops although"));

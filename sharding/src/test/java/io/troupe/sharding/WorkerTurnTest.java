@@ -1,7 +1,10 @@
 package io.troupe.sharding;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +26,9 @@ class WorkerTurnTest {
   @Test
   void a_stream_has_time_to_end_after_a_stop_by_force_and_an_export_has_no_trace_of_workers(
       @TempDir Path directory) throws IOException {
-    try (Nodes nodes = new Nodes(directory, 1, "troupe.sharding.entities.stop-timeout = 1s")) {
-      ActorSystem<?> system = nodes.system(0);
+    try (TestCluster cluster =
+        Clusters.start(directory, 1, "troupe.sharding.entities.stop-timeout = 1s")) {
+      ActorSystem<?> system = cluster.system("node-1");
       TestProbe<ActorRef<String>> started = TestProbe.create(system);
       ReplicatedDaemonProcess.get(system)
           .init(
@@ -40,18 +44,17 @@ class WorkerTurnTest {
               ShardedDaemonProcessSettings.create(system)
                   .withKeepAliveInterval(Duration.ofMillis(100)),
               Optional.of("stop"));
-      ActorRef<String> first = started.receiveMessage(Nodes.PATIENCE);
+      ActorRef<String> first = started.receiveMessage(PATIENCE);
 
       long stopped = System.nanoTime();
       system.classicSystem().stop(Adapter.toClassic(first));
-      started.receiveMessage(Nodes.PATIENCE);
+      started.receiveMessage(PATIENCE);
 
       // Pekko's scheduler may be a tick early.
       assertThat(Duration.ofNanos(System.nanoTime() - stopped))
           .isGreaterThan(STOP_TIMEOUT.minusMillis(50));
       Path file = directory.resolve("export.jsonl");
-      started.awaitAssert(
-          Nodes.PATIENCE, () -> Nodes.done(ShardingAdmin.get(system).export(file, progress -> {})));
+      untilAsserted(() -> Clusters.done(ShardingAdmin.get(system).export(file, progress -> {})));
       assertThat(Files.readString(file)).contains("\"end\"").doesNotContain("workers");
     }
   }

@@ -4,11 +4,11 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ClassicReplicatedSharding;
 import io.troupe.sharding.ReplicatedDaemonProcess;
+import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -38,14 +38,14 @@ final class Run implements AutoCloseable {
 
   private static final AtomicInteger RUNS = new AtomicInteger();
 
-  private final TestCluster cluster;
+  private final ShardingCluster cluster;
   private final Variant variant;
   private final String name;
   private final CompletableFuture<?> writers;
   private volatile boolean isOver;
   private List<ActorSystem<?>> ownSystems = List.of();
 
-  Run(TestCluster cluster, Variant variant, String caseName) {
+  Run(ShardingCluster cluster, Variant variant, String caseName) {
     this.cluster = cluster;
     this.variant = variant;
     this.name = caseName.substring(0, Math.min(30, caseName.length())) + RUNS.incrementAndGet();
@@ -144,7 +144,7 @@ final class Run implements AutoCloseable {
 
   /** Does the same with a number of nodes, and the settings of each. */
   <T> T onOwnNodes(int nodes, IntFunction<String> settings, Function<Run, T> rest) {
-    try (TestCluster own = new TestCluster(cluster.isTroupe, nodes, settings);
+    try (ShardingCluster own = new ShardingCluster(cluster.isTroupe, nodes, settings);
         Run run = new Run(own, nodes == 1 ? Variant.ONE_IDLE : Variant.THREE_IDLE, name)) {
       T observed = rest.apply(run);
       ownSystems = own.systems();
@@ -164,12 +164,12 @@ final class Run implements AutoCloseable {
 
   /** Adds a node without waiting for it to join. Only within {@link #onOwnNodes}. */
   ActorSystem<?> startNodeOutsideTheCluster(String settings) {
-    return cluster.start(0, settings);
+    return cluster.startOnAnyPort(settings);
   }
 
   /** Ends a node by its coordinated shutdown. Only within {@link #onOwnNodes}. */
   void stop(int node) {
-    cluster.kit(node).shutdownTestKit();
+    cluster.stop(node);
   }
 
   /** Drops all of Artery's messages to and from a node. Needs Artery's test mode on all nodes. */
@@ -191,11 +191,7 @@ final class Run implements AutoCloseable {
   }
 
   static <T> T get(CompletionStage<T> stage) {
-    try {
-      return stage.toCompletableFuture().get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
+    return Waiting.get(stage);
   }
 
   @Override

@@ -8,20 +8,22 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SharedClusters implements AutoCloseable {
   private record Kind(boolean isTroupe, int nodes) {}
 
-  private final Map<Kind, CompletableFuture<TestCluster>> started = new ConcurrentHashMap<>();
+  private final Map<Kind, CompletableFuture<ShardingCluster>> started = new ConcurrentHashMap<>();
 
-  TestCluster get(boolean isTroupe, int nodes) {
+  ShardingCluster get(boolean isTroupe, int nodes) {
     return started
         .computeIfAbsent(
             new Kind(isTroupe, nodes),
-            kind -> Cases.inThread(() -> new TestCluster(isTroupe, nodes, node -> "")))
+            kind -> Cases.inThread(() -> new ShardingCluster(isTroupe, nodes, node -> "")))
         .join();
   }
 
   @Override
   public void close() {
     started.values().stream()
-        .map(cluster -> cluster.thenAcceptAsync(TestCluster::close, end -> new Thread(end).start()))
+        .map(
+            cluster ->
+                cluster.thenAcceptAsync(ShardingCluster::close, end -> new Thread(end).start()))
         .toList()
         .forEach(CompletableFuture::join);
     started.clear();

@@ -1,16 +1,15 @@
 package io.troupe.sharding.plugin;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
-import io.troupe.testkit.multijvm.Waiting;
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,16 +36,10 @@ class DeletedSpaceTest extends OnJournal {
     Object[] events = Stream.generate(() -> new byte[4_000]).limit(20).toArray();
     List<String> ids = IntStream.range(0, 200).mapToObj(number -> id + number).toList();
     ids.forEach(each -> journal.write(JournalDriver.atomic(each, WRITER, 1, events)));
-    Waiting.until(
-        "the events are on the disk",
-        Duration.ofMinutes(1),
-        () -> Optional.of(bytesOnDisk()).filter(bytes -> bytes > 14 * MEGABYTE));
+    until("the events are on the disk", () -> bytesOnDisk(), bytes -> bytes > 14 * MEGABYTE);
 
     ids.forEach(each -> journal.delete(each, Long.MAX_VALUE));
 
-    Waiting.until(
-        "the space is given back",
-        Duration.ofMinutes(1),
-        () -> Optional.of(bytesOnDisk()).filter(bytes -> bytes < 5 * MEGABYTE));
+    until("the space is given back", () -> bytesOnDisk(), bytes -> bytes < 5 * MEGABYTE);
   }
 }

@@ -1,8 +1,11 @@
 package io.troupe.sharding.plugin;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.JvmSpec;
@@ -14,132 +17,147 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A cluster of a test's own ActorSystem, node-1, and two JVMs. One of the two is killed and started
- * again, and as soon as it is back the other, until the test ends. There is a quorum while the
- * test's own node runs, however slow the machine is, and none while it is restarted in an outage.
+ * A {@link TestCluster} in which a contract's own ActorSystem takes the place of node-1. The other
+ * two are killed and started again in turns, until the test ends. There is a quorum while the
+ * contract's node runs, however slow the machine is, and none while it is restarted in an outage.
  */
 final class ThreeNodes implements AfterAllCallback {
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+  private static final List<String> VICTIMS = List.of("node-2", "node-3");
+  private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(1);
+  private static final Duration JVM_START_TIMEOUT = Duration.ofMinutes(2);
 
   private final String system;
-  private final List<Integer> ports = FreePorts.take(3);
-  private final Thread killer = new Thread(this::killAgainAndAgain, "killer");
-  private Path directory = Path.of("");
-  private JvmGroup jvms = JvmGroup.of(List.of());
+  private final boolean hasProcesses;
+  private @Nullable TestCluster cluster;
+  private JvmGroup processes = JvmGroup.of(List.of());
+  private CompletableFuture<Void> outages = CompletableFuture.completedFuture(null);
   private volatile boolean isOver;
-  private volatile Optional<RuntimeException> failure = Optional.empty();
 
-  /**
-   * @param system the name of the test's ActorSystem
-   */
-  ThreeNodes(String system) {
+  private ThreeNodes(String system, boolean hasProcesses) {
     this.system = system;
+    this.hasProcesses = hasProcesses;
   }
 
-  /** Returns the configuration of node-1; the first call has the other nodes up before. */
-  Config config(Path files) {
-    if (jvms.members().isEmpty()) {
-      directory = files;
-      jvms = JvmGroup.of(List.of(spec(2), spec(3)));
-      jvms.startAll();
+  /** The other nodes run in the test's JVM, and close their files when they are killed. */
+  static ThreeNodes inOneJvm(String systemName) {
+    return new ThreeNodes(systemName, false);
+  }
+
+  /** The other nodes are processes, which are killed in the middle of whatever they write. */
+  static ThreeNodes withProcesses(String systemName) {
+    return new ThreeNodes(systemName, true);
+  }
+
+  /** Returns the configuration of node-1. The first call founds the cluster. */
+  Config config(Path directory) {
+    if (cluster == null) {
+      cluster =
+          TestCluster.in(directory)
+              .systemName(system)
+              .settings("pekko.actor.provider = remote")
+              .start();
       // A cluster is founded by all of its nodes. Then two of three are a quorum.
-      try (JvmGroup first = JvmGroup.of(List.of(spec(1)))) {
-        first.startAll();
-        first.members().forEach(this::awaitUp);
-        jvms.members().forEach(this::awaitUp);
+      cluster.systems().forEach(StoreNode::get);
+      cluster.systems().forEach(ThreeNodes::awaitLeaders);
+      cluster.kill("node-1");
+      if (hasProcesses) {
+        VICTIMS.forEach(cluster::kill);
+        processes = JvmGroup.of(VICTIMS.stream().map(node -> spec(node, directory)).toList());
+        processes.startAll();
+        processes.members().forEach(this::awaitUp);
       }
-      killer.start();
+      IntConsumer outage = hasProcesses ? this::restartProcess : this::restartSystem;
+      outages = CompletableFuture.runAsync(() -> inTurns(outage), task -> new Thread(task).start());
     }
-    return ConfigFactory.parseString(text(1)).withFallback(OneNode.config(files));
+    return placeOf("node-1").withFallback(OneNode.config(directory));
   }
 
-  private JvmSpec spec(int node) {
-    Path file = directory.resolve("node-" + node + ".conf");
+  /** Returns the settings with which another ActorSystem takes the place of a node. */
+  private Config placeOf(String node) {
+    return Stream.of(
+            "pekko.actor.provider",
+            "pekko.remote",
+            "pekko.cluster.seed-nodes",
+            "troupe.node-id",
+            "troupe.data-dir",
+            "troupe.sharding.founding-nodes",
+            "troupe.sharding.shards")
+        .map(cluster.system(node).settings().config()::withOnlyPath)
+        .reduce(ConfigFactory.empty(), Config::withFallback);
+  }
+
+  private void inTurns(IntConsumer outage) {
+    for (int turn = 0; !isOver; turn++) {
+      outage.accept(turn % VICTIMS.size());
+    }
+  }
+
+  private void restartSystem(int victim) {
+    cluster.kill(VICTIMS.get(victim));
+    awaitLeaders(cluster.start(VICTIMS.get(victim)));
+    Waiting.pause(BETWEEN_OUTAGES.toNanos());
+  }
+
+  private static void awaitLeaders(ActorSystem<?> node) {
+    get(StoreNode.get(node).shards().open()).all().forEach(shard -> get(shard.findLeader()));
+  }
+
+  private JvmSpec spec(String node, Path directory) {
+    Path settings = directory.resolve(node + ".conf");
     try {
-      Files.writeString(file, text(node) + "troupe.sharding.shards = 3");
+      Files.writeString(settings, placeOf(node).root().render());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    String name = "node-" + node;
-    return JvmSpec.of(name, NodeMain.class, directory.resolve(name + ".log"))
+    return JvmSpec.of(node, NodeMain.class, directory.resolve(node + ".log"))
         .withOptions(
             "-Xmx256m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "--add-opens=java.base/java.nio=ALL-UNNAMED")
-        .withArguments(system, file.toString(), up(name).toString());
+        .withArguments(system, settings.toString(), upFile(node).toString());
   }
 
-  private Path up(String name) {
-    return directory.resolve(name + ".up");
+  private void restartProcess(int victim) {
+    JvmProcess process = processes.members().get(victim);
+    process.kill();
+    process.start();
+    awaitUp(process);
   }
 
-  private String text(int node) {
-    List<String> addresses =
-        IntStream.range(0, 3)
-            .mapToObj(i -> "\"pekko://" + system + "@127.0.0.1:" + ports.get(i) + "\"")
-            .toList();
-    return """
-    pekko.actor.provider = remote
-    pekko.remote.artery {
-      canonical { hostname = "127.0.0.1", port = %d }
-      bind.bind-timeout = 60s
-    }
-    troupe {
-      node-id = node-%d
-      data-dir = "%s"
-      gateway.contact-points = %s
-      sharding.founding-nodes = [node-1, node-2, node-3]
-    }
-    """
-        .formatted(ports.get(node - 1), node, directory.resolve("node-" + node), addresses);
-  }
-
-  private void killAgainAndAgain() {
-    try {
-      for (int outage = 0; !isOver; outage++) {
-        JvmProcess victim = jvms.members().get(outage % 2);
-        kill(victim);
-        victim.start();
-        awaitUp(victim);
-      }
-    } catch (RuntimeException failed) {
-      failure = isOver ? Optional.empty() : Optional.of(failed);
-    }
-  }
-
-  private void kill(JvmProcess node) {
-    node.kill();
-    try {
-      Files.delete(up(node.name()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void awaitUp(JvmProcess node) {
+  /** Waits for the file that a process creates when it is up, and deletes the file. */
+  private void awaitUp(JvmProcess process) {
     Waiting.until(
-        node.name() + " reaches every shard",
-        START_TIMEOUT,
+        process.name() + " reaches every shard",
+        JVM_START_TIMEOUT,
         () -> {
-          node.requireAlive();
-          return Optional.of(up(node.name())).filter(Files::exists);
+          process.requireAlive();
+          return Optional.of(upFile(process.name())).filter(up -> isOver || up.toFile().delete());
         });
   }
 
+  private Path upFile(String node) {
+    return cluster.directory(node).resolveSibling(node + ".up");
+  }
+
   @Override
-  public void afterAll(ExtensionContext context) throws InterruptedException {
+  public void afterAll(ExtensionContext context) {
     isOver = true;
-    killer.interrupt();
-    killer.join();
-    jvms.close();
-    if (failure.isPresent()) {
-      throw failure.get();
+    try {
+      get(outages);
+    } finally {
+      processes.close();
+      Optional.ofNullable(cluster).ifPresent(TestCluster::close);
     }
   }
 }

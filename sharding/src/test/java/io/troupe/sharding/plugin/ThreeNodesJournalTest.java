@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("soak")
 class ThreeNodesJournalTest extends JournalContract {
-  @RegisterExtension final ThreeNodes nodes = new ThreeNodes("journal");
+  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("journal");
 
   @Override
   protected Config config(Path directory) {

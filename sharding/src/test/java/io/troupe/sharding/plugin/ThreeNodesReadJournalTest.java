@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ThreeNodesReadJournalTest extends ReadJournalContract {
-  @RegisterExtension final ThreeNodes nodes = new ThreeNodes("journal");
+  @RegisterExtension final ThreeNodes nodes = ThreeNodes.inOneJvm("journal");
 
   @Override
   protected Config config(Path directory) {

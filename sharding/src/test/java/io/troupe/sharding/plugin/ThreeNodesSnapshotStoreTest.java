@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("soak")
 class ThreeNodesSnapshotStoreTest extends SnapshotStoreContract {
-  @RegisterExtension final ThreeNodes nodes = new ThreeNodes("snapshots");
+  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("snapshots");
 
   @Override
   protected Config config(Path directory) {

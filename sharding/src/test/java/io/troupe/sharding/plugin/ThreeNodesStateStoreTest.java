@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("soak")
 class ThreeNodesStateStoreTest extends DurableStateContract {
-  @RegisterExtension final ThreeNodes nodes = new ThreeNodes("states");
+  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("states");
 
   @Override
   protected Config config(Path directory) {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,8 +15,6 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.testkit.multijvm.Waiting;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -94,9 +93,8 @@ class UnderLeaseTest {
    * begins a new period, so this call adds two.
    */
   private static long periodOnceIdle(Activity activity) {
-    return Waiting.until(
+    return untilPresent(
         "the store is idle",
-        Duration.ofSeconds(30),
         () -> {
           long first = activity.busyPeriod();
           return Optional.of(activity.busyPeriod()).filter(second -> second > first);

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.pekko;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -48,9 +48,6 @@ class SingletonsTest {
   }
 
   private void awaitAnswer(boolean expected) {
-    kit.createTestProbe()
-        .awaitAssert(
-            Duration.ofSeconds(30),
-            () -> assertThat(Singletons.mayRunOn(cluster)).isEqualTo(expected));
+    untilAsserted(() -> assertThat(Singletons.mayRunOn(cluster)).isEqualTo(expected));
   }
 }

@@ -1,12 +1,11 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.testkit.multijvm.FreePorts;
-import io.troupe.testkit.multijvm.Waiting;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -43,9 +42,8 @@ class OtherStoresTest {
       assertThat(objection(kit).orElseThrow()).contains("has not joined");
 
       Cluster cluster = Cluster.get(kit.system());
-      Waiting.until(
+      untilPresent(
           "the node has joined",
-          Duration.ofSeconds(30),
           () -> {
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
             return Optional.of(objection(kit)).filter(Optional::isEmpty);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -176,7 +177,7 @@ class EntityLeaseTest {
     claim.complete(LeaderConfirmation.NO);
 
     assertThat(delivered).succeedsWithin(TIMEOUT);
-    handled.awaitAssert(TIMEOUT, () -> assertThat(lease.hasEnded()).isTrue());
+    untilAsserted(() -> assertThat(lease.hasEnded()).isTrue());
     handled.expectTerminated(Adapter.toTyped(entity), TIMEOUT);
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -10,8 +11,6 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -98,10 +97,6 @@ class TypeClaimsTest {
   void stop() {
     system.terminate();
     get(system.getWhenTerminated());
-  }
-
-  private static <T> T get(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   private String add(String entity, String text) {

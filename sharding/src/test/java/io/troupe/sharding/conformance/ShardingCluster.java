@@ -1,0 +1,122 @@
+package io.troupe.sharding.conformance;
+
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.testkit.cluster.TestCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.typed.Cluster;
+
+/** A {@link TestCluster} with Cluster Sharding or with Troupe. */
+final class ShardingCluster implements AutoCloseable {
+  final boolean isTroupe;
+  private final Path directory;
+  private final TestCluster cluster;
+
+  /** Has the nodes that have ended, too. */
+  private final List<ActorSystem<?>> systems = new CopyOnWriteArrayList<>();
+
+  /**
+   * Returns when all nodes are up and have shards.
+   *
+   * @param settings of each node, which override conformance.conf
+   */
+  ShardingCluster(boolean isTroupe, int size, IntFunction<String> settings) {
+    this.isTroupe = isTroupe;
+    LoggedDifferences.startListening();
+    try {
+      this.directory = Files.createTempDirectory("conformance");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Config all = ConfigFactory.parseResources("conformance.conf");
+    this.cluster =
+        TestCluster.in(directory)
+            .size(Math.max(1, size))
+            .systemName("conformance")
+            .settings(all)
+            .settings(all.getConfig(isTroupe ? "on-troupe" : "on-cluster-sharding"))
+            .settings("pekko.cluster.min-nr-of-members = " + Math.max(1, size))
+            .settings(
+                "pekko.persistence.snapshot-store.local.dir = \"%s\""
+                    .formatted(directory.resolve("snapshots")))
+            .onStart(LoggedDifferences::forget)
+            .onStart(systems::add)
+            .build();
+    for (int node = 0; node < size; node++) {
+      cluster.start(cluster.nodes().get(node), settings.apply(node));
+    }
+    systems().forEach(system -> sharding(system).init(Writers.entity()));
+    awaitAllUp();
+    if (size > 1) {
+      untilAsserted(this::requireShardsOnAllNodes);
+    }
+  }
+
+  /** Starts a node that is no seed node, and so holds none of Troupe's shards. */
+  ActorSystem<?> startNodeWithoutShards(String settings) {
+    ActorSystem<?> system = startOnAnyPort(settings);
+    awaitAllUp();
+    return system;
+  }
+
+  ActorSystem<?> startOnAnyPort(String settings) {
+    return cluster.start(
+        "added-" + systems.size(), "pekko.remote.artery.canonical.port = 0\n" + settings);
+  }
+
+  private void awaitAllUp() {
+    untilAsserted(() -> systems.forEach(this::requireAllUp));
+  }
+
+  private void requireAllUp(ActorSystem<?> system) {
+    assertThat(Cluster.get(system).state().getMembers())
+        .filteredOn(member -> member.status().equals(MemberStatus.up()))
+        .hasSize(systems.size());
+  }
+
+  /** Troupe moves leaders after its start, which would restart the entities of a case. */
+  private void requireShardsOnAllNodes() {
+    List<String> nodes = Writers.writeOnce(sharding(systems.get(0)));
+    if (isTroupe) {
+      assertThat(nodes.stream().distinct()).hasSize(systems.size());
+    }
+  }
+
+  List<ActorSystem<?>> systems() {
+    return List.copyOf(systems);
+  }
+
+  void stop(int node) {
+    cluster.stop(cluster.nodes().get(node));
+  }
+
+  /** The line that an application changes. */
+  ClusterSharding sharding(ActorSystem<?> system) {
+    return isTroupe ? ReplicatedSharding.get(system) : ClusterSharding.get(system);
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+    try (Stream<Path> files = Files.walk(directory)) {
+      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
