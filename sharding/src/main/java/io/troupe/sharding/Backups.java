@@ -1,5 +1,6 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.admin.job.GuardedProgress;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.backup.format.Verification;
@@ -48,7 +49,7 @@ public final class Backups {
    */
   public static List<String> verify(URI target, Consumer<Progress> progress) throws IOException {
     try (BackupTarget opened = Targets.open(target)) {
-      return Verification.ofAll(opened, progress);
+      return Verification.ofAll(opened, new GuardedProgress(progress));
     }
   }
 
@@ -62,7 +63,7 @@ public final class Backups {
   public static List<String> verify(URI target, String id, Consumer<Progress> progress)
       throws IOException {
     try (BackupTarget opened = Targets.open(target)) {
-      return Verification.of(opened, id, progress);
+      return Verification.of(opened, id, new GuardedProgress(progress));
     }
   }
 }

@@ -1,7 +1,9 @@
 package io.troupe.sharding;
 
 /**
- * The state of a long operation. It is reported on an internal thread, which must not be blocked.
+ * The state of a long operation. Its consumer gets one report at a time, in order, and never on a
+ * thread that consensus needs. The operation waits for the consumer, which should return quickly.
+ * If the consumer throws, the operation goes on, and logs the first such failure.
  *
  * @param step the current step, in a few words that name the unit, such as {@code "loading
  *     records"}

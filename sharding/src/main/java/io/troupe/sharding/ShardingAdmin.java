@@ -3,11 +3,11 @@ package io.troupe.sharding;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.EventCopy.Copied;
-import io.troupe.sharding.internal.admin.Operations;
-import io.troupe.sharding.internal.data.export.Exports;
+import io.troupe.sharding.internal.admin.MemberJobs;
+import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.data.DataJobs;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
-import io.troupe.sharding.internal.data.restore.Restores;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -30,6 +30,11 @@ import org.apache.pekko.actor.typed.ExtensionId;
  * <p>A change ends with an {@link AdminResult} and never with an exception. It is done when it is
  * decided; copying shards goes on afterwards, and shows in the {@link #status}. A change waits up
  * to 30 seconds for this node to learn the placement.
+ *
+ * <p>The cluster takes one backup at a time. A node runs one restore at a time, and one export,
+ * import or copy. A further call of these is refused; all other changes run side by side. When the
+ * ActorSystem has terminated, changes without a result are unknown, and later calls are refused.
+ * {@link Progress} says how its consumers are called.
  */
 public final class ShardingAdmin implements Extension {
   private static final ExtensionId<ShardingAdmin> ID =
@@ -41,15 +46,14 @@ public final class ShardingAdmin implements Extension {
       };
 
   private final StoreNode store;
-  private final Operations operations;
-  private final Restores restores;
-  private final Exports exports;
+  private final MemberJobs members;
+  private final DataJobs data;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
-    this.restores = new Restores(system, store);
-    this.operations = new Operations(system, store);
-    this.exports = new Exports(system);
+    JobRunner runner = new JobRunner(system, self(), store.shards().placed());
+    this.members = new MemberJobs(system, runner);
+    this.data = new DataJobs(system, runner);
   }
 
   /**
@@ -71,7 +75,7 @@ public final class ShardingAdmin implements Extension {
    * is founded and this node knows the placement.
    */
   public CompletionStage<ShardingStatus> status() {
-    return operations.status();
+    return members.status();
   }
 
   /** Returns what is degraded, as this node sees it; empty before it knows the placement. */
@@ -121,7 +125,7 @@ public final class ShardingAdmin implements Extension {
    * @return the placement at the time of the decision
    */
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
-    return operations.drain(Objects.requireNonNull(node));
+    return members.drain(Objects.requireNonNull(node));
   }
 
   /**
@@ -130,7 +134,7 @@ public final class ShardingAdmin implements Extension {
    * @return the placement at the time of the decision
    */
   public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
-    return operations.admit(Objects.requireNonNull(node));
+    return members.admit(Objects.requireNonNull(node));
   }
 
   /**
@@ -168,7 +172,7 @@ public final class ShardingAdmin implements Extension {
 
   private CompletionStage<AdminResult<Backup>> restore(
       URI source, BackupChoice choice, Consumer<Progress> progress) {
-    return restores.start(Objects.requireNonNull(source), choice, Objects.requireNonNull(progress));
+    return data.restore(Objects.requireNonNull(source), choice, Objects.requireNonNull(progress));
   }
 
   /**
@@ -182,7 +186,7 @@ public final class ShardingAdmin implements Extension {
    * @return the groups of that node
    */
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
-    return operations.replace(Objects.requireNonNull(node));
+    return members.replace(Objects.requireNonNull(node));
   }
 
   /**
@@ -202,7 +206,7 @@ public final class ShardingAdmin implements Extension {
    * @return the groups that had no majority and whose replica on this node was changed
    */
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
-    return operations.recover(List.copyOf(survivors));
+    return members.recover(List.copyOf(survivors));
   }
 
   /**
@@ -219,8 +223,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Backup>> backup(
       URI target, boolean full, Consumer<Progress> progress) {
-    return operations.backup(
-        Objects.requireNonNull(target), full, Objects.requireNonNull(progress));
+    return data.backup(Objects.requireNonNull(target), full, Objects.requireNonNull(progress));
   }
 
   /**
@@ -229,7 +232,7 @@ public final class ShardingAdmin implements Extension {
    * Refused if it exists already. A node runs one export, import or copy at a time.
    */
   public CompletionStage<AdminResult<Copied>> export(Path file, Consumer<Progress> progress) {
-    return exports.export(file, Scope.ALL, progress);
+    return data.export(file, Scope.ALL, progress);
   }
 
   /**
@@ -238,7 +241,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> export(
       Path file, String type, Consumer<Progress> progress) {
-    return exports.export(file, Scope.ofType(type), progress);
+    return data.export(file, Scope.ofType(type), progress);
   }
 
   /**
@@ -247,7 +250,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> export(
       Path file, String type, String entityId, Consumer<Progress> progress) {
-    return exports.export(file, Scope.ofEntity(type, entityId), progress);
+    return data.export(file, Scope.ofEntity(type, entityId), progress);
   }
 
   /**
@@ -257,7 +260,7 @@ public final class ShardingAdmin implements Extension {
    * the entities of the file no messages until it is done.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
-    return exports.importFrom(file, progress);
+    return data.importFrom(file, progress);
   }
 
   /**
@@ -276,7 +279,7 @@ public final class ShardingAdmin implements Extension {
       Optional<String> snapshotStore,
       Optional<String> stateStore,
       Consumer<Progress> progress) {
-    return exports.copyTo(journal, snapshotStore, stateStore, progress);
+    return data.copyTo(journal, snapshotStore, stateStore, progress);
   }
 
   /**
@@ -299,7 +302,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
-    return operations.erase(
+    return data.erase(
         Objects.requireNonNull(type),
         Objects.requireNonNull(entityId),
         List.copyOf(persistenceIds),

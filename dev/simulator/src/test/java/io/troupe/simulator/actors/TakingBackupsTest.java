@@ -55,7 +55,7 @@ class TakingBackupsTest {
 
           assertThat(List.of(await(begin(0, progress -> {})), await(begin(1, progress -> {}))))
               .allMatch(it -> it instanceof AdminResult.Refused)
-              .allMatch(it -> it.toString().contains("node n1 is taking a backup"));
+              .allMatch(it -> it.toString().contains("a backup is running on node n1"));
 
           world.all().get(0).crash(Loss.NOTHING);
           assertThat(await(first)).isInstanceOf(AdminResult.Unknown.class);

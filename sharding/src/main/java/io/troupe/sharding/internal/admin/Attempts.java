@@ -2,23 +2,20 @@ package io.troupe.sharding.internal.admin;
 
 import io.troupe.actors.MembersChangeException;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.common.Steps;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.Scheduler;
-import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * Makes the steps of a procedure, and turns their failures into results. A step that fails with
- * {@link MembersChangeException.Refused} has changed nothing; after any other failure that is
- * unknown.
+ * {@link MembersChangeException.Refused} has changed nothing; after any other failure, the result
+ * is unknown.
  */
-record Attempts(LongSupplier clock, Scheduler scheduler, ExecutionContextExecutor executor) {
+record Attempts(Steps steps) {
   /** No attempt begins later than this after the first. */
-  static final Duration TIME_LIMIT = Duration.ofSeconds(30);
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -29,10 +26,7 @@ record Attempts(LongSupplier clock, Scheduler scheduler, ExecutionContextExecuto
   }
 
   private static <T> AdminResult<T> of(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = Steps.causeOf(failure);
     if (cause instanceof MembersChangeException.Refused) {
       return new AdminResult.Refused<>(String.valueOf(cause.getMessage()));
     }
@@ -44,35 +38,23 @@ record Attempts(LongSupplier clock, Scheduler scheduler, ExecutionContextExecuto
 
   /** Repeats a step, which must be safe to repeat, until it is done or the time is up. */
   <T> CompletionStage<AdminResult<T>> repeat(Supplier<CompletionStage<T>> step) {
-    CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
-    attempt(step, clock.getAsLong() + TIME_LIMIT.toNanos(), false, result);
-    return result;
+    return attempt(step, steps.clock().getAsLong() + TIME_LIMIT.toNanos(), false);
   }
 
-  private <T> void attempt(
-      Supplier<CompletionStage<T>> step,
-      long deadlineNanos,
-      boolean wasUnknown,
-      CompletableFuture<AdminResult<T>> result) {
-    once(step)
-        .thenAccept(
+  private <T> CompletionStage<AdminResult<T>> attempt(
+      Supplier<CompletionStage<T>> step, long deadlineNanos, boolean wasUnknown) {
+    return once(step)
+        .thenCompose(
             latest -> {
               boolean isUnknown = wasUnknown || latest instanceof AdminResult.Unknown;
-              AdminResult<T> soFar = isUnknown ? Results.afterChange(latest) : latest;
               if (latest instanceof AdminResult.Done
-                  || clock.getAsLong() - deadlineNanos >= 0
-                  || !schedule(() -> attempt(step, deadlineNanos, isUnknown, result))) {
-                result.complete(soFar);
+                  || steps.clock().getAsLong() - deadlineNanos >= 0) {
+                return CompletableFuture.completedStage(
+                    isUnknown ? StepResults.afterChange(latest) : latest);
               }
+              return steps
+                  .pause(PAUSE)
+                  .thenCompose(paused -> attempt(step, deadlineNanos, isUnknown));
             });
-  }
-
-  private boolean schedule(Runnable next) {
-    try {
-      scheduler.scheduleOnce(PAUSE, next, executor);
-      return true;
-    } catch (IllegalStateException systemHasEnded) {
-      return false;
-    }
   }
 }

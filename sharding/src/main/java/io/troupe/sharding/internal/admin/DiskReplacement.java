@@ -24,23 +24,23 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
   private static final String NOTHING_TO_RENEW = "only another voter can be renewed";
 
   CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable) {
-    return Results.andThen(
+    return StepResults.andThen(
         Attempts.once(ring::read),
         placement -> {
           Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps = new LinkedHashMap<>();
           List<Group<?, ?, ?>> groups = groupsOfNode(placement);
           if (groups.isEmpty()) {
-            return Results.refused(
+            return StepResults.refused(
                 "there is no node %s that holds a replica, only %s"
                     .formatted(node, placement.nodes()));
           } else if (!isReachable.test(node)) {
-            return Results.refused(
+            return StepResults.refused(
                 ("node %s is away: start it with an empty troupe.data-dir and"
                         + " troupe.raft.begin-groups = off, or drain it")
                     .formatted(node));
           }
           groups.forEach(group -> steps.put(group.id(), attempts.repeat(() -> renew(group))));
-          return Results.ofAll(steps);
+          return StepResults.ofAll(steps);
         });
   }
 

@@ -35,7 +35,7 @@ record MajorityRecovery(
     Placement known = store.ring().placement().orElseThrow();
     Optional<String> objection = objection(known, isReachable);
     if (objection.isPresent()) {
-      return Results.refused(objection.get());
+      return StepResults.refused(objection.get());
     }
     SurvivorLists lists = store.health().survivorLists();
     return lists.ifAgreed(known, survivors, () -> recoverAll(known));
@@ -51,9 +51,9 @@ record MajorityRecovery(
     return ringStep.thenCompose(
         result ->
             result instanceof AdminResult.Done<Boolean> done
-                ? Results.andThen(attempts.repeat(ring::read), now -> recoverShards(now, steps))
-                    .thenApply(all -> done.value() ? Results.afterChange(all) : all)
-                : Results.ofAll(steps));
+                ? StepResults.andThen(attempts.repeat(ring::read), now -> recoverShards(now, steps))
+                    .thenApply(all -> done.value() ? StepResults.afterChange(all) : all)
+                : StepResults.ofAll(steps));
   }
 
   /** A node that runs and is left out by mistake would go on with the old group. */
@@ -107,7 +107,7 @@ record MajorityRecovery(
               + " restore a backup",
           lost);
     }
-    return Results.ofAll(steps);
+    return StepResults.ofAll(steps);
   }
 
   private static CompletionStage<?> read(Shard shard) {

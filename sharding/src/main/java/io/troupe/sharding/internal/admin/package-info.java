@@ -1,4 +1,4 @@
-/** The procedures behind {@link io.troupe.sharding.ShardingAdmin}, one class for each. */
+/** The status of the store, and the procedures that drain, admit, replace and recover nodes. */
 @NullMarked
 package io.troupe.sharding.internal.admin;
 

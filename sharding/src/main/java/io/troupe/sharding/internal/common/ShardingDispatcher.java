@@ -13,5 +13,9 @@ public final class ShardingDispatcher {
   /** Selects the one for actors that block on files. */
   public static final DispatcherSelector IO = DispatcherSelector.fromConfig("troupe.io-dispatcher");
 
+  /** Selects the one for the plugins, and for users' code that may block. */
+  public static final DispatcherSelector USERS_CODE =
+      DispatcherSelector.fromConfig("troupe.sharding.plugin-dispatcher");
+
   private ShardingDispatcher() {}
 }

@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
 import io.troupe.sharding.internal.common.ProblemSources;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -88,7 +88,7 @@ public final class HealthMonitor {
   private final ReplicaHost host;
   private final NodeId self;
   private final LongSupplier clock;
-  private final Timeouts timeouts;
+  private final Steps steps;
   private final Surveyor surveyor;
   private final SurvivorLists survivors;
   private final File directory;
@@ -118,9 +118,8 @@ public final class HealthMonitor {
     this.clock = host.surroundings()::nanoTime;
     this.directory = host.directory("").toFile();
     this.endedActors = () -> SystemActors.ended(system);
-    this.timeouts =
-        new Timeouts(host.scheduler(), system.dispatchers().lookup(ShardingDispatcher.SELECTOR));
-    this.surveyor = new Surveyor(setup.run(), host, timeouts, this::report, this::onQuestion);
+    this.steps = Steps.of(system);
+    this.surveyor = new Surveyor(setup.run(), host, steps, this::report, this::onQuestion);
     this.survivors = new SurvivorLists(self, surveyor, clock);
     this.tickNanos = clock.getAsLong();
     this.waitsSinceNanos = tickNanos;
@@ -165,7 +164,10 @@ public final class HealthMonitor {
 
   /** Returns false if the ActorSystem has ended. */
   private boolean tickLater() {
-    return !timeouts.after(INTERVAL).thenRun(this::tick).isCompletedExceptionally();
+    return !steps
+        .atMost(INTERVAL, new CompletableFuture<>())
+        .thenRun(this::tick)
+        .isCompletedExceptionally();
   }
 
   private void tick() {
@@ -388,7 +390,7 @@ public final class HealthMonitor {
       NodeId node, Supplier<CompletionStage<Placement>> readPlacement) {
     return setup.placement().get().isEmpty()
         ? CompletableFuture.completedStage(HealthAnswer.unless(List.of(notPlaced())))
-        : new StopQuestion(node, surveyor, timeouts, clock).ask(self, readPlacement.get());
+        : new StopQuestion(node, surveyor, steps, clock).ask(self, readPlacement.get());
   }
 
   /**
@@ -419,8 +421,8 @@ public final class HealthMonitor {
         .thenCompose(
             now ->
                 now.reports().stream().anyMatch(this::isStoppingEntities)
-                    ? timeouts
-                        .after(BETWEEN_LAST_SURVEYS)
+                    ? steps
+                        .pause(BETWEEN_LAST_SURVEYS)
                         .thenCompose(later -> awaitEntitiesOfOthers(sinceNanos))
                     : CompletableFuture.completedStage(Done.getInstance()))
         .exceptionally(failed -> Done.getInstance());
@@ -438,8 +440,8 @@ public final class HealthMonitor {
     if (harm.isEmpty() || goingOn(now).isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    return timeouts
-        .after(LAST_SURVEY)
+    return steps
+        .pause(LAST_SURVEY)
         .thenCompose(later -> surveyor.survey(now.placement(), LAST_SURVEY))
         .thenAccept(later -> warnUnlessAllStop(harm, now, later));
   }

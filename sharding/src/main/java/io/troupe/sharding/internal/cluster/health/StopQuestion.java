@@ -4,6 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;
@@ -34,13 +35,13 @@ final class StopQuestion {
 
   private final NodeId node;
   private final Surveyor surveyor;
-  private final Timeouts timeouts;
+  private final Steps steps;
   private final LongSupplier clock;
 
-  StopQuestion(NodeId node, Surveyor surveyor, Timeouts timeouts, LongSupplier clock) {
+  StopQuestion(NodeId node, Surveyor surveyor, Steps steps, LongSupplier clock) {
     this.node = node;
     this.surveyor = surveyor;
-    this.timeouts = timeouts;
+    this.steps = steps;
     this.clock = clock;
   }
 
@@ -52,7 +53,7 @@ final class StopQuestion {
   CompletionStage<HealthAnswer> ask(NodeId self, CompletionStage<Placement> placement) {
     CompletableFuture<Optional<Placement>> read =
         placement.handle((now, failure) -> Optional.ofNullable(now)).toCompletableFuture();
-    return timeouts
+    return steps
         .atMost(Surveyor.TIMEOUT, read)
         .thenCompose(
             ended ->
@@ -123,7 +124,7 @@ final class StopQuestion {
               } else if (check.givesWay() || clock.getAsLong() + PAUSE.toNanos() - endNanos >= 0) {
                 return CompletableFuture.completedStage(HealthAnswer.unless(obstacles));
               }
-              return timeouts.after(PAUSE).thenCompose(later -> decide(atCall, reserved, endNanos));
+              return steps.pause(PAUSE).thenCompose(later -> decide(atCall, reserved, endNanos));
             });
   }
 

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
@@ -52,7 +53,7 @@ final class Surveyor {
   private final NodeId self;
   private final long run;
   private final ReplicaHost host;
-  private final Timeouts timeouts;
+  private final Steps steps;
   private final Reporter reporter;
   private final Consumer<Question> onQuestion;
   private final Reservations reservations;
@@ -64,15 +65,11 @@ final class Surveyor {
    * @param onQuestion hears of each question, and must return at once
    */
   Surveyor(
-      long run,
-      ReplicaHost host,
-      Timeouts timeouts,
-      Reporter reporter,
-      Consumer<Question> onQuestion) {
+      long run, ReplicaHost host, Steps steps, Reporter reporter, Consumer<Question> onQuestion) {
     this.self = host.self().orElseThrow();
     this.run = run;
     this.host = host;
-    this.timeouts = timeouts;
+    this.steps = steps;
     this.reporter = reporter;
     this.onQuestion = onQuestion;
     this.reservations = new Reservations(host.surroundings()::nanoTime);
@@ -125,7 +122,7 @@ final class Surveyor {
     long number = question.origin().number();
     open.put(number, answers);
     answers.keySet().forEach(node -> send(node, question));
-    return timeouts
+    return steps
         .atMost(limit, CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new)))
         .whenComplete((ended, failure) -> open.remove(number))
         .thenApply(
@@ -186,7 +183,7 @@ final class Surveyor {
   private CompletionStage<SortedMap<GroupId, ReplicaReport>> replicas() {
     Map<GroupId, CompletableFuture<Optional<ReplicaReport>>> asked = new LinkedHashMap<>();
     host.hostedGroups().forEach(it -> asked.put(it.id(), it.report().toCompletableFuture()));
-    return timeouts
+    return steps
         .atMost(
             REPLICA_TIMEOUT,
             CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new)))

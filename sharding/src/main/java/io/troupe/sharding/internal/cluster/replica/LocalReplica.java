@@ -10,11 +10,11 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RoleKind;
+import io.troupe.sharding.internal.common.Steps;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -146,7 +146,7 @@ public final class LocalReplica<C, Q, R> {
   }
 
   private State after(State before, State wanted, @Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = failure == null ? null : Steps.causeOf(failure);
     if (cause == null) {
       return wanted;
     } else if (cause instanceof MembersChangeException) {

@@ -2,8 +2,11 @@ package io.troupe.sharding.internal.data.backup;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
-import io.troupe.sharding.internal.data.backup.cut.Steps;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.ring.BackupRun;
 import io.troupe.sharding.internal.proto.ring.BackupState;
 import io.troupe.sharding.internal.proto.ring.BeginBackup;
@@ -61,7 +64,7 @@ final class BackupLock {
         .filter(node -> !node.equals(self) && host.isReachable(node));
   }
 
-  /** Takes the lock, or fails with a {@link BackupFailure}. */
+  /** Takes the lock, or fails with a {@link Refusal}. */
   CompletionStage<BackupRun> take(long id) {
     BackupRun run = BackupRun.newBuilder().setNode(self.value()).setId(id).build();
     if (!own.compareAndSet(null, run)) {
@@ -90,11 +93,8 @@ final class BackupLock {
             });
   }
 
-  private static BackupFailure busy(NodeId node) {
-    return new BackupFailure(
-        "node "
-            + node
-            + " is taking a backup, and one runs at a time: try again when it has ended");
+  private static Refusal busy(NodeId node) {
+    return new Refusal(JobRunner.busy("a backup", node));
   }
 
   /** Gives the lock back. Completes also if the ring group does not answer. */
@@ -142,9 +142,9 @@ final class BackupLock {
         .exceptionallyCompose(
             failure -> {
               if (attempt == MAX_ATTEMPTS) {
-                throw new BackupFailure(
+                throw new Refusal(
                     "the ring group does not answer, see `troupe status`: "
-                        + Steps.causeOf(failure).getMessage());
+                        + Job.reasonOf(failure));
               }
               return steps.pause(PAUSE).thenCompose(paused -> write(command, attempt + 1));
             });

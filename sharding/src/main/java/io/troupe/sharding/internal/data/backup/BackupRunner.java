@@ -1,12 +1,11 @@
 package io.troupe.sharding.internal.data.backup;
 
 import io.troupe.actors.spi.Surroundings;
-import io.troupe.persistence.JournalException;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
-import io.troupe.sharding.internal.data.backup.cut.Steps;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Retention;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,8 +56,7 @@ final class BackupRunner {
       LongSupplier ids,
       Steps steps) {}
 
-  private record Request(
-      URI target, boolean isFull, boolean isScheduled, Consumer<Progress> progress) {}
+  private record Request(URI target, boolean isFull, boolean isScheduled, Job job) {}
 
   private final Setup setup;
   private final Steps steps;
@@ -78,51 +75,17 @@ final class BackupRunner {
     this.retentionDueNanos = steps.clock().getAsLong();
   }
 
-  /** Takes a backup that an operator has asked for. The result does not fail. */
-  CompletionStage<AdminResult<Backup>> onRequest(
-      URI target, boolean isFull, Consumer<Progress> progress) {
-    return run(new Request(target, isFull, false, guarded(progress)))
-        .handle(
-            (result, failure) ->
-                failure == null
-                    ? new AdminResult.Done<>(Manifests.describe(result.manifest().orElseThrow()))
-                    : resultOf(Steps.causeOf(failure)));
+  /** Takes a backup that an operator has asked for. */
+  CompletionStage<Backup> onRequest(URI target, boolean isFull, Job job) {
+    return run(new Request(target, isFull, false, job))
+        .thenApply(result -> Manifests.describe(result.manifest().orElseThrow()));
   }
 
   /** Takes the next backup of the schedule. Returns why that failed; empty if it did not. */
   CompletionStage<Optional<String>> onSchedule(URI target) {
-    return run(new Request(target, false, true, progress -> {}))
-        .handle((result, failure) -> Optional.ofNullable(failure).map(BackupRunner::reasonOf));
-  }
-
-  private static Consumer<Progress> guarded(Consumer<Progress> progress) {
-    return now -> {
-      try {
-        progress.accept(now);
-      } catch (RuntimeException thrown) {
-        LOG.warn("The consumer of a backup's progress threw; the backup goes on", thrown);
-      }
-    };
-  }
-
-  private static AdminResult<Backup> resultOf(Throwable cause) {
-    if (cause instanceof BackupTask.Uncertain) {
-      return new AdminResult.Unknown<>(
-          "the backup may be complete or not, see `troupe backup list TARGET`: " + reasonOf(cause));
-    }
-    boolean isExpected =
-        cause instanceof BackupFailure
-            || cause instanceof IOException
-            || cause instanceof JournalException;
-    if (!isExpected) {
-      LOG.warn("A backup has failed", cause);
-    }
-    return new AdminResult.Refused<>("no backup was taken: " + reasonOf(cause));
-  }
-
-  private static String reasonOf(Throwable failure) {
-    Throwable cause = Steps.causeOf(failure);
-    return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    Job unwatched = new Job(JobKind.BACKUP, "take a backup", progress -> {}, Runnable::run);
+    return run(new Request(target, false, true, unwatched))
+        .handle((result, failure) -> Optional.ofNullable(failure).map(Job::reasonOf));
   }
 
   private CompletionStage<BackupTask.Result> run(Request request) {
@@ -154,7 +117,7 @@ final class BackupRunner {
               .setMillis(result.cutMillis())
               .setTookMillis(TimeUnit.NANOSECONDS.toMillis(tookNanos)));
     } else if (failure != null && request.isScheduled()) {
-      String reason = reasonOf(failure);
+      String reason = Job.reasonOf(failure);
       end.setFailure(reason.substring(0, Math.min(reason.length(), MAX_FAILURE_CHARS)));
     }
     return end.build();
@@ -193,7 +156,7 @@ final class BackupRunner {
         setup.store(),
         newest.filter(parent -> !isFull),
         request.isScheduled() && newest.isEmpty(),
-        request.progress());
+        request.job());
   }
 
   /** A chain whose full backup cannot be read is of no use. */
@@ -207,7 +170,7 @@ final class BackupRunner {
     }
   }
 
-  /** No failure here makes a complete backup less so. */
+  /** Closes the target. A failure here does not fail a backup that is complete. */
   private boolean finish(Request request, BackupTarget target, Optional<BackupTask.Result> result) {
     Optional<Manifest> taken = result.flatMap(BackupTask.Result::manifest);
     try (target) {
@@ -217,7 +180,8 @@ final class BackupRunner {
         deleteOld(target, taken);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("Old backups could not be deleted, or the target not be closed: {}", reasonOf(e));
+      LOG.warn(
+          "Old backups could not be deleted, or the target not be closed: {}", Job.reasonOf(e));
     }
     return true;
   }

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.data.backup;
 
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.cut.Cut;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
-import io.troupe.sharding.internal.data.backup.cut.Steps;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
@@ -19,7 +21,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -47,11 +48,7 @@ final class BackupTask {
    * @param skipsEmpty whether to store no full backup that has no records
    */
   record Order(
-      BackupTarget target,
-      long store,
-      Optional<Manifest> parent,
-      boolean skipsEmpty,
-      Consumer<Progress> progress) {}
+      BackupTarget target, long store, Optional<Manifest> parent, boolean skipsEmpty, Job job) {}
 
   /**
    * A cut that was copied.
@@ -60,15 +57,6 @@ final class BackupTask {
    * @param cutNanos when the cut was taken, by the monotonic clock
    */
   record Result(Optional<Manifest> manifest, long cutMillis, long cutNanos) {}
-
-  /** The manifest may be stored or not. */
-  static final class Uncertain extends IOException {
-    private static final long serialVersionUID = 1;
-
-    private Uncertain(IOException cause) {
-      super(cause.getMessage(), cause);
-    }
-  }
 
   private final Order order;
   private final Cuts cuts;
@@ -85,18 +73,20 @@ final class BackupTask {
   }
 
   private CompletionStage<Result> run(int attempt) {
-    order.progress().accept(new Progress("holding the shards", 0, 0));
-    return cuts.takeBase()
+    return order
+        .job()
+        .reportAsync(new Progress("holding the shards", 0, 0))
+        .thenCompose(reported -> cuts.takeBase())
         .thenCompose(cut -> copy(cut).whenComplete((result, failure) -> cut.close()))
         .exceptionallyCompose(
             failure -> {
               if (!(Steps.causeOf(failure) instanceof Cut.Lost lost)) {
                 return CompletableFuture.failedStage(failure);
               } else if (attempt == MAX_CUTS) {
-                throw new BackupFailure(
-                    "it was begun %d times, and then %s. Try again when nodes and shards stay"
+                throw new Refusal(
+                    "the backup was begun %d times, and then %s. Try again when nodes and shards"
                             .formatted(MAX_CUTS, lost.getMessage())
-                        + " where they are");
+                        + " stay where they are");
               }
               LOG.info("The backup begins again: {}", lost.getMessage());
               return run(attempt + 1);
@@ -180,9 +170,8 @@ final class BackupTask {
     }
 
     private CompletionStage<Optional<Manifest>> run(Moment moment) {
-      report();
-      return steps
-          .repeat(this::copyPages)
+      return report()
+          .thenCompose(reported -> steps.repeat(this::copyPages))
           .thenCompose(all -> steps.blocking(() -> complete(moment)))
           .exceptionallyCompose(
               failure ->
@@ -194,9 +183,12 @@ final class BackupTask {
     /** Copies the next page of a few shards, and returns whether any page is left. */
     private CompletionStage<Boolean> copyPages() {
       return Steps.all(unfinished.stream().limit(SHARDS_AT_ONCE).map(Cut.Pages::next))
-          .thenCompose(pages -> steps.blocking(() -> add(pages)));
+          .thenCompose(pages -> steps.blocking(() -> add(pages)))
+          .thenCompose(hasEnded -> hasEnded ? report() : CompletableFuture.completedStage(null))
+          .thenApply(reported -> !unfinished.isEmpty());
     }
 
+    /** Returns whether one of these pages was the last of its shard. */
     private boolean add(List<List<BackupRecord>> pages) throws IOException {
       for (List<BackupRecord> page : pages) {
         for (BackupRecord record : page) {
@@ -204,15 +196,12 @@ final class BackupTask {
         }
         records += page.size();
       }
-      if (unfinished.removeIf(shard -> !shard.hasNext())) {
-        report();
-      }
-      return !unfinished.isEmpty();
+      return unfinished.removeIf(shard -> !shard.hasNext());
     }
 
-    private void report() {
+    private CompletionStage<Void> report() {
       int done = cut.shards() - unfinished.size();
-      order.progress().accept(new Progress("copying shards", done, cut.shards()));
+      return order.job().reportAsync(new Progress("copying shards", done, cut.shards()));
     }
 
     private Optional<Manifest> complete(Moment moment) throws IOException {
@@ -222,8 +211,10 @@ final class BackupTask {
       }
       try {
         return Optional.of(writer.complete(moment));
-      } catch (IOException e) {
-        throw writer.mayBeComplete() ? new Uncertain(e) : e;
+      } finally {
+        if (writer.mayBeComplete()) {
+          order.job().beginChanges(); // pieces without a manifest are no backup
+        }
       }
     }
 

@@ -1,37 +1,27 @@
 package io.troupe.sharding.internal.data.backup;
 
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.cut.CutSettings;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
-import io.troupe.sharding.internal.data.backup.cut.Steps;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.LargeItems;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 
 /** This node's part in the backups of its cluster. Thread-safe. */
 public final class NodeBackups {
-  private static final AdminResult<Backup> STOPPED =
-      new AdminResult.Unknown<>(
-          "this node stopped before the backup ended: see `troupe backup list TARGET`");
-
   private record Started(Cuts cuts, BackupLock lock, BackupRunner runner) {}
 
   private final ActorSystem<?> system;
@@ -44,11 +34,7 @@ public final class NodeBackups {
   private final BackupAge age;
   private final CompletableFuture<Started> started = new CompletableFuture<>();
 
-  /** The calls that have no result yet. */
-  private final Map<Long, CompletableFuture<AdminResult<Backup>>> calls = new ConcurrentHashMap<>();
-
   private volatile @Nullable Schedule schedule;
-  private volatile boolean isStopped;
 
   /**
    * Reads the settings, and starts nothing.
@@ -63,15 +49,8 @@ public final class NodeBackups {
     this.cutSettings = CutSettings.read(system.settings().config());
     this.largeItems = largeItems;
     this.ids = ids;
-    this.steps =
-        new Steps(
-            host.surroundings()::nanoTime,
-            host.scheduler(),
-            system.dispatchers().lookup(ShardingDispatcher.SELECTOR),
-            system.dispatchers().lookup(ShardingDispatcher.IO),
-            () -> isStopped);
+    this.steps = Steps.of(system);
     this.age = new BackupAge(host.surroundings());
-    Adapter.toClassic(system).registerOnTermination(this::stop);
   }
 
   /**
@@ -121,25 +100,8 @@ public final class NodeBackups {
   }
 
   /** Takes a backup, once the shards can be used. */
-  public CompletionStage<AdminResult<Backup>> take(
-      URI target, boolean isFull, Consumer<Progress> progress) {
-    CompletableFuture<AdminResult<Backup>> call = new CompletableFuture<>();
-    long id = ids.getAsLong();
-    calls.put(id, call);
-    if (isStopped) {
-      call.complete(STOPPED);
-    } else {
-      CompletionStage<Started> ready = started;
-      ready
-          .thenCompose(now -> now.runner().onRequest(target, isFull, progress))
-          .whenComplete((result, failure) -> call.complete(failure == null ? result : STOPPED));
-    }
-    return call.whenComplete((result, failure) -> calls.remove(id));
-  }
-
-  private void stop() {
-    isStopped = true;
-    calls.values().forEach(call -> call.complete(STOPPED));
+  public CompletionStage<Backup> take(URI target, boolean isFull, Job job) {
+    return started.thenCompose(now -> now.runner().onRequest(target, isFull, job));
   }
 
   /** Returns whether this node's configuration has a schedule. */

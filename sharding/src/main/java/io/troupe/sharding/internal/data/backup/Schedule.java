@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.data.backup;
 
 import io.troupe.sharding.internal.cluster.ring.RingClient;
-import io.troupe.sharding.internal.data.backup.cut.Steps;
+import io.troupe.sharding.internal.common.Steps;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads what {@link ExportWriter} has written, or somebody has edited, and checks all of it. */
-final class ExportReader {
+public final class ExportReader {
   /** Leaves room to count on. */
   private static final long MAX_NUMBER = Long.MAX_VALUE / 2;
 
@@ -48,7 +48,7 @@ final class ExportReader {
    *
    * @throws BadLineException if a line is wrong or missing
    */
-  static void read(InputStream in, int maxObjectBytes, RecordSink sink) throws IOException {
+  public static void read(InputStream in, int maxObjectBytes, RecordSink sink) throws IOException {
     new ExportReader(in, maxObjectBytes).readAll(sink);
   }
 
@@ -161,7 +161,7 @@ final class ExportReader {
     if (lastNumber < history.getHighest()) {
       throw new IllegalArgumentException(
           "event %d of %s, its highest, is missing before this line"
-              .formatted(history.getHighest(), JsonFields.shown(history.getPersistenceId())));
+              .formatted(history.getHighest(), JsonLine.shown(history.getPersistenceId())));
     }
   }
 
@@ -170,7 +170,7 @@ final class ExportReader {
     if (!id.equals(history.getPersistenceId()) || lastNumber == history.getHighest()) {
       throw new IllegalArgumentException(
           "the events of "
-              + JsonFields.shown(id)
+              + JsonLine.shown(id)
               + " must follow its history line, and end with its highest");
     }
     lastNumber = fields.number("sequenceNr", lastNumber + 1, history.getHighest());

@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
  */
 final class JsonFields {
   private static final int MAX_FIELDS = 32;
-  private static final int SHOWN_CHARACTERS = 40;
   private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,19}");
 
   /** A line's payloads may be as deep as by themselves, although these hold them. */
@@ -138,12 +137,6 @@ final class JsonFields {
   }
 
   static IllegalArgumentException wrong(String name, String why) {
-    return new IllegalArgumentException("the field " + shown(name) + " " + why);
-  }
-
-  /** Returns the beginning of a text, in quotes and on one line. */
-  static String shown(String text) {
-    return JsonLine.quoted(
-        text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text);
+    return new IllegalArgumentException("the field " + JsonLine.shown(name) + " " + why);
   }
 }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /** Builds a JSON object without a line break. */
-final class JsonLine {
+public final class JsonLine {
+  private static final int SHOWN_CHARACTERS = 40;
+
   private final StringJoiner fields = new StringJoiner(",", "{", "}");
 
   JsonLine text(String name, String value) {
@@ -50,6 +52,12 @@ final class JsonLine {
       }
     }
     return quoted.append('"').toString();
+  }
+
+  /** Returns the beginning of a text, in quotes and on one line. */
+  public static String shown(String text) {
+    return quoted(
+        text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text);
   }
 
   @Override

@@ -4,6 +4,6 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import java.io.IOException;
 
 /** Takes the records of a store. The parts of one id's history follow each other, in order. */
-interface RecordSink {
+public interface RecordSink {
   void add(BackupRecord record) throws IOException;
 }

@@ -33,7 +33,7 @@ public record Scope(Optional<String> type, Optional<String> entityId) {
   }
 
   /** Returns the persistence id of a record, or the usual one of a remembered entity. */
-  static String idOf(BackupRecord record) {
+  public static String idOf(BackupRecord record) {
     return switch (record.getBodyCase()) {
       case HISTORY -> record.getHistory().getPersistenceId();
       case SNAPSHOT -> record.getSnapshot().getPersistenceId();

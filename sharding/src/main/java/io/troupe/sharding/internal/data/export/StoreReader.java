@@ -2,40 +2,66 @@ package io.troupe.sharding.internal.data.export;
 
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.data.backup.cut.Cut;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Reads the store at one moment, from a cut as a backup does. All methods block. */
-final class StoreReader {
+public final class StoreReader {
   private static final Duration MAX_START_WAIT = Duration.ofSeconds(30);
   private static final int MAX_CUTS = 3;
 
   /** Work that calls {@link #read}, and can begin again if that fails. */
-  interface Attempt {
+  public interface Attempt {
     Copied run() throws IOException;
   }
 
-  private final StoreNode store;
+  private final ShardAccess access;
   private final NodeBackups backups;
 
-  StoreReader(StoreNode store, NodeBackups backups) {
-    this.store = store;
-    this.backups = backups;
+  public StoreReader(ActorSystem<?> system) {
+    this.access = StoreNode.get(system).shards();
+    this.backups = BackupModule.backupsOf(system);
+  }
+
+  /** Writes a part of the store to a new file. */
+  public Copied export(Path file, Scope scope, Consumer<Progress> progress) throws IOException {
+    return onLatestCut(() -> write(file, scope, progress));
+  }
+
+  private Copied write(Path path, Scope scope, Consumer<Progress> progress) throws IOException {
+    try (ExportFile file = new ExportFile(path)) {
+      ExportWriter writer = new ExportWriter(file.content());
+      read(scope, writer::add, progress);
+      if (writer.isEmpty() && scope.type().isPresent()) {
+        throw new IOException(
+            "nothing is stored for "
+                + JsonLine.shown(scope.persistenceId().orElse(scope.type().get()))
+                + ": check the spelling");
+      }
+      Copied counts = writer.end();
+      file.complete();
+      return counts;
+    }
   }
 
   /** Waits until the store is open and all nodes have compatibility level 2. */
-  Shards shards() {
+  public Shards shards() {
     Blocking.await(cuts().awaitLevel());
-    return whenOpen(store.shards().open());
+    return whenOpen(access.open());
   }
 
   private Cuts cuts() {
@@ -48,7 +74,7 @@ final class StoreReader {
   }
 
   /** Repeats work whose cut is lost, as by an erasure. */
-  Copied onLatestCut(Attempt attempt) throws IOException {
+  public Copied onLatestCut(Attempt attempt) throws IOException {
     for (int cuts = 1; ; cuts++) {
       try {
         return attempt.run();
@@ -60,7 +86,8 @@ final class StoreReader {
     }
   }
 
-  void read(Scope scope, RecordSink sink, Consumer<Progress> progress) throws IOException {
+  /** Takes a cut, and passes on its records. Throws {@link Cut.Lost}. */
+  public void read(Scope scope, RecordSink sink, Consumer<Progress> progress) throws IOException {
     Shards shards = shards();
     Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
     try (Cut cut = Blocking.await(cuts().take())) {

@@ -1,4 +1,4 @@
-/** Export and import as JSON Lines, and the copy into other plugins of Pekko Persistence. */
+/** Reads the store at one moment, and writes and reads its records as JSON Lines. */
 @NullMarked
 package io.troupe.sharding.internal.data.export;
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.restore;
 
+import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
@@ -98,7 +99,7 @@ final class Batches implements ChainReader.Sink {
   private ShardQueue takeAnswer() throws IOException, InterruptedException {
     Sent sent = answered.take();
     ShardQueue queue = sent.queue();
-    if (Answers.await(sent.answer()).getRecords() < queue.loaded + sent.records()) {
+    if (Blocking.await(sent.answer()).getRecords() < queue.loaded + sent.records()) {
       throw new IOException("shard " + queue.shard + " has lost records that it had loaded");
     }
     underWay--;

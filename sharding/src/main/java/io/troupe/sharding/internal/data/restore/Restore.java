@@ -1,8 +1,10 @@
 package io.troupe.sharding.internal.data.restore;
 
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.node.RestoreGate;
@@ -19,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,55 +40,28 @@ public final class Restore {
   private final Destination destination;
   private final Catalog catalog;
   private final LongSupplier nowMillis;
-  private final Consumer<Progress> progress;
-  private boolean mayHaveChanged;
+  private final Job job;
 
   /**
    * Prepares the call.
    *
    * @param nowMillis the time of day
    */
-  public Restore(
-      Destination destination,
-      BackupTarget source,
-      LongSupplier nowMillis,
-      Consumer<Progress> progress) {
+  public Restore(Destination destination, BackupTarget source, LongSupplier nowMillis, Job job) {
     this.destination = destination;
     this.catalog = new Catalog(source);
     this.nowMillis = nowMillis;
-    this.progress = progress;
+    this.job = job;
   }
 
   /**
-   * Restores a backup, or goes on with that.
+   * Restores a backup, or goes on with a restore that has begun.
    *
    * @param mayBegin whether the application is kept from the store, so that it has not seen it
    *     empty
    */
-  public AdminResult<Backup> run(BackupChoice choice, boolean mayBegin) {
-    try {
-      return new AdminResult.Done<>(Manifests.describe(restore(choice, mayBegin)));
-    } catch (Refusal e) {
-      return new AdminResult.Refused<>(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      return failed(String.valueOf(e.getMessage()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return failed("this node is shutting down");
-    }
-  }
-
-  private AdminResult<Backup> failed(String why) {
-    return mayHaveChanged
-        ? new AdminResult.Unknown<>(
-            "the restore was interrupted: "
-                + why
-                + ". Run `troupe restore SOURCE` again, on any node, to go on")
-        : new AdminResult.Refused<>(why);
-  }
-
-  private Manifest restore(BackupChoice choice, boolean mayBegin)
-      throws IOException, InterruptedException, Refusal {
+  public Backup run(BackupChoice choice, boolean mayBegin)
+      throws IOException, InterruptedException {
     List<LoadStatus> before = statuses();
     requireUnused(before);
     Optional<LoadStatus> begun =
@@ -100,9 +76,9 @@ public final class Restore {
     }
     List<Manifest> later = catalog.lastSince(backup);
     opening(backup, later); // refuses now what could not be opened
-    ChainReader records = ChainReader.verified(catalog, backup, progress);
+    ChainReader records = ChainReader.verified(catalog, backup, job::report);
 
-    mayHaveChanged = true;
+    job.beginChanges();
     Batches batches = new Batches(destination, Manifests.hash(backup), close(backup));
     records.readInto(batches);
     batches.finish();
@@ -117,16 +93,20 @@ public final class Restore {
       }
     }
     open(backup, opening(backup, later));
-    return backup;
+    return Manifests.describe(backup);
   }
 
-  private List<LoadStatus> statuses() throws IOException, InterruptedException {
-    return Answers.ofAll(destination.shards(), destination::status);
+  private List<LoadStatus> statuses() {
+    return askAll(destination::status);
+  }
+
+  /** Asks all shards at once, and returns their answers by number. */
+  private List<LoadStatus> askAll(IntFunction<CompletionStage<LoadStatus>> ask) {
+    return Blocking.await(Steps.all(IntStream.range(0, destination.shards()).mapToObj(ask)));
   }
 
   /** A node that does not wait for the restore may have written while shards were being closed. */
-  private void requireUnused(List<LoadStatus> statuses)
-      throws IOException, InterruptedException, Refusal {
+  private void requireUnused(List<LoadStatus> statuses) {
     if (statuses.stream().allMatch(status -> status.getStage() == Stage.RESTORED)) {
       throw new Refusal(
           "this cluster was restored from backup "
@@ -134,7 +114,7 @@ public final class Restore {
               + " already, and is in use. To restore again, "
               + START_AGAIN);
     } else if (statuses.stream().anyMatch(status -> status.getStage() == Stage.IN_USE)) {
-      Answers.ofAll(statuses.size(), shard -> cancel(shard, statuses.get(shard)));
+      askAll(shard -> cancel(shard, statuses.get(shard)));
       throw new Refusal(
           "this cluster is not empty, and a restore overwrites nothing: " + START_AGAIN);
     }
@@ -147,7 +127,7 @@ public final class Restore {
         : CompletableFuture.completedStage(status);
   }
 
-  private static void requireSame(Manifest backup, LoadStatus status) throws Refusal {
+  private static void requireSame(Manifest backup, LoadStatus status) {
     if (status.getStage() != Stage.IN_USE && !status.getBackup().equals(Manifests.hash(backup))) {
       throw new Refusal(
           "the restore of another backup, "
@@ -158,34 +138,32 @@ public final class Restore {
   }
 
   /** The first shard decides between two restores of different backups. */
-  private List<LoadStatus> close(Manifest backup)
-      throws IOException, InterruptedException, Refusal {
+  private List<LoadStatus> close(Manifest backup) {
     Load begin =
         Load.newBuilder()
             .setBackup(Manifests.hash(backup))
             .setBegin(Manifests.describe(backup).id())
             .build();
-    requireSame(backup, Answers.await(destination.load(0, begin)));
-    List<LoadStatus> closed =
-        Answers.ofAll(destination.shards(), shard -> destination.load(shard, begin));
+    requireSame(backup, Blocking.await(destination.load(0, begin)));
+    List<LoadStatus> closed = askAll(shard -> destination.load(shard, begin));
     requireUnused(closed);
     return closed;
   }
 
   /** The first shard decides the offsets for all. */
-  private void open(Manifest backup, Opening opening) throws IOException, InterruptedException {
+  private void open(Manifest backup, Opening opening) throws IOException {
     Load.Builder open = Load.newBuilder().setBackup(Manifests.hash(backup));
-    LoadStatus first = Answers.await(destination.load(0, open.setOpen(opening).build()));
+    LoadStatus first = Blocking.await(destination.load(0, open.setOpen(opening).build()));
     Load same = open.setOpen(first.getOpening()).build();
     if (!first.hasOpening()
-        || !Answers.ofAll(destination.shards(), shard -> destination.load(shard, same)).stream()
+        || !askAll(shard -> destination.load(shard, same)).stream()
             .allMatch(LoadStatus::hasOpening)) {
       throw new IOException("a shard has lost what it had loaded");
     }
   }
 
   /** Later backups know more of the offsets that were given out, such as after a clock's jump. */
-  private Opening opening(Manifest backup, List<Manifest> later) throws Refusal {
+  private Opening opening(Manifest backup, List<Manifest> later) {
     long now = nowMillis.getAsLong();
     try {
       return Stream.concat(Stream.of(backup), later.stream())
@@ -197,15 +175,6 @@ public final class Restore {
           "the offsets of this backup, or of a later one in its target, are too large for "
               + destination.shards()
               + " shards: restore it into a cluster with a lower troupe.sharding.shards");
-    }
-  }
-
-  /** Ends a restore that has loaded nothing. */
-  private static final class Refusal extends Exception {
-    private static final long serialVersionUID = 1;
-
-    private Refusal(String message) {
-      super(message);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -18,16 +19,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** The Pekko extension with what the plugins of one ActorSystem share. Thread-safe. */
 public final class Plugins implements Extension {
-  /** Runs the plugins, and users' serializers and event adapters. */
-  private static final String DISPATCHER = "troupe.sharding.plugin-dispatcher";
-
   private static final ExtensionId<Plugins> ID =
       new ExtensionId<>() {
         @Override
@@ -51,7 +48,7 @@ public final class Plugins implements Extension {
     this.access = store.shards();
     this.callers = new BlockedCallers(system.scheduler());
     this.ids = new PluginIds(system.settings().config());
-    this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    this.executor = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.claims = new Claims(this);
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -41,9 +42,7 @@ public final class Results {
 
   /** Returns what a stage has failed with. */
   public static Throwable causeOf(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
+    return Steps.causeOf(failure);
   }
 
   /** Returns a stage that fails with the cause itself, not with a {@link CompletionException}. */

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -94,10 +95,8 @@ final class ShardWrites {
             (reply, failure) -> {
               if (failure == null) {
                 answered(number, reply, callback);
-              } else if (failure instanceof CompletionException && failure.getCause() != null) {
-                failed(number, failure.getCause(), callback);
               } else {
-                failed(number, failure, callback);
+                failed(number, Steps.causeOf(failure), callback);
               }
             });
   }

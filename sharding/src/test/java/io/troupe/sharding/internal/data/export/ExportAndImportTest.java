@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.data.copy.Copies;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -168,7 +171,8 @@ class ExportAndImportTest {
           }
         };
 
-    assertThat(await(store.admin().importFrom(in, interrupting)))
+    Job job = new Job(JobKind.COPY, "import", interrupting, Runnable::run);
+    assertThat(job.call(() -> new Copies(store.kit().system()).importFrom(in, job)))
         .isInstanceOf(AdminResult.Unknown.class);
     assertThat(done(store.admin().importFrom(in, UNSEEN)).events()).isBetween(1L, 599L);
     assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "long"))

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
-import io.troupe.sharding.internal.data.restore.Restore;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Erased;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +83,7 @@ class LoadingTest {
   }
 
   private AdminResult<Backup> restore(BackupChoice choice) {
-    return new Restore(fresh, target, () -> NOW, progress -> {}).run(choice, true);
+    return fresh.restore(target, choice, NOW, progress -> {});
   }
 
   private static AdminResult<Backup> done(Manifest backup) {
@@ -127,10 +128,10 @@ class LoadingTest {
   void a_write_that_comes_while_the_backup_is_verified_ends_the_restore_and_the_store_goes_on()
       throws IOException {
     backUp();
-    Restore restore =
-        new Restore(fresh, target, () -> NOW, progress -> fresh.write(2, claim("x", 1, 1)));
+    Consumer<Progress> writing = progress -> fresh.write(2, claim("x", 1, 1));
 
-    assertRefused(restore.run(BackupChoice.newest(), true)).startsWith("this cluster is not empty");
+    assertRefused(fresh.restore(target, BackupChoice.newest(), NOW, writing))
+        .startsWith("this cluster is not empty");
     assertThat(fresh.stages()).containsExactly(Stage.EMPTY, Stage.EMPTY, Stage.IN_USE);
   }
 

@@ -7,9 +7,16 @@ import io.troupe.actors.FrozenState;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.ring.KeySpace;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.data.restore.Destination;
+import io.troupe.sharding.internal.data.restore.Restore;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
@@ -54,6 +61,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -128,6 +136,13 @@ final class MachineStore implements Destination, AutoCloseable {
   /** Has one later step of a restore be carried out, and its answer be lost. */
   void failAfterLoads(int loads) {
     loadsUntilFailure = loads;
+  }
+
+  /** Restores a backup into these shards, as one job. */
+  AdminResult<Backup> restore(
+      BackupTarget source, BackupChoice choice, long nowMillis, Consumer<Progress> progress) {
+    Job job = new Job(JobKind.RESTORE, "restore", progress, Runnable::run);
+    return job.call(() -> new Restore(this, source, () -> nowMillis, job).run(choice, true));
   }
 
   @Override

@@ -17,7 +17,6 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
-import io.troupe.sharding.internal.data.restore.Restore;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -188,7 +187,7 @@ class RoundTripTest {
         call++) {
       assertThat(call).isLessThan(5);
       store.failAfterLoads(call < 4 ? 1 + random.nextInt(4 * store.shards() + 10) : -1);
-      assertThat(new Restore(store, target, () -> clock, progress -> {}).run(choice, true))
+      assertThat(store.restore(target, choice, clock, progress -> {}))
           .isNotInstanceOf(AdminResult.Refused.class);
       if (random.nextBoolean()) {
         store.reload();

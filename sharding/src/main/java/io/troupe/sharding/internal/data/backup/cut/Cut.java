@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.backup.cut;
 
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutCursor;

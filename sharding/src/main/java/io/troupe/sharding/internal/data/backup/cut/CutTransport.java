@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.data.backup.cut;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
 import io.troupe.sharding.internal.proto.cut.CutPage;

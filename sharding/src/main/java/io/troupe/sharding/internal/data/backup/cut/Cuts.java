@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.data.backup.cut;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.backup.cut;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.shard.client.Shard;

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.backup.cut;
 
+import io.troupe.sharding.internal.common.Steps;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

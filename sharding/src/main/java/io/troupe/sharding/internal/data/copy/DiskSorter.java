@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.persistence.ScratchFile;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,6 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorSystem;

@@ -1,9 +1,12 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.data.export.JsonLine;
+import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.pekko.SnapshotClient;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -67,7 +70,7 @@ final class PluginDestination implements Destination {
     } catch (ConfigException e) {
       throw new IllegalArgumentException(
           "this node's configuration has no plugin "
-              + JsonFields.shown(id)
+              + JsonLine.shown(id)
               + ": add the "
               + kind
               + "'s artifact and its settings",

@@ -1,5 +1,7 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.internal.data.export.RecordSink;
+import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;

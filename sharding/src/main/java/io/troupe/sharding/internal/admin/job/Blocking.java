@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.admin.job;
 
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -8,25 +8,28 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The threads of an export or a copy, which are its own and so may wait. */
-final class Blocking {
+/** Makes the threads that belong to one job, and lets them wait for stages. */
+public final class Blocking {
   private Blocking() {}
 
-  static Thread newThread(Runnable work) {
-    Thread thread = new Thread(work, "troupe-export");
+  /** Returns a thread that is not started, and does not keep the JVM alive. */
+  public static Thread newThread(Runnable work) {
+    Thread thread = new Thread(work, "troupe-job");
     thread.setDaemon(true);
     return thread;
   }
 
   /** Waits for a stage that has a time limit of its own, and throws what it has failed with. */
-  static <T> T await(CompletionStage<T> stage) {
+  public static <T> T await(CompletionStage<T> stage) {
     return await(stage, Duration.ofNanos(Long.MAX_VALUE), "");
   }
 
   /**
+   * Waits for a stage for a limited time, and throws what it has failed with.
+   *
    * @param late the message if there is no result in time
    */
-  static <T> T await(CompletionStage<T> stage, Duration limit, String late) {
+  public static <T> T await(CompletionStage<T> stage, Duration limit, String late) {
     CompletableFuture<T> result = stage.toCompletableFuture();
     try {
       return result.get(limit.toNanos(), TimeUnit.NANOSECONDS);
@@ -39,12 +42,14 @@ final class Blocking {
     }
   }
 
-  static RuntimeException interrupted() {
+  /** Keeps the interrupt of this thread, and returns the exception that ends its job. */
+  public static RuntimeException interrupted() {
     Thread.currentThread().interrupt();
     return new CancellationException("the node is stopping");
   }
 
-  static RuntimeException unchecked(Throwable failure) {
+  /** Returns a failure of another thread in a form that this thread can throw. */
+  public static RuntimeException unchecked(Throwable failure) {
     return failure instanceof RuntimeException same
         ? same
         : new IllegalStateException(failure.toString(), failure);

@@ -1,5 +1,6 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.internal.admin.job.Blocking;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

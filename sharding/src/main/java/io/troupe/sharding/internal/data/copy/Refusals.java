@@ -1,5 +1,6 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.internal.data.export.JsonLine;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,7 +36,7 @@ final class Refusals {
       Map.Entry<String, String> first = reasons.firstEntry();
       throw new IllegalStateException(
           "more than %d ids are refused, such as %s: %s"
-              .formatted(MAX_IDS, JsonFields.shown(first.getKey()), first.getValue()));
+              .formatted(MAX_IDS, JsonLine.shown(first.getKey()), first.getValue()));
     }
     reasons.put(id, why);
   }

@@ -1,5 +1,6 @@
-package io.troupe.sharding.internal.data.backup.cut;
+package io.troupe.sharding.internal.common;
 
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.JournalException;
 import java.time.Duration;
 import java.util.List;
@@ -12,15 +13,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Scheduler;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * Runs the steps of long work without a thread that waits between them.
+ * Runs the steps of long work on the node's own clock, without a thread that waits between them.
+ * Thread-safe.
  *
  * @param clock monotonic, in nanoseconds
  * @param executor for steps that do not block
- * @param io for those that do
+ * @param io for steps that block
  * @param isStopped whether the node has stopped; further steps fail then
  */
 public record Steps(
@@ -29,7 +33,37 @@ public record Steps(
     ExecutionContextExecutor executor,
     Executor io,
     BooleanSupplier isStopped) {
-  /** Completes after a delay, with true. */
+  /** Returns the steps of a node, which run until its ActorSystem has ended. */
+  public static Steps of(ActorSystem<?> system) {
+    ReplicaHost host = ReplicaHost.get(system);
+    return new Steps(
+        host.surroundings()::nanoTime,
+        host.scheduler(),
+        system.dispatchers().lookup(ShardingDispatcher.SELECTOR),
+        system.dispatchers().lookup(ShardingDispatcher.IO),
+        () -> system.classicSystem().whenTerminated().isCompleted());
+  }
+
+  /**
+   * Completes on the executor when a stage has ended, in whatever way, or the time is up. Has
+   * failed on return if the ActorSystem has ended.
+   */
+  public CompletableFuture<Void> atMost(Duration limit, CompletionStage<?> stage) {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    try {
+      Cancellable timer = scheduler.scheduleOnce(limit, () -> ended.complete(false), executor);
+      stage.whenComplete(
+          (value, failure) -> {
+            timer.cancel();
+            ended.complete(true);
+          });
+    } catch (IllegalStateException systemHasEnded) {
+      return CompletableFuture.failedFuture(systemHasEnded);
+    }
+    return ended.thenRunAsync(() -> {}, executor);
+  }
+
+  /** Completes after a delay, with true. Throws if the ActorSystem has ended. */
   public CompletionStage<Boolean> pause(Duration delay) {
     requireRunning();
     CompletableFuture<Boolean> end = new CompletableFuture<>();

@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Combines the results of the steps of a procedure. */
-final class Results {
+final class StepResults {
   /** A message gives the reasons for at most so many groups. */
   private static final int MAX_REASONS = 3;
 
-  private Results() {}
+  private StepResults() {}
 
   static <T> CompletionStage<AdminResult<T>> refused(String message) {
     return CompletableFuture.completedStage(new AdminResult.Refused<>(message));

@@ -1,6 +1,8 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;

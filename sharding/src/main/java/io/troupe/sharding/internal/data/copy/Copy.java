@@ -1,7 +1,8 @@
-package io.troupe.sharding.internal.data.export;
+package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedRecord;

@@ -1,11 +1,14 @@
-package io.troupe.sharding.internal.admin;
+package io.troupe.sharding.internal.data;
 
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
-import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Erase;
@@ -18,12 +21,10 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,47 +37,52 @@ final class Erasure {
   private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
   private static final int MAX_IDS = 1_000;
 
-  private final StoreNode store;
+  private final Job job;
+  private final RingClient ring;
   private final Shards shards;
   private final Predicate<NodeId> isReachable;
-  private final Consumer<Progress> progress;
+  private final Steps steps;
   private final long deadlineNanos;
   private final Set<Integer> changed = new ConcurrentSkipListSet<>();
 
-  Erasure(
-      StoreNode store, Shards shards, Predicate<NodeId> isReachable, Consumer<Progress> progress) {
-    this.store = store;
+  Erasure(Job job, RingClient ring, Shards shards, Predicate<NodeId> isReachable, Steps steps) {
+    this.job = job;
+    this.ring = ring;
     this.shards = shards;
     this.isReachable = isReachable;
-    this.progress = progress;
-    this.deadlineNanos = store.run().clock().getAsLong() + TIME_LIMIT.toNanos();
+    this.steps = steps;
+    this.deadlineNanos = steps.clock().getAsLong() + TIME_LIMIT.toNanos();
   }
 
   CompletionStage<AdminResult<List<NodeId>>> run(
       String type, String entityId, List<String> persistenceIds) {
     String key = type + "|" + entityId;
     if (type.isEmpty() || entityId.isEmpty() || persistenceIds.size() > MAX_IDS) {
-      return Results.refused(
+      throw new Refusal(
           "name the entity's type, its id, and at most " + MAX_IDS + " persistence ids");
     } else if (Stream.concat(Stream.of(key), persistenceIds.stream()).anyMatch(Erasure::isNoId)) {
-      return Results.refused("an id is too long or no valid text, so nothing is stored under it");
+      throw new Refusal("an id is too long or no valid text, so nothing is stored under it");
     } else if (!shards.of(key).isAtLevel2()) {
-      return Results.refused(
+      throw new Refusal(
           "erasure needs compatibility level 2: upgrade all nodes, and do not set"
               + " troupe.compatibility.max-level below 2");
     }
-    progress.accept(new Progress("erasing", 0, 0));
-    CompletionStage<Boolean> isLeftOut =
-        persistenceIds.contains(key) ? CompletableFuture.completedStage(false) : hasData(key);
-    return isLeftOut
+    job.beginChanges(); // if a shard does not answer, the erasure is unknown and must be repeated
+    return job.reportAsync(new Progress("erasing", 0, 0))
         .thenCompose(
-            wouldStay ->
-                wouldStay
-                    ? Results.<List<NodeId>>refused(
-                        "the entity also has data under the persistence id TYPE|ID, which would"
-                            + " stay: name that one, too")
-                    : erase(type, entityId, persistenceIds))
-        .exceptionally(Erasure::unknown);
+            reported ->
+                persistenceIds.contains(key)
+                    ? CompletableFuture.completedStage(false)
+                    : hasData(key))
+        .thenCompose(
+            wouldStay -> {
+              if (wouldStay) {
+                throw new Refusal(
+                    "the entity also has data under the persistence id TYPE|ID, which would stay:"
+                        + " name that one, too");
+              }
+              return erase(type, entityId, persistenceIds);
+            });
   }
 
   /** Returns whether a persistence id has, or had, events or a durable state. */
@@ -99,24 +105,20 @@ final class Erasure {
     }
     EraseEntity entity = EraseEntity.newBuilder().setType(type).setEntityId(entityId).build();
     return isKnown.thenCompose(
-        known ->
-            known
-                ? write(shards.of(key), Command.newBuilder().setEraseEntity(entity))
-                    .thenCompose(done -> scrub())
-                : Results.<List<NodeId>>refused(
-                    "nothing is stored under this persistence id. Check type and id; if the"
-                        + " entity's persistence id is not TYPE|ID, name it; if it has none, give"
-                        + " --not-persistent, or an empty list"));
+        known -> {
+          if (!known) {
+            throw new Refusal(
+                "nothing is stored under this persistence id. Check type and id; if the entity's"
+                    + " persistence id is not TYPE|ID, name it; if it has none, give"
+                    + " --not-persistent, or an empty list");
+          }
+          return write(shards.of(key), Command.newBuilder().setEraseEntity(entity))
+              .thenCompose(done -> scrub());
+        });
   }
 
   private static boolean isNoId(String id) {
     return Shard.isTooLong(id) || !StandardCharsets.UTF_8.newEncoder().canEncode(id);
-  }
-
-  private static AdminResult<List<NodeId>> unknown(Throwable failure) {
-    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-    return new AdminResult.Unknown<>(
-        "the erasure is not complete: " + cause.getMessage() + ". Ask for it again");
   }
 
   private CompletionStage<Boolean> erase(String id) {
@@ -138,15 +140,17 @@ final class Erasure {
             });
   }
 
+  /** Has the ring group ask all nodes to rewrite the files of the changed shards. */
   private CompletionStage<AdminResult<List<NodeId>>> scrub() {
-    return store.ring().client().reportErased(changed).thenCompose(this::await);
+    return ring.reportErased(changed).thenCompose(this::await);
   }
 
   /**
-   * A replica that is made meanwhile can get a log that is not dropped yet, after its node's round.
+   * Waits until all reachable nodes have rewritten their files. If a changed shard moves meanwhile,
+   * all are asked again: the new replica may get a log with the entity after its node has finished.
    */
   private CompletionStage<AdminResult<List<NodeId>>> await(RingState asked) {
-    RingState newest = store.ring().client().newestState();
+    RingState newest = ring.newestState();
     RingState now = newest.getVersion() > asked.getVersion() ? newest : asked;
     List<NodeId> nodes = ErasureRecords.nodes(now);
     List<NodeId> left =
@@ -155,21 +159,22 @@ final class Erasure {
             .toList();
     List<NodeId> awaited = left.stream().filter(isReachable).toList();
     long done = (long) nodes.size() - left.size();
-    progress.accept(
-        new Progress("nodes that have removed it from their files", done, done + awaited.size()));
+    CompletionStage<Void> report =
+        job.reportAsync(
+            new Progress(
+                "nodes that have removed it from their files", done, done + awaited.size()));
     if (awaited.isEmpty() && changed.stream().noneMatch(shard -> hasMoved(shard, asked, now))) {
-      return CompletableFuture.completedStage(new AdminResult.Done<>(left));
-    } else if (store.run().clock().getAsLong() - deadlineNanos >= 0) {
-      return CompletableFuture.completedStage(
-          new AdminResult.Unknown<>(
-              "the entity is erased, but may still be in the files of "
-                  + (awaited.isEmpty() ? "a moving shard" : awaited)
-                  + ". They go on removing it; `troupe status` at such a node says what holds it"
-                  + " up"));
+      return report.thenApply(reported -> new AdminResult.Done<>(left));
+    } else if (steps.clock().getAsLong() - deadlineNanos >= 0) {
+      String why =
+          "the entity is erased, but may still be in the files of "
+              + (awaited.isEmpty() ? "a moving shard" : awaited)
+              + ". They go on removing it; `troupe status` at such a node says what holds it up";
+      return report.thenApply(reported -> new AdminResult.Unknown<>(why));
     }
-    CompletableFuture<Boolean> due = new CompletableFuture<>();
-    shards.all().get(0).schedule(POLL, () -> due.complete(true));
-    return due.thenCompose(again -> awaited.isEmpty() ? scrub() : await(asked));
+    return report
+        .thenCompose(reported -> steps.pause(POLL))
+        .thenCompose(paused -> awaited.isEmpty() ? scrub() : await(asked));
   }
 
   private static boolean hasMoved(int shard, RingState before, RingState now) {

@@ -1,0 +1,77 @@
+package io.troupe.sharding.internal.admin;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.ring.Placement;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The jobs that change which nodes hold the replicas of the store. Thread-safe. */
+public final class MemberJobs {
+  private final StoreNode store;
+  private final JobRunner runner;
+  private final Predicate<NodeId> isReachable;
+  private final Attempts attempts;
+
+  public MemberJobs(ActorSystem<?> system, JobRunner runner) {
+    this.store = StoreNode.get(system);
+    this.runner = runner;
+    this.isReachable = ReplicaHost.get(system)::isReachable;
+    this.attempts = new Attempts(Steps.of(system));
+  }
+
+  public CompletionStage<ShardingStatus> status() {
+    return store
+        .shards()
+        .placed()
+        .thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
+  }
+
+  public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
+    return run(
+        "drain node " + node,
+        shards -> Attempts.once(() -> Draining.drain(store.ring().client(), node, isReachable)));
+  }
+
+  public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
+    return run(
+        "admit node " + node, shards -> Attempts.once(() -> store.ring().client().admit(node)));
+  }
+
+  public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
+    return run(
+        "replace the disk of node " + node,
+        shards ->
+            new DiskReplacement(store.ring().client(), shards, attempts, node).run(isReachable));
+  }
+
+  public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
+    return run(
+        "recover",
+        shards -> new MajorityRecovery(store, shards, attempts, survivors).run(isReachable));
+  }
+
+  /** These procedures report no progress, and return their refusals as results. */
+  private <T> CompletionStage<AdminResult<T>> run(
+      String action, Function<List<Shard>, CompletionStage<AdminResult<T>>> procedure) {
+    return runner.run(
+        JobKind.MEMBERS,
+        action,
+        progress -> {},
+        (job, shards) -> {
+          job.beginChanges();
+          return procedure.apply(shards.all());
+        });
+  }
+}

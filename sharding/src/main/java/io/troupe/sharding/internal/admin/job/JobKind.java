@@ -1,0 +1,44 @@
+package io.troupe.sharding.internal.admin.job;
+
+/** The kinds of job: which of them exclude each other, and what to do if a result is unknown. */
+public enum JobKind {
+  /** A drain, an admission, the replacement of a disk, or a recovery. */
+  MEMBERS("", "See `troupe status`, or ask for it again"),
+
+  /** A lock in the ring group lets one backup run in the whole cluster. */
+  BACKUP("", "`troupe backup list TARGET` shows whether the backup is complete"),
+
+  RESTORE("a restore", "Run `troupe restore SOURCE` again, on any node, to go on"),
+  EXPORT(JobKind.TRANSFER, "If the file exists, it is complete"),
+
+  /** An import, or a copy into other plugins. */
+  COPY(JobKind.TRANSFER, "What was written stays, and a repetition goes on from there"),
+
+  ERASURE("", "Ask for it again");
+
+  private static final String TRANSFER = "an export, import or copy";
+
+  private final String oneAtATime;
+  private final String ifUnknown;
+
+  /**
+   * @param oneAtATime names the jobs of which a node runs only one; empty if there is no such limit
+   * @param ifUnknown the advice for a job that has ended in the middle
+   */
+  JobKind(String oneAtATime, String ifUnknown) {
+    this.oneAtATime = oneAtATime;
+    this.ifUnknown = ifUnknown;
+  }
+
+  boolean excludes(JobKind other) {
+    return !oneAtATime.isEmpty() && oneAtATime.equals(other.oneAtATime);
+  }
+
+  String oneAtATime() {
+    return oneAtATime;
+  }
+
+  String ifUnknown() {
+    return ifUnknown;
+  }
+}

@@ -1,0 +1,157 @@
+package io.troupe.sharding.internal.admin.job;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Runs the jobs of one node, all by the rules that {@link io.troupe.sharding.ShardingAdmin} states.
+ * A job is either a chain of stages, which also runs in the simulator, or code that blocks and gets
+ * a thread of its own. Thread-safe.
+ */
+public final class JobRunner {
+  private static final Duration MAX_PLACEMENT_WAIT = Duration.ofSeconds(30);
+
+  /** Work that never blocks. It may throw, or fail its stage. */
+  public interface Work<T> {
+    CompletionStage<AdminResult<T>> start(Job job, Shards shards);
+  }
+
+  /** Work that blocks. Its thread is interrupted when the node stops. */
+  public interface BlockingWork<T> {
+    T run(Job job, Shards shards) throws IOException, InterruptedException;
+  }
+
+  private final NodeId self;
+  private final CompletableFuture<Shards> placed;
+  private final Steps steps;
+  private final Executor usersCode;
+
+  /** The calls that have no result yet, in their order. Guarded by this, as {@link #isStopped}. */
+  private final Set<Job> running = new LinkedHashSet<>();
+
+  private boolean isStopped;
+
+  /**
+   * @param placed completes when this node knows where the shards are
+   */
+  public JobRunner(ActorSystem<?> system, NodeId self, CompletionStage<Shards> placed) {
+    this.self = self;
+    this.placed = placed.toCompletableFuture();
+    this.steps = Steps.of(system);
+    this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
+    try {
+      system.classicSystem().registerOnTermination((Runnable) this::stop);
+    } catch (RejectedExecutionException systemHasEnded) {
+      stop();
+    }
+  }
+
+  /** Returns the refusal of a job that has to wait for another, such as "a backup". */
+  public static String busy(String other, NodeId node) {
+    return "%s is running on node %s: wait for its end".formatted(other, node);
+  }
+
+  /**
+   * Runs a job once this node knows where the shards are.
+   *
+   * @param action see {@link Job#Job}
+   * @return never fails
+   */
+  public <T> CompletionStage<AdminResult<T>> run(
+      JobKind kind, String action, Consumer<Progress> progress, Work<T> work) {
+    Job job = new Job(kind, action, new GuardedProgress(progress), usersCode);
+    Optional<String> obstacle = enter(job);
+    if (obstacle.isPresent()) {
+      return CompletableFuture.completedStage(job.refused(obstacle.get()));
+    }
+    CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
+    Consumer<AdminResult<T>> end =
+        outcome -> {
+          leave(job); // first, so that the caller can start the next job on seeing this result
+          result.complete(outcome);
+        };
+    job.whenStopped().thenAccept(why -> end.accept(job.interrupted(why)));
+    whenPlaced()
+        .thenCompose(shards -> work.start(job, shards))
+        .exceptionally(job::resultOf)
+        .thenAccept(end);
+    return result;
+  }
+
+  /** Runs a job as {@link #run} does, on a thread of its own. */
+  public <T> CompletionStage<AdminResult<T>> runBlocking(
+      JobKind kind, String action, Consumer<Progress> progress, BlockingWork<T> work) {
+    return run(
+        kind,
+        action,
+        progress,
+        (job, shards) -> {
+          CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
+          Thread thread =
+              Blocking.newThread(() -> result.complete(job.call(() -> work.run(job, shards))));
+          thread.start();
+          job.whenStopped().thenRun(thread::interrupt);
+          return result;
+        });
+  }
+
+  private CompletionStage<Shards> whenPlaced() {
+    return placed.isDone()
+        ? placed
+        : steps.atMost(MAX_PLACEMENT_WAIT, placed).thenApply(waited -> placedOrRefuse());
+  }
+
+  private Shards placedOrRefuse() {
+    if (!placed.isDone()) {
+      throw new Refusal(
+          ("node %s does not know where the shards are: start all founding nodes, see its log, or"
+                  + " ask another node")
+              .formatted(self));
+    }
+    return placed.join();
+  }
+
+  /** Notes that a job runs, or returns why it must not. */
+  private synchronized Optional<String> enter(Job job) {
+    if (isStopped) {
+      return Optional.of(hasStopped());
+    } else if (running.stream().map(Job::kind).anyMatch(job.kind()::excludes)) {
+      return Optional.of(busy(job.kind().oneAtATime(), self));
+    }
+    running.add(job);
+    return Optional.empty();
+  }
+
+  private synchronized void leave(Job job) {
+    running.remove(job);
+  }
+
+  private void stop() {
+    List<Job> unfinished;
+    synchronized (this) {
+      isStopped = true;
+      unfinished = List.copyOf(running);
+    }
+    unfinished.forEach(job -> job.stop(hasStopped()));
+  }
+
+  private String hasStopped() {
+    return "node " + self + " has stopped";
+  }
+}

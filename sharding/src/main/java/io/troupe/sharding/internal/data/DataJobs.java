@@ -1,0 +1,158 @@
+package io.troupe.sharding.internal.data;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.data.backup.BackupModule;
+import io.troupe.sharding.internal.data.backup.NodeBackups;
+import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.data.copy.Copies;
+import io.troupe.sharding.internal.data.export.Scope;
+import io.troupe.sharding.internal.data.export.StoreReader;
+import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.data.restore.ClusterShards;
+import io.troupe.sharding.internal.data.restore.Restore;
+import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The jobs that back up, restore, export, copy and erase data. Thread-safe. */
+public final class DataJobs {
+  private static final Logger LOG = LoggerFactory.getLogger(DataJobs.class);
+
+  /** The longest wait, after a restore, for this node to notice that the store is open. */
+  private static final Duration MAX_OPEN_WAIT = Duration.ofSeconds(30);
+
+  private final ActorSystem<?> system;
+  private final StoreNode store;
+  private final JobRunner runner;
+  private final Steps steps;
+  private final NodeBackups backups;
+  private final StoreReader reader;
+  private final Copies copies;
+
+  public DataJobs(ActorSystem<?> system, JobRunner runner) {
+    this.system = system;
+    this.store = StoreNode.get(system);
+    this.runner = runner;
+    this.steps = Steps.of(system);
+    this.backups = BackupModule.backupsOf(system);
+    this.reader = new StoreReader(system);
+    this.copies = new Copies(system);
+  }
+
+  public CompletionStage<AdminResult<Backup>> backup(
+      URI target, boolean isFull, Consumer<Progress> progress) {
+    return runner.run(
+        JobKind.BACKUP,
+        "take a backup",
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          return backups.take(target, isFull, job).thenApply(AdminResult.Done::new);
+        });
+  }
+
+  public CompletionStage<AdminResult<List<NodeId>>> erase(
+      String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
+    return runner.run(
+        JobKind.ERASURE,
+        "erase the entity",
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          Predicate<NodeId> isReachable = ReplicaHost.get(system)::isReachable;
+          return new Erasure(job, store.ring().client(), shards, isReachable, steps)
+              .run(type, entityId, persistenceIds);
+        });
+  }
+
+  private void requireNoRestore() {
+    if (!store.shards().restoreGate().problems().isEmpty()) {
+      throw new Refusal("this store waits for a restore: ask again when that is done");
+    }
+  }
+
+  public CompletionStage<AdminResult<Backup>> restore(
+      URI source, BackupChoice choice, Consumer<Progress> progress) {
+    return runner.runBlocking(
+        JobKind.RESTORE,
+        "restore",
+        progress,
+        (job, shards) -> restore(source, choice, job, shards));
+  }
+
+  private Backup restore(URI source, BackupChoice choice, Job job, Shards shards)
+      throws IOException, InterruptedException {
+    ShardAccess access = store.shards();
+    LongSupplier nowMillis = ReplicaHost.get(system).surroundings()::currentTimeMillis;
+    BackupTarget target = Targets.open(source);
+    try {
+      Backup restored =
+          new Restore(new ClusterShards(shards, access.maxObjectBytes()), target, nowMillis, job)
+              .run(choice, access.restoreGate().isEnabled());
+      Blocking.await(steps.atMost(MAX_OPEN_WAIT, access.open()));
+      return restored;
+    } finally {
+      try {
+        target.close();
+      } catch (IOException e) {
+        LOG.warn("The source of a restore could not be closed: {}", Job.reasonOf(e));
+      }
+    }
+  }
+
+  public CompletionStage<AdminResult<Copied>> export(
+      Path file, Scope scope, Consumer<Progress> progress) {
+    Path absolute = file.toAbsolutePath();
+    return runner.runBlocking(
+        JobKind.EXPORT,
+        "export to " + absolute,
+        progress,
+        (job, shards) -> reader.export(absolute, scope, job::report));
+  }
+
+  public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
+    Path absolute = file.toAbsolutePath();
+    return runner.runBlocking(
+        JobKind.COPY,
+        "import " + absolute,
+        progress,
+        (job, shards) -> copies.importFrom(absolute, job));
+  }
+
+  public CompletionStage<AdminResult<Copied>> copyTo(
+      Optional<String> journal,
+      Optional<String> snapshotStore,
+      Optional<String> stateStore,
+      Consumer<Progress> progress) {
+    return runner.runBlocking(
+        JobKind.COPY,
+        "copy",
+        progress,
+        (job, shards) -> copies.copyTo(journal, snapshotStore, stateStore, job));
+  }
+}
