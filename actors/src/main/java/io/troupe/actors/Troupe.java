@@ -24,7 +24,7 @@ public final class Troupe implements Extension {
   private final Node node;
 
   private Troupe(ActorSystem<?> system) {
-    this.node = new Node(system);
+    this.node = Node.get(system);
   }
 
   /**
@@ -211,10 +211,6 @@ public final class Troupe implements Extension {
   @Deprecated
   public Surroundings surroundings() {
     return node.surroundings();
-  }
-
-  Node node() {
-    return node;
   }
 
   /**

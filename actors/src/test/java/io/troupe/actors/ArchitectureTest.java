@@ -58,6 +58,18 @@ class ArchitectureTest {
     slices().matching("io.troupe.actors.internal.(**)").should().beFreeOfCycles().check(ACTORS);
   }
 
+  /** The facade is built on the node and the spi, so neither may go back through it. */
+  @Test
+  void no_class_uses_the_facade() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Troupe.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Troupe.class)
+        .check(ACTORS);
+  }
+
   @Test
   void only_its_actor_holds_a_replica() {
     noClasses()

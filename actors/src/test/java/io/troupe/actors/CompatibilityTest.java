@@ -4,7 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.troupe.actors.internal.wire.WireSerializer;
+import io.troupe.actors.internal.wire.gateway.WireSerializer;
 import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;

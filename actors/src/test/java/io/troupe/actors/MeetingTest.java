@@ -3,7 +3,7 @@ package io.troupe.actors;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.internal.wire.WireSerializer;
+import io.troupe.actors.internal.wire.gateway.WireSerializer;
 import io.troupe.actors.internal.wire.proto.GatewayProto;
 import java.nio.file.Path;
 import org.apache.pekko.actor.ActorRef;

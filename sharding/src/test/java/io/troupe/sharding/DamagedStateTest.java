@@ -9,7 +9,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -117,7 +117,7 @@ class FencingTest {
         get(sharding.entityRefFor(TYPE, entityId).ask(Ping::new, PATIENCE));
         int ofEntity = shards.numberOf(TYPE.name() + "|" + entityId);
         String id = "id-" + entityId;
-        Claim.Builder late = Claim.newBuilder().setPersistenceId(id).setHost(1).setClaim(1);
+        Claim.Builder late = Claim.newBuilder().setPersistenceId(id).setRun(1).setClaim(1);
         late.setTerm(1).setTermShard(ofEntity == shards.numberOf(id) ? 0 : ofEntity + 1);
 
         Reply reply = get(shards.of(id).write(Command.newBuilder().setClaim(late).build()));

@@ -2,9 +2,8 @@ package io.troupe.actors.spi;
 
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.ReplicatedGroup;
-import io.troupe.actors.SpiAccess;
-import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.internal.node.Node;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ import org.apache.pekko.actor.typed.Scheduler;
 public interface ReplicaHost {
   /** Returns the node of {@code system}. */
   static ReplicaHost get(ActorSystem<?> system) {
-    return SpiAccess.replicaHost(Troupe.get(system));
+    return Node.get(system);
   }
 
   /**

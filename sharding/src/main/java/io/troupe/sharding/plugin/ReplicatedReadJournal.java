@@ -8,7 +8,7 @@ import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.query.EventQueries;
 import io.troupe.sharding.internal.plugins.query.Selection;
-import io.troupe.sharding.internal.shard.machine.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;

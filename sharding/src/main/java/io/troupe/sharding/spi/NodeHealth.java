@@ -1,9 +1,7 @@
 package io.troupe.sharding.spi;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
 import java.util.List;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * One node of the store, by the report that it gave up to five seconds ago.
@@ -40,13 +38,5 @@ public record NodeHealth(
 
   public NodeHealth {
     problems = List.copyOf(problems);
-  }
-
-  /**
-   * Returns all nodes that the placement names, drained ones too, sorted by id; none before it is
-   * known. Asks no other node. Starts the store on this node if need be.
-   */
-  public static List<NodeHealth> ofAll(ActorSystem<?> system) {
-    return StoreNode.get(system).health().nodes();
   }
 }

@@ -3,10 +3,11 @@ package io.troupe.sharding.spi;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.ConfigLists;
 import io.troupe.sharding.internal.node.StoreNode;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Tells whether an application uses the sharded store, without starting it. */
+/** Tells whether an application uses the sharded store, and which nodes the store has. */
 public final class StorePresence {
   private static final String FOUNDERS = "troupe.sharding.founding-nodes";
 
@@ -23,5 +24,13 @@ public final class StorePresence {
   /** Returns whether the store runs in {@code system}. Waits if it is just being started. */
   public static boolean isStarted(ActorSystem<?> system) {
     return StoreNode.isStarted(system);
+  }
+
+  /**
+   * Returns all nodes that the placement names, drained ones too, sorted by id; none before the
+   * placement is known. Asks no other node. Starts the store on this node if need be.
+   */
+  public static List<NodeHealth> nodes(ActorSystem<?> system) {
+    return StoreNode.get(system).health().nodes();
   }
 }

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -53,6 +54,25 @@ class ArchitectureTest {
         .beFreeOfCycles()
         .check(SHARDING);
     slices().matching("io.troupe.sharding.internal.(**)").should().beFreeOfCycles().check(SHARDING);
+  }
+
+  /** A class of the spi is either a way into the store, or a type that the store uses. */
+  @Test
+  void a_class_of_the_spi_that_internal_packages_use_does_not_use_them() {
+    DescribedPredicate<JavaClass> isInternal =
+        JavaClass.Predicates.resideInAPackage("io.troupe.sharding.internal..");
+    noClasses()
+        .that()
+        .resideInAPackage("io.troupe.sharding.spi")
+        .and(
+            describe(
+                "are used by internal packages",
+                (JavaClass type) ->
+                    type.getDirectDependenciesToSelf().stream()
+                        .anyMatch(use -> isInternal.test(use.getOriginClass()))))
+        .should()
+        .dependOnClassesThat(isInternal)
+        .check(SHARDING);
   }
 
   /** Goes by the sources, as bytecode has no trace of a constant's class. */

@@ -93,7 +93,7 @@ class OrderTest extends OnJournal {
   /** Does what another node's journal does. */
   private void writeElsewhere(long sequenceNr) {
     Shard shard = get(StoreNode.get(Adapter.toTyped(journal.system())).shards().open()).of(id);
-    Claim claim = Claim.newBuilder().setPersistenceId(id).setClaim(1).setHost(1).build();
+    Claim claim = Claim.newBuilder().setPersistenceId(id).setClaim(1).setRun(1).build();
     PersistentRepr event =
         PersistentRepr.apply(
             "elsewhere", sequenceNr, id, "", false, ActorRef.noSender(), "elsewhere");
@@ -101,7 +101,7 @@ class OrderTest extends OnJournal {
         Append.newBuilder()
             .setPersistenceId(id)
             .setWriter("elsewhere")
-            .setHost(1)
+            .setRun(1)
             .setAfter(sequenceNr - 1)
             .addEvents(new EventCodec(journal.system()).encode(event))
             .build();

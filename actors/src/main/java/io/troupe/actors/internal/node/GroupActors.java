@@ -14,7 +14,7 @@ import io.troupe.actors.internal.group.client.LeadershipUsers;
 import io.troupe.actors.internal.group.log.LogBudget;
 import io.troupe.actors.internal.group.replica.NodeResources;
 import io.troupe.actors.internal.group.replica.ReplicaActor;
-import io.troupe.actors.internal.group.replica.ReplicaEraser;
+import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.spi.Surroundings;
@@ -102,9 +102,9 @@ final class GroupActors {
   }
 
   /** Returns what deletes all that a replica has stored on this node. */
-  static ReplicaEraser.Setup eraser(
+  static ReplicaDeletion.Setup deletion(
       RunningNode node, ReplicatedGroup<?, ?, ?> group, CompletableFuture<Done> done) {
-    return new ReplicaEraser.Setup(untyped(group), storageOf(node, group.id()), done);
+    return new ReplicaDeletion.Setup(untyped(group), storageOf(node, group.id()), done);
   }
 
   private static ReplicaStorage storageOf(RunningNode node, GroupId group) {

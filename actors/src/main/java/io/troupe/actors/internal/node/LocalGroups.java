@@ -94,7 +94,7 @@ final class LocalGroups {
               begin(node, group, next);
               return node.isGuest()
                   ? CompletableFuture.completedStage(ended)
-                  : erase(node, group.description());
+                  : delete(node, group.description());
             });
   }
 
@@ -178,9 +178,9 @@ final class LocalGroups {
             });
   }
 
-  private static CompletionStage<Done> erase(RunningNode node, ReplicatedGroup<?, ?, ?> group) {
+  private static CompletionStage<Done> delete(RunningNode node, ReplicatedGroup<?, ?, ?> group) {
     CompletableFuture<Done> done = new CompletableFuture<>();
-    node.actor().tell(new NodeCommand.Erase(GroupActors.eraser(node, group, done)));
+    node.actor().tell(new NodeCommand.Delete(GroupActors.deletion(node, group, done)));
     return done;
   }
 

@@ -35,6 +35,8 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,8 +47,15 @@ import org.slf4j.LoggerFactory;
  * the node, and passes requests to start something on to {@link LocalGroups} and {@link
  * PaxosStart}. Thread-safe.
  */
-public final class Node implements ReplicaHost {
+public final class Node implements ReplicaHost, Extension {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final ExtensionId<Node> ID =
+      new ExtensionId<>() {
+        @Override
+        public Node createExtension(ActorSystem<?> system) {
+          return new Node(system);
+        }
+      };
 
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
@@ -64,10 +73,7 @@ public final class Node implements ReplicaHost {
 
   private volatile @Nullable RunningNode running;
 
-  /**
-   * @throws TroupeConfigurationException if a setting is unknown or wrong
-   */
-  public Node(ActorSystem<?> system) {
+  private Node(ActorSystem<?> system) {
     this.system = system;
     Optional<SurroundingsSetup> others = system.settings().setup().get(SurroundingsSetup.class);
     this.surroundings =
@@ -81,6 +87,15 @@ public final class Node implements ReplicaHost {
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.modules().forEach(module -> module.attach(system, this));
     settings.nodeId().ifPresent(self -> run(self, configuredDirectory()));
+  }
+
+  /**
+   * Returns the node of {@code system}, and starts it if need be.
+   *
+   * @throws TroupeConfigurationException if a setting is unknown or wrong
+   */
+  public static Node get(ActorSystem<?> system) {
+    return ID.apply(system);
   }
 
   /**

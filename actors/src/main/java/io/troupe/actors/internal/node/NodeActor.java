@@ -4,7 +4,7 @@ import io.troupe.actors.internal.common.DeadLetterActor;
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.TroupeDispatcher;
-import io.troupe.actors.internal.group.replica.ReplicaEraser;
+import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.transport.GatewayActor;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.GatewaySetup;
@@ -84,7 +84,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     return newReceiveBuilder()
         .onMessage(NodeCommand.Start.class, this::onStart)
         .onMessage(NodeCommand.End.class, this::onEnd)
-        .onMessage(NodeCommand.Erase.class, this::onErase)
+        .onMessage(NodeCommand.Delete.class, this::onDelete)
         .onMessage(NodeCommand.Found.class, this::onFound)
         .onMessage(NodeCommand.DuplicateFound.class, this::onDuplicateFound)
         .build();
@@ -103,8 +103,8 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     return this;
   }
 
-  private Behavior<NodeCommand> onErase(NodeCommand.Erase erase) {
-    Adapter.actorOf(getContext(), ReplicaEraser.props(erase.what()));
+  private Behavior<NodeCommand> onDelete(NodeCommand.Delete delete) {
+    Adapter.actorOf(getContext(), ReplicaDeletion.props(delete.what()));
     return this;
   }
 

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.common.SupervisorCommand;
-import io.troupe.actors.internal.group.replica.ReplicaEraser;
+import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.Addressee;
 import java.util.List;
@@ -30,7 +30,7 @@ sealed interface NodeCommand {
   record End(Addressee id, CompletableFuture<Done> done) implements NodeCommand {}
 
   /** Delete what a replica, which does not run any more, has stored on this node. */
-  record Erase(ReplicaEraser.Setup what) implements NodeCommand {}
+  record Delete(ReplicaDeletion.Setup what) implements NodeCommand {}
 
   /** An older node with this node's id was found at {@code address}. */
   record DuplicateFound(String address) implements NodeCommand {}

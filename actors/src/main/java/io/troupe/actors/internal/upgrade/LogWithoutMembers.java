@@ -2,7 +2,7 @@ package io.troupe.actors.internal.upgrade;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.troupe.actors.internal.wire.LogEventSerializer;
+import io.troupe.actors.internal.wire.journal.LogEventSerializer;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.Bytes;

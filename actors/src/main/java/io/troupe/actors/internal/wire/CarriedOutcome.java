@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.wire;
 
+import io.troupe.actors.internal.wire.format.WireFormatException;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
@@ -99,11 +100,11 @@ public sealed interface CarriedOutcome {
       this.code = code;
     }
 
-    int code() {
+    public int code() {
       return code;
     }
 
-    static Reason ofCode(int code) {
+    public static Reason ofCode(int code) {
       for (Reason reason : values()) {
         if (reason.code == code) {
           return reason;

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.internal.wire.LogEventSerializer;
+import io.troupe.actors.internal.wire.journal.LogEventSerializer;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;

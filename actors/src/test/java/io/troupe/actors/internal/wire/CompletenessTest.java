@@ -2,6 +2,7 @@ package io.troupe.actors.internal.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.internal.wire.journal.RegisterRestated;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.paxos.LastAccepted;
 import io.troupe.protocols.paxos.PaxosEvent;

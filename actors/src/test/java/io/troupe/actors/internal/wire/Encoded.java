@@ -1,5 +1,9 @@
 package io.troupe.actors.internal.wire;
 
+import io.troupe.actors.internal.wire.format.ProtobufSerializer;
+import io.troupe.actors.internal.wire.gateway.WireSerializer;
+import io.troupe.actors.internal.wire.journal.LogEventSerializer;
+import io.troupe.actors.internal.wire.journal.PaxosEventSerializer;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.raft.LogEvent;
 import java.nio.ByteBuffer;
@@ -10,7 +14,7 @@ import java.util.HexFormat;
  *
  * @param serializerId identifier of the serializer
  */
-record Encoded(int serializerId, String manifest, Bytes content) {
+public record Encoded(int serializerId, String manifest, Bytes content) {
   /** Test classes run at the same time. */
   private static final ThreadLocal<ByteBuffer> DIRECT =
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(1 << 19));
@@ -21,11 +25,11 @@ record Encoded(int serializerId, String manifest, Bytes content) {
     this(serializerId, manifest, Bytes.wrap(bytes));
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     return content.sharedArray();
   }
 
-  static Encoded of(Object object) {
+  public static Encoded of(Object object) {
     ProtobufSerializer serializer =
         object instanceof Envelope || object instanceof Hello
             ? new WireSerializer()

@@ -3,6 +3,9 @@ package io.troupe.actors.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.troupe.actors.internal.wire.format.WireFormatException;
+import io.troupe.actors.internal.wire.gateway.WireSerializer;
+import io.troupe.actors.internal.wire.journal.LogEventSerializer;
 import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.actors.internal.wire.proto.LogProto;
 import io.troupe.actors.internal.wire.proto.RaftProto;

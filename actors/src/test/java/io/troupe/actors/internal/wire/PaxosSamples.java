@@ -2,6 +2,7 @@ package io.troupe.actors.internal.wire;
 
 import static io.troupe.actors.internal.wire.Samples.bytes;
 
+import io.troupe.actors.internal.wire.journal.RegisterRestated;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;

@@ -44,7 +44,7 @@ import java.util.UUID;
  * One value for everything that the formats can express, by the name of its golden file. No two
  * neighbouring fields have one value, so that fields that change places are noticed.
  */
-final class Samples {
+public final class Samples {
   private static final NodeId NODE = new NodeId("node-2");
   private static final NodeId PEER = new NodeId("node-3");
   private static final GroupId GROUP = new GroupId("accounts");
@@ -56,7 +56,7 @@ final class Samples {
 
   private Samples() {}
 
-  static Map<String, Object> all() {
+  public static Map<String, Object> all() {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put(
         "Hello",
@@ -118,7 +118,7 @@ final class Samples {
     return all;
   }
 
-  static Envelope inEnvelope(Item item) {
+  public static Envelope inEnvelope(Item item) {
     return new Envelope(NODE, 5, PEER, List.of(item));
   }
 

@@ -9,7 +9,7 @@ import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.machine.IdHashes;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.simulator.InvariantViolation;
 import java.io.IOException;
 import java.util.ArrayList;

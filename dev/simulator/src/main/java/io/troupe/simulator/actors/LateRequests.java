@@ -18,7 +18,7 @@ final class LateRequests {
   private final BiConsumer<String, String> fail;
 
   /** The run of the ActorSystem in which each persistence id has recovered last. */
-  private final Map<String, Long> hosts = new HashMap<>();
+  private final Map<String, Long> runs = new HashMap<>();
 
   /**
    * @param fail takes the invariant that is violated, and the finding
@@ -28,13 +28,13 @@ final class LateRequests {
   }
 
   void recovered(String persistenceId, StoreNode store, HostTerm entity) {
-    Long earlier = hosts.put(persistenceId, store.run().id());
+    Long earlier = runs.put(persistenceId, store.run().id());
     if (earlier == null || earlier == store.run().id()) {
       return;
     }
     Shard shard = store.shards().placedNow().orElseThrow().of(persistenceId);
     DeleteEvents.Builder late =
-        DeleteEvents.newBuilder().setPersistenceId(persistenceId).setHost(earlier);
+        DeleteEvents.newBuilder().setPersistenceId(persistenceId).setRun(earlier);
     shard
         .write(Command.newBuilder().setDeleteEvents(late).build())
         .thenAccept(

@@ -9,6 +9,7 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
+import io.troupe.sharding.spi.StorePresence;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
@@ -48,7 +49,7 @@ class HealthTest {
           assertThat(canStop(world, N2).reasons()).anyMatch(it -> it.contains("troupe replace n3"));
           assertThat(admin(world, 2).readiness().isYes()).isFalse();
           assertThat(admin(world, 2).liveness().isYes()).isTrue();
-          assertThat(NodeHealth.ofAll(world.life(0).system()))
+          assertThat(StorePresence.nodes(world.life(0).system()))
               .map(NodeHealth::notCounting)
               .containsExactly(0, 0, 3);
 

@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.LargeItems;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

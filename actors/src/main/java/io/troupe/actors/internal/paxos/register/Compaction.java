@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.paxos.register;
 
 import io.troupe.actors.internal.paxos.Role;
-import io.troupe.actors.internal.wire.RegisterRestated;
+import io.troupe.actors.internal.wire.journal.RegisterRestated;
 import io.troupe.protocols.paxos.register.RegisterEvent;
 import io.troupe.protocols.paxos.register.RegisterMemory;
 import java.util.ArrayList;

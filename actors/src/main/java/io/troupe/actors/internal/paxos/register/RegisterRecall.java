@@ -1,6 +1,6 @@
 package io.troupe.actors.internal.paxos.register;
 
-import io.troupe.actors.internal.wire.RegisterRestated;
+import io.troupe.actors.internal.wire.journal.RegisterRestated;
 import io.troupe.protocols.paxos.register.RegisterEvent;
 import io.troupe.protocols.paxos.register.RegisterMemory;
 import java.util.ArrayList;

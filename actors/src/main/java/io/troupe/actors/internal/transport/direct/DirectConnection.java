@@ -3,8 +3,8 @@ package io.troupe.actors.internal.transport.direct;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.troupe.actors.internal.wire.DirectAccess;
-import io.troupe.actors.internal.wire.EncodedEnvelope;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.gateway.EncodedEnvelope;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
-import io.troupe.actors.internal.wire.WireSerializer;
+import io.troupe.actors.internal.wire.gateway.WireSerializer;
 import io.troupe.protocols.NodeId;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;

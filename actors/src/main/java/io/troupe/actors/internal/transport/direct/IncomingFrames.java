@@ -1,6 +1,6 @@
 package io.troupe.actors.internal.transport.direct;
 
-import io.troupe.actors.internal.wire.WireFormatException;
+import io.troupe.actors.internal.wire.format.WireFormatException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.actors.internal.paxos.Role;
-import io.troupe.actors.internal.wire.RegisterRestated;
+import io.troupe.actors.internal.wire.journal.RegisterRestated;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.Ballot;

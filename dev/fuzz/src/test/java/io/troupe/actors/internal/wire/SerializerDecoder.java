@@ -1,5 +1,10 @@
 package io.troupe.actors.internal.wire;
 
+import io.troupe.actors.internal.wire.format.ProtobufSerializer;
+import io.troupe.actors.internal.wire.format.WireFormatException;
+import io.troupe.actors.internal.wire.gateway.WireSerializer;
+import io.troupe.actors.internal.wire.journal.LogEventSerializer;
+import io.troupe.actors.internal.wire.journal.PaxosEventSerializer;
 import io.troupe.fuzz.Decoder;
 import io.troupe.fuzz.Inputs;
 import java.io.IOException;

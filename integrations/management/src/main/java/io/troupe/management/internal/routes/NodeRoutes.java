@@ -11,7 +11,7 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.sharding.spi.NodeHealth;
+import io.troupe.sharding.spi.StorePresence;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,7 +69,7 @@ public final class NodeRoutes {
   }
 
   private HttpResponse response(Placement placement, ShardingStatus status) {
-    return Json.ok(StatusView.of(placement, status, NodeHealth.ofAll(system)));
+    return Json.ok(StatusView.of(placement, status, StorePresence.nodes(system)));
   }
 
   private HttpResponse ofSelf(HealthAnswer answer) {

@@ -9,10 +9,10 @@ import io.troupe.sharding.internal.proto.store.FreeSpace;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.Digest;
-import io.troupe.sharding.internal.shard.machine.LargeItems;
-import io.troupe.sharding.internal.shard.machine.Purge;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
+import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** Between two rounds of {@link Purge} steps, the writers have the disk and the CPU. */
+  /**
+   * Between two rounds of {@link DeletedEventsPurge} steps, the writers have the disk and the CPU.
+   */
   private static final Duration PURGE_PAUSE = Duration.ofMillis(10);
 
   private static final Query FREE_SPACE =

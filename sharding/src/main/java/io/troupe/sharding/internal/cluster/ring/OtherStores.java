@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.cluster.ring;
 
-import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
@@ -49,7 +49,9 @@ final class OtherStores {
     }
     Cluster cluster = Cluster.get(Adapter.toClassic(system));
     List<String> addresses =
-        founders.stream().flatMap(node -> Troupe.get(system).addressOf(node).stream()).toList();
+        founders.stream()
+            .flatMap(node -> ReplicaHost.get(system).addressOf(node).stream())
+            .toList();
     Predicate<Address> isStranger =
         node -> !node.equals(cluster.selfAddress()) && !addresses.contains(node.toString());
     List<Address> seeds = CollectionConverters.asJava(cluster.settings().SeedNodes());

@@ -8,7 +8,7 @@ import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.cut.CutSettings;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.LargeItems;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -106,7 +106,7 @@ final class StoreDestination implements Destination {
             Append.newBuilder()
                 .setPersistenceId(id)
                 .setWriter(writer)
-                .setHost(store.run().id())
+                .setRun(store.run().id())
                 .setAfter(from == 0 ? after : events.get(from - 1).getEvent().getSequenceNr());
         events.subList(from, to).forEach(event -> append.addEvents(event.getEvent()));
         append(append);
@@ -127,7 +127,7 @@ final class StoreDestination implements Destination {
           Claim.newBuilder()
               .setPersistenceId(id)
               .setClaim(store.run().newRequest())
-              .setHost(store.run().id());
+              .setRun(store.run().id());
       require(write(id, Command.newBuilder().setClaim(claim)));
       reply = write(id, Command.newBuilder().setAppend(append));
     }

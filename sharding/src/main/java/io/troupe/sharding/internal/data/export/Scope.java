@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.data.export;
 
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
-import io.troupe.sharding.internal.shard.machine.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.util.Optional;
 
 /** The part of the store that is exported: all of it, an entity type, or one entity of a type. */

@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
-import io.troupe.sharding.internal.shard.machine.LoadChecksum;
+import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.shard.machine.IdHashes;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
 import io.troupe.sharding.internal.proto.restore.Opening;
-import io.troupe.sharding.internal.shard.machine.RestoredOffsets;
+import io.troupe.sharding.internal.shard.machine.backup.RestoredOffsets;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.WorkerTypes;
+import io.troupe.sharding.internal.shard.machine.backup.WorkerTypes;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

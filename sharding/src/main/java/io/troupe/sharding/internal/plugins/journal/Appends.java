@@ -91,7 +91,7 @@ final class Appends {
     return Append.newBuilder()
         .setPersistenceId(write.persistenceId())
         .setWriter(write.payload().head().writerUuid())
-        .setHost(run.id())
+        .setRun(run.id())
         .setClock(run.currentMicros())
         .setAfter(after);
   }

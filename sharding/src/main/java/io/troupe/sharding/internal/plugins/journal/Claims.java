@@ -135,7 +135,7 @@ final class Claims {
         Claim.newBuilder()
             .setPersistenceId(persistenceId)
             .setClaim(number)
-            .setHost(plugins.run().id())
+            .setRun(plugins.run().id())
             .setTerm(fence.term())
             .setTermShard(fence.termShard());
     return shard

@@ -47,7 +47,7 @@ record EventReplay(
             .setPersistenceId(id)
             .setFrom(from)
             .setTo(to)
-            .setHost(plugins.run().id());
+            .setRun(plugins.run().id());
     return plugins
         .read(
             id,

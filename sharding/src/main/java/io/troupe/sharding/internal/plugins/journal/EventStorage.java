@@ -137,7 +137,7 @@ public final class EventStorage {
         DeleteEvents.newBuilder()
             .setPersistenceId(id)
             .setTo(toSequenceNr)
-            .setHost(plugins.run().id());
+            .setRun(plugins.run().id());
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
             id, () -> plugins.write(id, Command.newBuilder().setDeleteEvents(delete)));

@@ -124,7 +124,7 @@ public final class SnapshotStorage {
             SaveSnapshot.newBuilder()
                 .setPersistenceId(metadata.persistenceId())
                 .setSnapshot(snapshot)
-                .setHost(plugins.run().id()));
+                .setRun(plugins.run().id()));
   }
 
   /** Deletes one snapshot; with a timestamp of 0, whichever has that sequence number. */
@@ -142,7 +142,7 @@ public final class SnapshotStorage {
         DeleteSnapshots.newBuilder()
             .setPersistenceId(id)
             .setCriteria(encoded(criteria))
-            .setHost(plugins.run().id());
+            .setRun(plugins.run().id());
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
             id, () -> plugins.write(id, Command.newBuilder().setDeleteSnapshots(delete)));

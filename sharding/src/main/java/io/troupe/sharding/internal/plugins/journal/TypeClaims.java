@@ -9,7 +9,7 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -111,7 +111,7 @@ final class TypeClaims {
     if (!isOwner && deletions.getOrDefault(shard.number(), 0) > 0) {
       return NOT_CLAIMED;
     }
-    ClaimType.Builder claim = ClaimType.newBuilder().setType(type).setHost(run.id()).setTerm(term);
+    ClaimType.Builder claim = ClaimType.newBuilder().setType(type).setRun(run.id()).setTerm(term);
     CompletableFuture<Reply> reply =
         shard.write(Command.newBuilder().setClaimType(claim).build()).toCompletableFuture();
     latest.put(key, new Sent(term, givenUpCount, reply));

@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadIds;
-import io.troupe.sharding.internal.shard.machine.Topics;
+import io.troupe.sharding.internal.shard.machine.records.Topics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

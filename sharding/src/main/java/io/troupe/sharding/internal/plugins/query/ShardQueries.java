@@ -9,7 +9,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.Topics;
+import io.troupe.sharding.internal.shard.machine.records.Topics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

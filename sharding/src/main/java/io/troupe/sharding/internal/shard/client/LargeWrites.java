@@ -6,7 +6,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.shard.machine.Uploads;
+import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

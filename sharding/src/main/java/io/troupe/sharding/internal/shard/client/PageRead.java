@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.shard.machine.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

@@ -13,7 +13,7 @@ public final class RequestNumbers {
   /** The bits of so many numbers that nobody waits for are dropped at once. */
   private static final int DROPPED_AT_ONCE = 1_024;
 
-  private final long host;
+  private final long run;
 
   /** The requests that are answered; bit 0 stands for {@link #first}. */
   private BitSet answered = new BitSet();
@@ -26,15 +26,15 @@ public final class RequestNumbers {
   private long last;
   private long givenUpCount;
 
-  public RequestNumbers(long host) {
-    this.host = host;
+  public RequestNumbers(long run) {
+    this.run = run;
   }
 
   /** Returns a command as the next request. */
   public synchronized Request begin(Command command) {
     last++;
     return Request.newBuilder()
-        .setHost(host)
+        .setRun(run)
         .setNumber(last)
         .setOldest(oldest)
         .setCommand(command)

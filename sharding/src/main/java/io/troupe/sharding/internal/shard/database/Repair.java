@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.shard.machine.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

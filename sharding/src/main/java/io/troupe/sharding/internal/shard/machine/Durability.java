@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

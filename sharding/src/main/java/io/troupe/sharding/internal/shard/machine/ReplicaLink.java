@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
+import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;

@@ -4,6 +4,9 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
 import io.troupe.sharding.internal.proto.store.SessionRecord;
+import io.troupe.sharding.internal.shard.machine.records.Replies;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,7 +58,7 @@ public final class Sessions {
 
   private final ShardKeys keys;
   private final Overlay overlay;
-  private final Map<Long, Session> byHost = new HashMap<>();
+  private final Map<Long, Session> byRun = new HashMap<>();
   private final Map<Long, Session> unstored = new HashMap<>();
 
   Sessions(ShardKeys keys, Overlay overlay) {
@@ -65,20 +68,20 @@ public final class Sessions {
 
   /** Takes the sessions that are stored. */
   void read() {
-    byHost.clear();
+    byRun.clear();
     unstored.clear();
     overlay
         .startingWith(keys.sessions())
         .forEach(
             (key, value) ->
-                byHost.put(
+                byRun.put(
                     ShardKeys.lastLong(key),
                     new Session(Overlay.parse(value, SessionRecord.parser()))));
   }
 
   /** Stores the sessions that have changed. Call it before the overlay is written. */
   void store() {
-    unstored.forEach((host, session) -> overlay.put(keys.session(host), session.toRecord()));
+    unstored.forEach((run, session) -> overlay.put(keys.session(run), session.toRecord()));
     unstored.clear();
   }
 
@@ -106,28 +109,28 @@ public final class Sessions {
 
   private Session sessionOf(Request request, long index) {
     Session session =
-        byHost.computeIfAbsent(
-            request.getHost(), host -> new Session(SessionRecord.getDefaultInstance()));
-    unstored.put(request.getHost(), session);
+        byRun.computeIfAbsent(
+            request.getRun(), run -> new Session(SessionRecord.getDefaultInstance()));
+    unstored.put(request.getRun(), session);
     session.lastIndex = index;
     if (request.getOldest() > session.oldest) {
       session.oldest = request.getOldest();
       session.done.dropBelow(session.oldest);
       session.refused.dropBelow(session.oldest);
     }
-    if (byHost.size() > MAX_SESSIONS) {
+    if (byRun.size() > MAX_SESSIONS) {
       dropLongestSilent();
     }
     return session;
   }
 
   private void dropLongestSilent() {
-    long host =
+    long run =
         Collections.min(
-                byHost.entrySet(), Comparator.comparingLong(entry -> entry.getValue().lastIndex))
+                byRun.entrySet(), Comparator.comparingLong(entry -> entry.getValue().lastIndex))
             .getKey();
-    byHost.remove(host);
-    unstored.remove(host);
-    overlay.delete(keys.session(host));
+    byRun.remove(run);
+    unstored.remove(run);
+    overlay.delete(keys.session(run));
   }
 }

@@ -10,6 +10,29 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
+import io.troupe.sharding.internal.shard.machine.backup.Holds;
+import io.troupe.sharding.internal.shard.machine.backup.LoadedRecords;
+import io.troupe.sharding.internal.shard.machine.backup.Loading;
+import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
+import io.troupe.sharding.internal.shard.machine.purge.ErasedEventsPurge;
+import io.troupe.sharding.internal.shard.machine.purge.ErasedIds;
+import io.troupe.sharding.internal.shard.machine.purge.FreedSpace;
+import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
+import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
+import io.troupe.sharding.internal.shard.machine.records.Remembered;
+import io.troupe.sharding.internal.shard.machine.records.Replies;
+import io.troupe.sharding.internal.shard.machine.records.ShardReader;
+import io.troupe.sharding.internal.shard.machine.records.Snapshots;
+import io.troupe.sharding.internal.shard.machine.records.StateIndex;
+import io.troupe.sharding.internal.shard.machine.records.States;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.records.Uploads;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -38,9 +61,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Remembered remembered;
   private final Uploads uploads;
   private final FreedSpace space;
-  private final Purge purge;
-  private final ErasedEvents erasedEvents;
-  private final Eraser eraser;
+  private final DeletedEventsPurge purge;
+  private final ErasedEventsPurge erasedEvents;
+  private final ErasedIds erasedIds;
   private final Loading loading;
   private final ShardReader reader;
   private final Durability durability;
@@ -88,7 +111,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
-    this.purge = new Purge(keys, database, overlay, events, offsetIndex, space);
+    this.purge = new DeletedEventsPurge(keys, database, overlay, events, offsetIndex, space);
     this.loading =
         new Loading(
             keys,
@@ -98,9 +121,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             recent,
             new LoadedRecords(
                 keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge, streams));
-    this.erasedEvents = new ErasedEvents(keys, database, overlay, offsetIndex);
-    this.eraser =
-        new Eraser(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);
+    this.erasedEvents = new ErasedEventsPurge(keys, database, overlay, offsetIndex);
+    this.erasedIds =
+        new ErasedIds(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);
     this.reader =
         new ShardReader(
             keys,
@@ -194,10 +217,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       }
       case REMEMBER -> remembered.change(command.getRemember());
       case CUT_STEP -> holds.apply(command.getCutStep());
-      case ERASE -> eraser.erase(command.getErase().getPersistenceId());
+      case ERASE -> erasedIds.erase(command.getErase().getPersistenceId());
       case ERASE_ENTITY -> {
         link.erased(command.getEraseEntity().getType(), command.getEraseEntity().getEntityId());
-        yield eraser.forget(command.getEraseEntity());
+        yield erasedIds.forget(command.getEraseEntity());
       }
       case PART -> apply(command.getPart(), index);
       case REQUEST -> apply(command.getRequest(), index);
@@ -226,7 +249,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return switch (command.getBodyCase()) {
       case CLAIM -> events.repeatedClaim(command.getClaim());
       case LOAD -> loading.status();
-      case ERASE -> eraser.wasErased(command.getErase().getPersistenceId());
+      case ERASE -> erasedIds.wasErased(command.getErase().getPersistenceId());
       default -> Replies.DONE;
     };
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.persistence.ChunkStream;
 import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -4,6 +4,7 @@ import io.troupe.actors.FrozenState;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -98,7 +98,7 @@ class ExportAndImportTest {
     store.write(JOURNAL, "Taken|gone", 1, "own");
     await(store.states(STATES).upsertObject("Taken|kept", 1, "own", ""));
     Claim.Builder elsewhere =
-        Claim.newBuilder().setPersistenceId("Taken|berta").setClaim(1).setHost(1);
+        Claim.newBuilder().setPersistenceId("Taken|berta").setClaim(1).setRun(1);
     await(
         await(StoreNode.get(store.kit().system()).shards().open())
             .of("Taken|berta")

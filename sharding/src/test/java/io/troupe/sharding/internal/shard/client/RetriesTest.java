@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.shard.machine.Replies;
+import io.troupe.sharding.internal.shard.machine.records.Replies;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -28,35 +28,35 @@ import java.util.stream.LongStream;
 import troupe.shaded.protobuf.ByteString;
 
 /** Commands as the plugins send them. */
-final class Commands {
+public final class Commands {
   private static final long CLOCK = 1_800_000_000_000_000L;
 
   private Commands() {}
 
-  static Command claim(String id, long claim, long host) {
+  public static Command claim(String id, long claim, long run) {
     return Command.newBuilder()
-        .setClaim(Claim.newBuilder().setPersistenceId(id).setClaim(claim).setHost(host))
+        .setClaim(Claim.newBuilder().setPersistenceId(id).setClaim(claim).setRun(run))
         .build();
   }
 
   /**
    * Whoever writes.
    *
-   * @param host the ActorSystem in which it runs
+   * @param run the ActorSystem in which it runs
    */
-  record Writer(String name, long host) {
+  public record Writer(String name, long run) {
     /** Events from one number to another, as written by an actor that knows all before them. */
-    Command append(String id, long from, long to, String... tags) {
+    public Command append(String id, long from, long to, String... tags) {
       return appendAfter(from - 1, id, from, to, tags);
     }
 
     /** The same, but those behind {@code after} were rejected. */
-    Command appendAfter(long after, String id, long from, long to, String... tags) {
+    public Command appendAfter(long after, String id, long from, long to, String... tags) {
       Append.Builder append =
           Append.newBuilder()
               .setPersistenceId(id)
               .setWriter(name)
-              .setHost(host)
+              .setRun(run)
               .setAfter(after)
               .setClock(CLOCK);
       LongStream.rangeClosed(from, to)
@@ -70,45 +70,45 @@ final class Commands {
       return Command.newBuilder().setAppend(append).build();
     }
 
-    Command delete(String id, long to) {
+    public Command delete(String id, long to) {
       DeleteEvents delete =
-          DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setHost(host).build();
+          DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setRun(run).build();
       return Command.newBuilder().setDeleteEvents(delete).build();
     }
   }
 
-  /** A command as a host sends it that waits for nothing older than {@code oldest}. */
-  static Command request(long host, long number, long oldest, Command command) {
+  /** A command as a run sends it that waits for nothing older than {@code oldest}. */
+  public static Command request(long run, long number, long oldest, Command command) {
     Request.Builder request =
-        Request.newBuilder().setHost(host).setNumber(number).setOldest(oldest).setCommand(command);
+        Request.newBuilder().setRun(run).setNumber(number).setOldest(oldest).setCommand(command);
     return Command.newBuilder().setRequest(request).build();
   }
 
-  static Command checkpoint(String... nodes) {
+  public static Command checkpoint(String... nodes) {
     return Command.newBuilder()
         .setCheckpoint(Checkpoint.newBuilder().addAllNodes(List.of(nodes)))
         .build();
   }
 
-  static Command report(String node, long index, long digest) {
+  public static Command report(String node, long index, long digest) {
     return Command.newBuilder()
         .setDigestReport(DigestReport.newBuilder().setNode(node).setIndex(index).setDigest(digest))
         .build();
   }
 
-  static Command claimType(String type, long host, long term) {
+  public static Command claimType(String type, long run, long term) {
     return Command.newBuilder()
-        .setClaimType(ClaimType.newBuilder().setType(type).setHost(host).setTerm(term))
+        .setClaimType(ClaimType.newBuilder().setType(type).setRun(run).setTerm(term))
         .build();
   }
 
-  static Command deleteEvents(String id, long to) {
+  public static Command deleteEvents(String id, long to) {
     return Command.newBuilder()
         .setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId(id).setTo(to))
         .build();
   }
 
-  static Command saveSnapshot(String id, long sequenceNr, long timestamp, String state) {
+  public static Command saveSnapshot(String id, long sequenceNr, long timestamp, String state) {
     return Command.newBuilder()
         .setSaveSnapshot(
             SaveSnapshot.newBuilder()
@@ -122,7 +122,7 @@ final class Commands {
   }
 
   /** Those up to a sequence number. */
-  static Command deleteSnapshots(String id, long to) {
+  public static Command deleteSnapshots(String id, long to) {
     return Command.newBuilder()
         .setDeleteSnapshots(
             DeleteSnapshots.newBuilder()
@@ -132,13 +132,13 @@ final class Commands {
         .build();
   }
 
-  static Command putState(String id, long revision, long change, String state) {
+  public static Command putState(String id, long revision, long change, String state) {
     return Command.newBuilder()
         .setChangeState(changeState(id, revision, change).setState(object(state)))
         .build();
   }
 
-  static Command deleteState(String id, long revision, long change) {
+  public static Command deleteState(String id, long revision, long change) {
     return Command.newBuilder().setChangeState(changeState(id, revision, change)).build();
   }
 
@@ -146,17 +146,17 @@ final class Commands {
     return ChangeState.newBuilder().setPersistenceId(id).setRevision(revision).setChange(change);
   }
 
-  static Command indexStates() {
+  public static Command indexStates() {
     return Command.newBuilder().setIndexStates(IndexStates.getDefaultInstance()).build();
   }
 
-  static Command tagged(Command changeOfState, String tag) {
+  public static Command tagged(Command changeOfState, String tag) {
     Command.Builder tagged = changeOfState.toBuilder();
     tagged.getChangeStateBuilder().setTag(tag);
     return tagged.build();
   }
 
-  static Command remember(String type, boolean isForgotten, String... entityIds) {
+  public static Command remember(String type, boolean isForgotten, String... entityIds) {
     return Command.newBuilder()
         .setRemember(
             Remember.newBuilder()
@@ -167,7 +167,7 @@ final class Commands {
   }
 
   /** A hold is one at which an increment can begin. */
-  static Command cutStep(CutStep.Kind kind, long cut) {
+  public static Command cutStep(CutStep.Kind kind, long cut) {
     CutStep.Builder step = CutStep.newBuilder().setKind(kind).setCut(cut);
     if (kind == CutStep.Kind.HOLD) {
       step.setIsBase(true).setWaitMillis(50);
@@ -175,22 +175,22 @@ final class Commands {
     return Command.newBuilder().setCutStep(step).build();
   }
 
-  static Command erase(String id) {
+  public static Command erase(String id) {
     return Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
   }
 
-  static Command eraseEntity(String type, String entityId) {
+  public static Command eraseEntity(String type, String entityId) {
     return Command.newBuilder()
         .setEraseEntity(EraseEntity.newBuilder().setType(type).setEntityId(entityId))
         .build();
   }
 
-  static Command passOffset(long offset) {
+  public static Command passOffset(long offset) {
     return Command.newBuilder().setPassOffset(PassOffset.newBuilder().setOffset(offset)).build();
   }
 
   /** A command in pieces of some bytes; of the same name, they are the same upload. */
-  static List<Command> inPieces(String upload, Command command, int bytes) {
+  public static List<Command> inPieces(String upload, Command command, int bytes) {
     ByteString whole = command.toByteString();
     List<Command> pieces = new ArrayList<>();
     for (int from = 0; from < whole.size(); from += bytes) {
@@ -208,7 +208,7 @@ final class Commands {
     return pieces;
   }
 
-  static Serialized object(String text) {
+  public static Serialized object(String text) {
     return Serialized.newBuilder().setPayload(ByteString.copyFromUtf8(text)).build();
   }
 }

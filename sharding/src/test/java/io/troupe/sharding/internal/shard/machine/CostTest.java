@@ -169,7 +169,7 @@ class CostTest {
 
   @Test
   void a_gap_in_the_sequence_numbers_of_deleted_events_costs_no_step_for_each_number() {
-    write(claim("a", 1, WRITER.host()));
+    write(claim("a", 1, WRITER.run()));
     write(WRITER.appendAfter(0, "a", 1_000_000_000, 1_000_000_009));
     write(deleteEvents("a", Long.MAX_VALUE));
 

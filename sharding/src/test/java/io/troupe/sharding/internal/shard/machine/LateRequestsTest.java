@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A request is repeated, and its first copy arrives after later requests were acknowledged. */
 class LateRequestsTest {
   private static final String ID = "account|1";
-  private static final long HOST = 1;
-  private static final Writer WRITER = new Writer("writer", HOST);
+  private static final long RUN = 1;
+  private static final Writer WRITER = new Writer("writer", RUN);
 
   private final OneShard shard;
 
@@ -73,7 +73,7 @@ class LateRequestsTest {
         new Case("delete any state", deleteState(ID, 0, 1), putState(ID, 0, 2, "new")),
         new Case("forget an entity", remember("a", true, "1"), remember("a", false, "1")),
         new Case("remember an entity", remember("a", false, "1"), remember("a", true, "1")),
-        new Case("claim", claim(ID, 1, HOST), claim(ID, 2, 2)));
+        new Case("claim", claim(ID, 1, RUN), claim(ID, 2, 2)));
   }
 
   /** Returns what the shard stores for its users. */
@@ -94,34 +94,34 @@ class LateRequestsTest {
   @ParameterizedTest
   @MethodSource("cases")
   void a_late_copy_undoes_nothing_that_was_acknowledged(Case of) throws IOException {
-    shard.apply(request(HOST, 1, 1, of.late()));
-    shard.apply(request(HOST, 2, 2, of.acknowledged()));
+    shard.apply(request(RUN, 1, 1, of.late()));
+    shard.apply(request(RUN, 2, 2, of.acknowledged()));
 
-    requireNoEffect(request(HOST, 1, 1, of.late()));
+    requireNoEffect(request(RUN, 1, 1, of.late()));
   }
 
   @ParameterizedTest
   @MethodSource("cases")
   void nor_while_an_older_request_is_still_awaited(Case of) throws IOException {
-    shard.apply(request(HOST, 2, 1, of.late()));
-    shard.apply(request(HOST, 3, 1, of.acknowledged()));
+    shard.apply(request(RUN, 2, 1, of.late()));
+    shard.apply(request(RUN, 3, 1, of.acknowledged()));
 
-    requireNoEffect(request(HOST, 2, 1, of.late()));
+    requireNoEffect(request(RUN, 2, 1, of.late()));
   }
 
   @ParameterizedTest
   @MethodSource("cases")
   void nor_if_another_node_has_written_meanwhile(Case of) throws IOException {
-    shard.apply(request(HOST, 1, 1, of.late()));
+    shard.apply(request(RUN, 1, 1, of.late()));
     shard.apply(request(2, 1, 1, of.acknowledged()));
 
-    requireNoEffect(request(HOST, 1, 1, of.late()));
+    requireNoEffect(request(RUN, 1, 1, of.late()));
   }
 
   @ParameterizedTest
   @MethodSource("cases")
   void a_request_that_was_given_up_takes_no_effect_after_a_later_one(Case of) throws IOException {
-    RequestNumbers numbers = new RequestNumbers(HOST);
+    RequestNumbers numbers = new RequestNumbers(RUN);
     numbers.begin(passOffset(0));
     Request late = numbers.begin(of.late());
     numbers.givenUp(late.getNumber());
@@ -132,8 +132,8 @@ class LateRequestsTest {
 
   @Test
   void a_repeated_request_gets_the_answer_that_it_got_first() {
-    Command done = request(HOST, 1, 1, putState(ID, 1, 1, "first"));
-    Command refused = request(HOST, 2, 1, putState(ID, 3, 2, "too early"));
+    Command done = request(RUN, 1, 1, putState(ID, 1, 1, "first"));
+    Command refused = request(RUN, 2, 1, putState(ID, 3, 2, "too early"));
     shard.applyAll(List.of(done, refused, request(2, 1, 1, putState(ID, 2, 3, "second"))));
 
     assertThat(shard.apply(done).hasDone()).isTrue();
@@ -147,7 +147,7 @@ class LateRequestsTest {
     LongStream.rangeClosed(2, 300).forEach(number -> numbers.addAll(List.of(number, number)));
     Collections.shuffle(numbers, new Random(seed));
 
-    numbers.forEach(number -> shard.apply(request(HOST, number, 1, deleteState(ID, 0, number))));
+    numbers.forEach(number -> shard.apply(request(RUN, number, 1, deleteState(ID, 0, number))));
 
     Query.Builder state = Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(ID));
     assertThat(shard.read(state).getItems(0).getNumber()).as("seed " + seed).isEqualTo(299);
@@ -157,7 +157,7 @@ class LateRequestsTest {
   @Test
   void the_sessions_of_nodes_that_were_restarted_very_often_are_bounded() {
     LongStream.rangeClosed(1, Sessions.MAX_SESSIONS + 10)
-        .forEach(host -> shard.apply(request(host, 1, 1, passOffset(0))));
+        .forEach(run -> shard.apply(request(run, 1, 1, passOffset(0))));
 
     assertThat(shard.content().keySet())
         .filteredOn(key -> key.get(0) == 'h')

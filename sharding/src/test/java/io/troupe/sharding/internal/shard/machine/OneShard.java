@@ -11,6 +11,10 @@ import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -26,8 +30,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** One replica of a shard, with the log from which it is made again. */
-final class OneShard implements AutoCloseable {
-  static final int SHARDS = 31;
+public final class OneShard implements AutoCloseable {
+  public static final int SHARDS = 31;
   private static final int WRITE_BUFFER_BYTES = 64 << 10;
   private static final int MOST_UNWRITTEN_BYTES = 1_000;
 
@@ -43,11 +47,11 @@ final class OneShard implements AutoCloseable {
   private Durability durability;
   private ShardMachine machine;
 
-  OneShard(Path directory, int number) throws IOException {
+  public OneShard(Path directory, int number) throws IOException {
     this(directory, number, 1 << 20);
   }
 
-  OneShard(Path directory, int number, int cacheBytes) throws IOException {
+  public OneShard(Path directory, int number, int cacheBytes) throws IOException {
     this.cacheBytes = cacheBytes;
     this.directory = directory;
     this.number = number;
@@ -62,12 +66,12 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Starts the machine anew, as a replica does whose journal has failed. */
-  void restartMachine() {
+  public void restartMachine() {
     machine = newMachine();
     applyRest();
   }
 
-  ShardMachine machine() {
+  public ShardMachine machine() {
     return machine;
   }
 
@@ -116,32 +120,32 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Returns how often the machine has read from its database. */
-  long reads() {
+  public long reads() {
     return reads.sum();
   }
 
   /** Removes a key from the database, and so from what the machine finds. */
-  void lose(byte[] key) {
+  public void lose(byte[] key) {
     machine.durableIndex(); // writes what waits in memory
     database.write(new StateDatabase.Changes().delete(key));
     restartMachine(); // without what it has cached
   }
 
   /** Returns how often the database was asked to give space back, which it never does here. */
-  long compactions() {
+  public long compactions() {
     return compactions.sum();
   }
 
-  FrozenCuts cuts() {
+  public FrozenCuts cuts() {
     return link.cuts();
   }
 
-  ReplicaLink.Status status() {
+  public ReplicaLink.Status status() {
     return link.status();
   }
 
   /** Has all deleted events removed from the disk; returns in how many steps. */
-  int freeSpace() {
+  public int freeSpace() {
     int steps = 0;
     for (; status().hasSpaceToFree(); steps++) {
       read(Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()));
@@ -150,12 +154,12 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Has a command committed. */
-  Reply apply(Command command) {
+  public Reply apply(Command command) {
     return applyAll(List.of(command)).get(0);
   }
 
   /** Has commands committed and written together. */
-  List<Reply> applyAll(List<Command> commands) {
+  public List<Reply> applyAll(List<Command> commands) {
     List<Reply> replies = new ArrayList<>();
     for (Command command : commands) {
       log.add(command);
@@ -166,7 +170,7 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Starts anew, with what LevelDB had in files, and applies the rest of the log again. */
-  void restart() throws IOException {
+  public void restart() throws IOException {
     reopen();
     applyRest();
   }
@@ -189,19 +193,19 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Begins to delete the shard, and starts a new machine without a log on what is left. */
-  void deleteHalf() {
+  public void deleteHalf() {
     machine.durableIndex(); // writes what waits in memory
     database.write(new StateDatabase.Changes().delete(new ShardKeys(number).applied()));
     log.clear();
     machine = newMachine();
   }
 
-  Page read(Query.Builder query) {
+  public Page read(Query.Builder query) {
     return machine.query(query.build()).getPage();
   }
 
   /** Returns the numbers of the events of an id that can be read. */
-  List<Long> events(String id) {
+  public List<Long> events(String id) {
     ReadEvents all = ReadEvents.newBuilder().setPersistenceId(id).setTo(Long.MAX_VALUE).build();
     return read(Query.newBuilder().setEvents(all)).getItemsList().stream()
         .map(Item::getNumber)
@@ -209,7 +213,7 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Returns who wrote each event of an id. */
-  List<String> writers(String id) {
+  public List<String> writers(String id) {
     ReadEvents all = ReadEvents.newBuilder().setPersistenceId(id).setTo(Long.MAX_VALUE).build();
     return read(Query.newBuilder().setEvents(all)).getItemsList().stream()
         .map(item -> Overlay.parse(item.getBytes().asReadOnlyByteBuffer(), EventRecord.parser()))
@@ -218,13 +222,13 @@ final class OneShard implements AutoCloseable {
   }
 
   /** Answers the persistent actor that made a claim, or anybody for 0. */
-  Reply newest(String id, long claim) {
+  public Reply newest(String id, long claim) {
     ReadNewest which = ReadNewest.newBuilder().setPersistenceId(id).setClaim(claim).build();
     return machine.query(Query.newBuilder().setNewest(which).build());
   }
 
   /** Returns the offsets of the events with a tag behind an offset, page by page. */
-  List<Long> offsets(String tag, long after) {
+  public List<Long> offsets(String tag, long after) {
     List<Long> offsets = new ArrayList<>();
     ReadByOffset.Builder query =
         ReadByOffset.newBuilder().setTag(tag).setAfter(after).setTo(Long.MAX_VALUE);
@@ -249,7 +253,7 @@ final class OneShard implements AutoCloseable {
    * Returns all that the database has of the shard, but its counts of applied entries and freed
    * bytes; without the shard's number, so that shards can be compared.
    */
-  Map<ByteBuffer, ByteBuffer> content() {
+  public Map<ByteBuffer, ByteBuffer> content() {
     machine.durableIndex(); // writes what waits in memory
     ShardKeys keys = new ShardKeys(number);
     Map<ByteBuffer, ByteBuffer> content = new TreeMap<>();

@@ -20,7 +20,7 @@ import java.util.Random;
  * Commands of all kinds on a few persistence ids: mostly such as are carried out, some that are
  * refused, some repeated, some in pieces that get lost.
  */
-final class RandomCommands {
+public final class RandomCommands {
   private static final int IDS = 5;
   private static final String[] TAGS = {"red", "blue"};
 
@@ -31,12 +31,12 @@ final class RandomCommands {
   /**
    * @param shard to which the commands are given, as most follow from its state
    */
-  RandomCommands(long seed, OneShard shard) {
+  public RandomCommands(long seed, OneShard shard) {
     this.random = new Random(seed);
     this.shard = shard;
   }
 
-  List<Command> next() {
+  public List<Command> next() {
     Command command = one();
     List<Command> commands =
         random.nextInt(10) > 0

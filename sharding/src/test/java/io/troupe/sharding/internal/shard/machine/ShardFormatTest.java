@@ -30,6 +30,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
+import io.troupe.sharding.internal.shard.machine.records.Topics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -44,7 +44,7 @@ class ShardMachineTest {
 
   @BeforeEach
   void claimFirst() {
-    shard.apply(claim(ID, 1, FIRST.host()));
+    shard.apply(claim(ID, 1, FIRST.run()));
   }
 
   @AfterEach
@@ -72,7 +72,7 @@ class ShardMachineTest {
     shard.deleteHalf();
 
     assertThat(shard.content()).isEmpty();
-    shard.apply(claim(ID, 1, SECOND.host()));
+    shard.apply(claim(ID, 1, SECOND.run()));
     requireDone(shard.apply(SECOND.append(ID, 1, 1)));
   }
 
@@ -129,7 +129,7 @@ class ShardMachineTest {
   void whoever_claimed_last_writes_and_the_other_is_told() {
     shard.apply(FIRST.append(ID, 1, 2));
 
-    assertThat(shard.apply(claim(ID, 2, SECOND.host())).getDone().getNewest()).isEqualTo(2);
+    assertThat(shard.apply(claim(ID, 2, SECOND.run())).getDone().getNewest()).isEqualTo(2);
 
     requireRefused(shard.apply(FIRST.append(ID, 3, 3)), "has taken over");
     requireDone(shard.apply(SECOND.append(ID, 3, 3)));
@@ -141,21 +141,20 @@ class ShardMachineTest {
   @Test
   void from_whoever_was_taken_over_the_successors_events_and_snapshots_are_safe() {
     requireDone(shard.apply(FIRST.append(ID, 1, 5)));
-    shard.apply(claim(ID, 2, SECOND.host()));
+    shard.apply(claim(ID, 2, SECOND.run()));
 
     requireRefused(shard.apply(FIRST.delete(ID, 5)), "has taken over");
     requireRefused(
         shard.apply(
             Command.newBuilder()
                 .setDeleteSnapshots(
-                    DeleteSnapshots.newBuilder().setPersistenceId(ID).setHost(FIRST.host()))
+                    DeleteSnapshots.newBuilder().setPersistenceId(ID).setRun(FIRST.run()))
                 .build()),
         "has taken over");
     requireRefused(
         shard.apply(
             Command.newBuilder()
-                .setSaveSnapshot(
-                    SaveSnapshot.newBuilder().setPersistenceId(ID).setHost(FIRST.host()))
+                .setSaveSnapshot(SaveSnapshot.newBuilder().setPersistenceId(ID).setRun(FIRST.run()))
                 .build()),
         "has taken over");
 
@@ -169,7 +168,7 @@ class ShardMachineTest {
   void who_was_taken_over_while_it_recovered_learns_it_before_it_reads_events() {
     requireDone(shard.newest(ID, 1));
 
-    shard.apply(claim(ID, 2, SECOND.host()));
+    shard.apply(claim(ID, 2, SECOND.run()));
 
     requireRefused(shard.newest(ID, 1), "has taken over");
     requireDone(shard.newest(ID, 2));
@@ -179,20 +178,19 @@ class ShardMachineTest {
   @Test
   void whoever_was_taken_over_reads_no_events_back() {
     requireDone(shard.apply(FIRST.append(ID, 1, 5)));
-    shard.apply(claim(ID, 2, SECOND.host()));
+    shard.apply(claim(ID, 2, SECOND.run()));
     ReadEvents.Builder all = ReadEvents.newBuilder().setPersistenceId(ID).setTo(Long.MAX_VALUE);
 
     Query.Builder query = Query.newBuilder();
     requireRefused(
-        shard.machine().query(query.setEvents(all.setHost(FIRST.host())).build()),
-        "has taken over");
-    assertThat(shard.machine().query(query.setEvents(all.setHost(SECOND.host())).build()).hasPage())
+        shard.machine().query(query.setEvents(all.setRun(FIRST.run())).build()), "has taken over");
+    assertThat(shard.machine().query(query.setEvents(all.setRun(SECOND.run())).build()).hasPage())
         .isTrue();
   }
 
   @Test
   void who_has_not_written_yet_is_told_as_well_that_another_has_taken_over() {
-    shard.apply(claim(ID, 2, SECOND.host()));
+    shard.apply(claim(ID, 2, SECOND.run()));
 
     requireRefused(shard.apply(FIRST.append(ID, 1, 1)), "has taken over");
     requireDone(shard.apply(SECOND.append(ID, 1, 1)));
@@ -200,8 +198,8 @@ class ShardMachineTest {
 
   @Test
   void of_two_writers_in_one_actor_system_one_writes() {
-    Writer neighbour = new Writer("neighbour", FIRST.host());
-    shard.apply(claim(ID, 2, neighbour.host()));
+    Writer neighbour = new Writer("neighbour", FIRST.run());
+    shard.apply(claim(ID, 2, neighbour.run()));
 
     requireDone(shard.apply(neighbour.append(ID, 1, 1)));
 
@@ -213,7 +211,7 @@ class ShardMachineTest {
   @Test
   void a_writer_whose_events_were_rejected_does_not_slip_past_the_one_that_took_over() {
     shard.apply(FIRST.append(ID, 1, 2));
-    shard.apply(claim(ID, 2, SECOND.host()));
+    shard.apply(claim(ID, 2, SECOND.run()));
     shard.apply(SECOND.append(ID, 3, 3));
 
     requireRefused(shard.apply(FIRST.appendAfter(2, ID, 4, 4)), "another actor");
@@ -225,7 +223,7 @@ class ShardMachineTest {
   void a_command_that_is_repeated_counts_once() {
     List<Command> ofEachKind =
         List.of(
-            claim(ID, 2, SECOND.host()),
+            claim(ID, 2, SECOND.run()),
             SECOND.append(ID, 1, 5, "red", "blue"),
             deleteEvents(ID, 3),
             saveSnapshot(ID, 4, 44, "four"),
@@ -250,7 +248,7 @@ class ShardMachineTest {
   void a_claim_that_is_repeated_after_its_writer_has_written_does_not_stop_it() {
     shard.apply(FIRST.append(ID, 1, 1));
 
-    shard.apply(claim(ID, 1, FIRST.host()));
+    shard.apply(claim(ID, 1, FIRST.run()));
 
     requireDone(shard.apply(FIRST.append(ID, 2, 2)));
   }
@@ -275,7 +273,7 @@ class ShardMachineTest {
 
     assertThat(shard.events(ID)).isEmpty();
     assertThat(shard.newest(ID, 0).getDone().getNewest()).isEqualTo(10);
-    assertThat(shard.apply(claim(ID, 2, SECOND.host())).getDone().getNewest()).isEqualTo(10);
+    assertThat(shard.apply(claim(ID, 2, SECOND.run())).getDone().getNewest()).isEqualTo(10);
     requireDone(shard.apply(SECOND.append(ID, 11, 11)));
     assertThat(shard.events(ID)).containsExactly(11L);
   }

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine;
 import io.troupe.fuzz.Decoder;
 import io.troupe.fuzz.Inputs;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -9,7 +9,7 @@ import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.PagePiece;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.LargeItems;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

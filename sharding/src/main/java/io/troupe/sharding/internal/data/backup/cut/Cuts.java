@@ -8,7 +8,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.LargeItems;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

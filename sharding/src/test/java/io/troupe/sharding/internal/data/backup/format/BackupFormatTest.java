@@ -24,7 +24,7 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.machine.IdHashes;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.InputStream;

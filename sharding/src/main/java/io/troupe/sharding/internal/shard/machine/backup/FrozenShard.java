@@ -1,0 +1,151 @@
+package io.troupe.sharding.internal.shard.machine.backup;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.sharding.internal.proto.cut.BaseCut;
+import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.cut.ReadCut;
+import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.MessageLite;
+import troupe.shaded.protobuf.Parser;
+
+/** The state of one replica at a cut. */
+final class FrozenShard {
+  private static final int MAX_BATCH_ENTRIES = 256;
+  private static final int MAX_BATCH_BYTES = 96 << 10;
+
+  /** A key with its value. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Entry(byte[] key, ByteBuffer value) {}
+
+  /**
+   * Entries that follow each other.
+   *
+   * @param isLast whether no more have their prefix
+   */
+  record Batch(List<Entry> entries, boolean isLast) {}
+
+  private final ShardKeys keys;
+  private final Frozen frozen;
+  private final ShardSummary summary;
+
+  /** Kept from one page to the next, while there is more to read of it. */
+  private @Nullable StreamGroup streams;
+
+  FrozenShard(ShardKeys keys, Frozen frozen, ShardSummary summary) {
+    this.keys = keys;
+    this.frozen = frozen;
+    this.summary = summary;
+  }
+
+  /** A frozen database has one reader at a time. */
+  synchronized CutPage read(ReadCut request) {
+    Optional<Long> baseOffset = request.hasBase() ? offsetAt(request.getBase()) : Optional.empty();
+    CutPage.Builder page = CutPage.newBuilder();
+    if (request.hasFrom()) {
+      RecordPage records = new RecordPage(keys, this, page);
+      if (!request.hasBase()) {
+        records.addAll(request.getFrom());
+      } else {
+        long generation = request.getBase().getGeneration();
+        new ChangePage(keys, this, records, generation, baseOffset.orElseThrow())
+            .addAll(request.getFrom());
+      }
+    }
+    return page.setSummary(summary.toBuilder().setHasBase(baseOffset.isPresent())).build();
+  }
+
+  /** Returns the offset that was passed at an earlier cut; empty if this state did not see it. */
+  private Optional<Long> offsetAt(BaseCut base) {
+    return get(keys.base(base.getGeneration()))
+        .filter(stored -> stored.getLong(0) == base.getCut())
+        .map(stored -> stored.getLong(Long.BYTES));
+  }
+
+  /** Returns the group of streams that begins at a key; the first group for an empty key. */
+  StreamGroup streams(ByteString from) {
+    if (streams == null || !streams.beginsAt(from)) {
+      streams = new StreamGroup(keys, frozen, from);
+    }
+    return streams;
+  }
+
+  /** Frees the memory of the last {@link #streams}. */
+  void dropStreams() {
+    streams = null;
+  }
+
+  /** Returns the first few entries from a key on, among those with a prefix. */
+  Batch batch(byte[] from, byte[] prefix) {
+    List<Entry> entries = new ArrayList<>();
+    boolean[] isFull = {false};
+    long[] bytes = {0};
+    frozen.scan(
+        from,
+        (key, value) -> {
+          if (!ShardKeys.hasPrefix(key, prefix)) {
+            return false;
+          }
+          entries.add(new Entry(key, value));
+          bytes[0] += key.length + value.remaining();
+          isFull[0] = entries.size() == MAX_BATCH_ENTRIES || bytes[0] >= MAX_BATCH_BYTES;
+          return !isFull[0];
+        });
+    return new Batch(entries, !isFull[0]);
+  }
+
+  Frozen entries() {
+    return frozen;
+  }
+
+  /** Returns the first entry from a key on, if it has a prefix. */
+  Optional<Entry> first(byte[] from, byte[] prefix) {
+    List<Entry> found = new ArrayList<>(1);
+    frozen.scan(
+        from,
+        (key, value) -> {
+          if (ShardKeys.hasPrefix(key, prefix)) {
+            found.add(new Entry(key, value));
+          }
+          return false;
+        });
+    return found.stream().findFirst();
+  }
+
+  /**
+   * Returns the key of the snapshot that readers get for the id and sequence number of a {@link
+   * ShardKeys#snapshot} key. Level 1 keeps several, with different timestamps.
+   */
+  byte[] latestSnapshot(byte[] key) {
+    byte[] sameNumber = Arrays.copyOf(key, key.length - Long.BYTES);
+    List<byte[]> latest = new ArrayList<>(List.of(key));
+    frozen.scan(key, (next, value) -> ShardKeys.hasPrefix(next, sameNumber) && latest.add(next));
+    return latest.get(latest.size() - 1);
+  }
+
+  Optional<ByteBuffer> get(byte[] key) {
+    return first(key, key).filter(entry -> Arrays.equals(entry.key(), key)).map(Entry::value);
+  }
+
+  /** Returns a record to which another one refers. */
+  <M extends MessageLite> M require(byte[] key, Parser<M> parser) {
+    return Overlay.parse(get(key).orElseThrow(() -> missing("a record")), parser);
+  }
+
+  JournalException.Damaged missing(String what) {
+    return keys.missing(what);
+  }
+
+  void close() {
+    frozen.close();
+  }
+}

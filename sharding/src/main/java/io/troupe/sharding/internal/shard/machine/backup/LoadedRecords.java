@@ -1,0 +1,173 @@
+package io.troupe.sharding.internal.shard.machine.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
+import io.troupe.sharding.internal.proto.backup.DurableState;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.RememberedEntity;
+import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
+import io.troupe.sharding.internal.shard.machine.records.StateIndex;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+
+/**
+ * Stores the records of a backup in a shard, with their offsets. No claim or term comes with them.
+ * The index of changes gets no entry: a shard that is loaded has never been backed up.
+ */
+public final class LoadedRecords {
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Counters counters;
+  private final Digest digest;
+  private final Events events;
+  private final OffsetIndex offsetIndex;
+  private final StateIndex stateIndex;
+  private final DeletedEventsPurge purge;
+  private final Streams streams;
+
+  public LoadedRecords(
+      ShardKeys keys,
+      Overlay overlay,
+      Counters counters,
+      Digest digest,
+      Events events,
+      OffsetIndex offsetIndex,
+      StateIndex stateIndex,
+      DeletedEventsPurge purge,
+      Streams streams) {
+    this.keys = keys;
+    this.overlay = overlay;
+    this.counters = counters;
+    this.digest = digest;
+    this.events = events;
+    this.offsetIndex = offsetIndex;
+    this.stateIndex = stateIndex;
+    this.purge = purge;
+    this.streams = streams;
+  }
+
+  /**
+   * @param replacesNothing saves the search for what an earlier backup had
+   */
+  void load(BackupRecord record, boolean replacesNothing) {
+    switch (record.getBodyCase()) {
+      case HISTORY -> load(record.getHistory());
+      case SNAPSHOT -> load(record.getSnapshot(), replacesNothing);
+      case DELETED_SNAPSHOTS -> load(record.getDeletedSnapshots());
+      case STATE -> load(record.getState(), replacesNothing);
+      case REMEMBERED -> load(record.getRemembered());
+      case ERASED, BODY_NOT_SET ->
+          throw new IllegalStateException(
+              "a record of a later release of Troupe: upgrade this node");
+    }
+  }
+
+  private void load(History history) {
+    if (history.getHighest() == 0) {
+      return;
+    }
+    String id = history.getPersistenceId();
+    StreamRecord before = streams.get(id);
+    StreamRecord.Builder stream =
+        before.toBuilder()
+            .setNewest(Math.max(before.getNewest(), history.getHighest()))
+            .setDeletedTo(Math.max(before.getDeletedTo(), history.getDeletedTo()));
+    if (before.getNumber() == 0) {
+      stream.setNumber(counters.nextStream());
+      overlay.put(keys.name(stream.getNumber()), id.getBytes(UTF_8));
+    } else if (stream.getDeletedTo() > before.getDeletedTo()) {
+      events.leaveToPurge(before);
+      purge.wake();
+    }
+    byte[] ofType = keys.ofType(EntityTypes.of(id));
+    for (EventRecord record : history.getEventsList()) {
+      long number = record.getEvent().getSequenceNr();
+      if (number > stream.getDeletedTo()) {
+        OffsetIndex.Position position =
+            new OffsetIndex.Position(record.getOffset(), stream.getNumber(), number);
+        overlay.put(keys.event(stream.getNumber(), number), record);
+        offsetIndex.addRestored(ofType, position);
+        record
+            .getEvent()
+            .getTagsList()
+            .forEach(tag -> offsetIndex.addRestored(keys.tagged(tag), position));
+      }
+      if (number == stream.getNewest()) {
+        stream.setWriter(record.getWriter());
+      }
+    }
+    StreamRecord after = stream.build();
+    digest.add(after);
+    streams.put(id, after);
+  }
+
+  private void load(SavedSnapshot saved, boolean replacesNothing) {
+    Snapshot snapshot = saved.getSnapshot();
+    if (!replacesNothing) {
+      deleteSnapshots(
+          ShardKeys.numbered(keys.snapshots(saved.getPersistenceId()), snapshot.getSequenceNr()),
+          number -> true);
+    }
+    byte[] key =
+        keys.snapshot(saved.getPersistenceId(), snapshot.getSequenceNr(), snapshot.getTimestamp());
+    overlay.putLongs(key);
+    overlay.put(ShardKeys.content(key), snapshot);
+    streams.snapshotSaved(saved.getPersistenceId(), snapshot.getSequenceNr());
+  }
+
+  private void load(DeletedSnapshots deleted) {
+    Set<Long> kept = new HashSet<>(deleted.getKeptList());
+    deleteSnapshots(
+        keys.snapshots(deleted.getPersistenceId()),
+        number ->
+            number >= deleted.getFrom() && number <= deleted.getTo() && !kept.contains(number));
+  }
+
+  private void deleteSnapshots(byte[] prefix, LongPredicate sequenceNrs) {
+    for (byte[] key : overlay.startingWith(prefix).keySet()) {
+      if (sequenceNrs.test(ShardKeys.lastLongButOne(key))) {
+        overlay.get(ShardKeys.content(key)).ifPresent(value -> overlay.freed(value.remaining()));
+        overlay.delete(key);
+        overlay.delete(ShardKeys.content(key));
+      }
+    }
+  }
+
+  /** A state without an offset gets one from {@code States#indexOlder}, as in its old store. */
+  private void load(DurableState durable, boolean replacesNothing) {
+    String id = durable.getPersistenceId();
+    StateRecord state = durable.getState();
+    if (state.getOffset() != 0) {
+      Optional<StateRecord> before =
+          replacesNothing ? Optional.empty() : overlay.get(keys.state(id), StateRecord.parser());
+      stateIndex.replace(id, before.orElse(StateRecord.getDefaultInstance()), state);
+    }
+    overlay.put(keys.state(id), state);
+  }
+
+  private void load(RememberedEntity entity) {
+    byte[] key = keys.remembered(entity.getType(), entity.getEntityId());
+    if (entity.getIsForgotten()) {
+      overlay.delete(key);
+    } else {
+      overlay.putLongs(key);
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.troupe.sharding.internal.shard.machine.backup;
+
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
+import io.troupe.sharding.internal.shard.machine.records.Replies;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * A shard's side of a restore. From its beginning until the shard is opened, all reads and writes
+ * of data are refused. Records are counted, so each is loaded once and in order, whoever sends it
+ * and however often. Not thread-safe.
+ */
+public final class Loading {
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Counters counters;
+  private final Digest digest;
+  private final RecentChanges recent;
+  private final LoadedRecords records;
+
+  /** The default until a restore begins. */
+  private LoadStatus status = LoadStatus.getDefaultInstance();
+
+  public Loading(
+      ShardKeys keys,
+      Overlay overlay,
+      Counters counters,
+      Digest digest,
+      RecentChanges recent,
+      LoadedRecords records) {
+    this.keys = keys;
+    this.overlay = overlay;
+    this.counters = counters;
+    this.digest = digest;
+    this.recent = recent;
+    this.records = records;
+  }
+
+  /** Takes the status that is stored. */
+  public void read() {
+    status =
+        overlay.get(keys.loadStatus(), LoadStatus.parser()).orElse(LoadStatus.getDefaultInstance());
+  }
+
+  /** Returns whether a command must wait. One in pieces is judged when it is whole. */
+  public boolean defers(Command command) {
+    return isLoading()
+        && switch (command.getBodyCase()) {
+          case REQUEST -> defers(command.getRequest().getCommand());
+          case LOAD, PART, CHECKPOINT, DIGEST_REPORT -> false;
+          default -> true;
+        };
+  }
+
+  /** Returns whether a query must wait. */
+  public boolean defers(Query query) {
+    return isLoading() && !query.hasLoadStatus() && !query.hasFreeSpace();
+  }
+
+  private boolean isLoading() {
+    return status.getStage() == LoadStatus.Stage.LOADING;
+  }
+
+  /** Returns the answer to what must wait. */
+  public Reply refusal() {
+    return Replies.refused(
+        Refused.Reason.RESTORING,
+        "backup "
+            + status.getBackupId()
+            + " is being restored. If that was interrupted, run `troupe restore SOURCE` again");
+  }
+
+  public Reply status() {
+    return Reply.newBuilder()
+        .setLoadStatus(
+            isInUse() ? status.toBuilder().setStage(LoadStatus.Stage.IN_USE).build() : status)
+        .build();
+  }
+
+  private boolean isInUse() {
+    return status.getStage() == LoadStatus.Stage.EMPTY
+        && keys.kindsOfData().anyMatch(kind -> overlay.firstKey(kind, kind).isPresent());
+  }
+
+  public Reply apply(Load load) {
+    if (load.hasBegin()) {
+      begin(load);
+    } else if (isLoading() && load.getBackup().equals(status.getBackup())) {
+      switch (load.getStepCase()) {
+        case BATCH -> load(load.getBatch());
+        case OPEN -> open(load.getOpen());
+        case CANCEL -> cancel();
+        case BEGIN, STEP_NOT_SET ->
+            throw new IllegalStateException(
+                "a command of a later release of Troupe: upgrade this node");
+      }
+    }
+    return status();
+  }
+
+  private void begin(Load load) {
+    if (status.getStage() == LoadStatus.Stage.EMPTY && !isInUse()) {
+      put(
+          status.toBuilder()
+              .setStage(LoadStatus.Stage.LOADING)
+              .setBackup(load.getBackup())
+              .setBackupId(load.getBegin()));
+    }
+  }
+
+  private void load(Batch batch) {
+    long known = status.getRecords() - batch.getAfter();
+    if (known < 0 || known >= batch.getRecordsCount()) {
+      return;
+    }
+    long checksum = status.getChecksum();
+    for (ByteString record : batch.getRecordsList().subList((int) known, batch.getRecordsCount())) {
+      records.load(
+          Overlay.parse(record.asReadOnlyByteBuffer(), BackupRecord.parser()),
+          batch.getIsOfFullBackup());
+      checksum = LoadChecksum.add(checksum, record);
+    }
+    put(
+        status.toBuilder()
+            .setRecords(batch.getAfter() + batch.getRecordsCount())
+            .setChecksum(checksum));
+  }
+
+  private void open(Opening opening) {
+    counters.pass(opening.getPassedOffset());
+    counters.shiftBy(opening.getClockShift());
+    recent.stop(); // it has not seen what was loaded
+    put(status.toBuilder().setStage(LoadStatus.Stage.RESTORED).setOpening(opening));
+  }
+
+  private void cancel() {
+    if (status.getRecords() == 0) {
+      status = LoadStatus.getDefaultInstance();
+      overlay.delete(keys.loadStatus());
+    }
+  }
+
+  private void put(LoadStatus.Builder next) {
+    status = next.build();
+    byte[] value = status.toByteArray();
+    digest.add(value);
+    overlay.put(keys.loadStatus(), value);
+  }
+}

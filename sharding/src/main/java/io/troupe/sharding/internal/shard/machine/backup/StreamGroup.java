@@ -1,0 +1,77 @@
+package io.troupe.sharding.internal.shard.machine.backup;
+
+import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * The streams of as many neighbouring persistence ids as fit into a few megabytes, sorted by their
+ * numbers. Their events lie in that order, and reading the next entry costs a fraction of a search.
+ * All replicas form the same groups. Immutable.
+ */
+final class StreamGroup {
+  private static final int MAX_BYTES = 8 << 20;
+
+  /** About how many bytes of memory a stream takes beyond its id. */
+  private static final int STREAM_BYTES = 150;
+
+  /** The part of a {@link StreamRecord} that a backup needs. */
+  record Member(String id, long number, long newest, long deletedTo) {
+    static Member of(String id, StreamRecord stream) {
+      return new Member(id, stream.getNumber(), stream.getNewest(), stream.getDeletedTo());
+    }
+  }
+
+  private final ByteString from;
+  private final NavigableMap<Long, Member> byNumber = new TreeMap<>();
+  private @Nullable ByteString next;
+  private long bytes;
+
+  /**
+   * Reads a group.
+   *
+   * @param from the key at which it begins; empty for the first group
+   */
+  StreamGroup(ShardKeys keys, Frozen frozen, ByteString from) {
+    this.from = from;
+    byte[] prefix = keys.allStreams();
+    frozen.scan(
+        from.isEmpty() ? prefix : from.toByteArray(),
+        (key, value) -> ShardKeys.hasPrefix(key, prefix) && add(key, value));
+  }
+
+  private boolean add(byte[] key, ByteBuffer value) {
+    if (bytes >= MAX_BYTES) {
+      next = ByteString.copyFrom(key);
+      return false;
+    }
+    bytes += STREAM_BYTES + key.length;
+    StreamRecord stream = Overlay.parse(value, StreamRecord.parser());
+    if (stream.getNumber() != 0) { // else it is claimed only
+      byNumber.put(stream.getNumber(), Member.of(ShardKeys.idInState(key), stream));
+    }
+    return true;
+  }
+
+  boolean beginsAt(ByteString key) {
+    return from.equals(key);
+  }
+
+  /** Returns the streams from a number on. */
+  Collection<Member> from(long number) {
+    return byNumber.tailMap(number).values();
+  }
+
+  /** Returns the key at which the next group begins; empty if this is the last. */
+  Optional<ByteString> next() {
+    return Optional.ofNullable(next);
+  }
+}

@@ -1,0 +1,104 @@
+package io.troupe.sharding.internal.shard.machine.purge;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+
+/**
+ * Has the database give back the space of deleted data, once that is worth a compaction. The count
+ * is stored, so that it outlives a restart. Each replica has its own. Not thread-safe.
+ */
+public final class FreedSpace {
+  /** Less than this is left to the database's own compactions. */
+  private static final long MIN_BYTES_TO_COMPACT = 1 << 20;
+
+  /** A compaction rewrites the shard, so it must free at least one part in so many. */
+  private static final int SHARE_TO_COMPACT = 4;
+
+  /** The count is stored again when it has grown by so much. */
+  private static final long BYTES_TO_STORE = 16 << 10;
+
+  private final ShardKeys keys;
+  private final StateDatabase database;
+  private final Overlay overlay;
+  private final Digest digest;
+
+  /** These are values of {@link Overlay#freedBytes}; below 0 for what an earlier machine freed. */
+  private long compactedBytes;
+
+  private long consideredBytes;
+  private long storedBytes;
+
+  /** The bytes that the last compaction was to free, and the size of the shard before it. */
+  private long requestedBytes;
+
+  private long sizeAtRequest;
+
+  /** Whether that compaction was requested before a restart, which may have cancelled it. */
+  private boolean mayBeCancelled;
+
+  public FreedSpace(ShardKeys keys, StateDatabase database, Overlay overlay, Digest digest) {
+    this.keys = keys;
+    this.database = database;
+    this.overlay = overlay;
+    this.digest = digest;
+  }
+
+  /** Takes the count that is stored. */
+  public void read() {
+    ByteBuffer stored =
+        overlay.get(keys.freed()).orElseGet(() -> ByteBuffer.allocate(3 * Long.BYTES));
+    storedBytes = overlay.freedBytes();
+    compactedBytes = storedBytes - stored.getLong();
+    consideredBytes = compactedBytes;
+    requestedBytes = stored.getLong();
+    sizeAtRequest = stored.getLong();
+    mayBeCancelled = requestedBytes > 0;
+  }
+
+  /** Stores the count if it has grown. Call it before the overlay is written. */
+  public void store() {
+    if (overlay.freedBytes() - storedBytes >= BYTES_TO_STORE) {
+      put();
+    }
+  }
+
+  /** A shard at level 1 has only the keys that release 58752d80 knows. */
+  private void put() {
+    if (digest.isKept()) {
+      storedBytes = overlay.freedBytes();
+      overlay.putLongs(keys.freed(), storedBytes - compactedBytes, requestedBytes, sizeAtRequest);
+    }
+  }
+
+  /** Returns whether {@link #compactIfWorthwhile} has something to decide. */
+  boolean hasWork() {
+    return mayBeCancelled || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
+  }
+
+  /** A compaction that may have been cancelled is repeated once, unless the shard has shrunk. */
+  void compactIfWorthwhile() {
+    consideredBytes = overlay.freedBytes();
+    long freed = consideredBytes - compactedBytes;
+    if (freed < MIN_BYTES_TO_COMPACT && !mayBeCancelled) {
+      return;
+    }
+    byte[] end = new ShardKeys(keys.shard() + 1).all();
+    long size = database.approximateBytes(keys.all(), end);
+    boolean isWorthwhile = freed >= MIN_BYTES_TO_COMPACT && freed >= size / SHARE_TO_COMPACT;
+    boolean isRepeated =
+        mayBeCancelled && size >= sizeAtRequest - Math.min(requestedBytes, sizeAtRequest) / 2;
+    if (isWorthwhile || isRepeated) {
+      database.compact(keys.all(), end);
+      compactedBytes = consideredBytes;
+    }
+    if (isWorthwhile || mayBeCancelled) {
+      requestedBytes = isWorthwhile ? freed : 0;
+      sizeAtRequest = size;
+      mayBeCancelled = false;
+      put();
+    }
+  }
+}

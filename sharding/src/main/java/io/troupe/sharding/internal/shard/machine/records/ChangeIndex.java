@@ -1,0 +1,133 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import io.troupe.sharding.internal.proto.backup.RememberedEntity;
+import io.troupe.sharding.internal.proto.cut.ChangeRecord;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * The ids of a shard by their last change, from which an increment of a backup is read. Each cut
+ * that may be the base of an increment begins a generation. An id has one entry, which moves to the
+ * current generation when the id changes. Nothing is stored before the first such cut.
+ *
+ * <p>Keys hold only the hash of an id, so an erasure can be listed without it. Not thread-safe.
+ */
+public final class ChangeIndex {
+  /** An increment can begin at so many of the last bases. After an older one, a backup is full. */
+  static final int MAX_BASES = 10_000;
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private long generation;
+
+  public ChangeIndex(ShardKeys keys, Overlay overlay) {
+    this.keys = keys;
+    this.overlay = overlay;
+  }
+
+  /** Takes the generation that is stored. */
+  public void read() {
+    generation = overlay.get(keys.generation()).map(value -> value.getLong(0)).orElse(0L);
+  }
+
+  /** Returns the current generation; 0 before the first. */
+  public long generation() {
+    return generation;
+  }
+
+  /**
+   * Begins the next generation.
+   *
+   * @param passedOffset all later offsets are larger
+   */
+  public void begin(long cut, long passedOffset) {
+    generation++;
+    overlay.putLongs(keys.generation(), generation);
+    overlay.putLongs(keys.base(generation), cut, passedOffset);
+    if (generation > MAX_BASES) {
+      overlay.delete(keys.base(generation - MAX_BASES));
+    }
+  }
+
+  /** Events of an id are added or deleted, for the first time in this generation. */
+  void historyChanged(String persistenceId, long highestBefore) {
+    change(persistenceId, entry -> entry.setHistoryIn(generation).setHighestBefore(highestBefore));
+  }
+
+  /** A snapshot of an id is saved or deleted. */
+  void snapshotsChanged(String persistenceId) {
+    change(persistenceId, entry -> entry.setSnapshotsIn(generation));
+  }
+
+  /** The durable state of an id is replaced or deleted. */
+  void stateChanged(String persistenceId) {
+    change(persistenceId, entry -> entry.setStateIn(generation));
+  }
+
+  /** An entity is remembered or forgotten. */
+  void rememberedChanged(String type, String entityId) {
+    if (generation > 0) {
+      RememberedEntity.Builder entity =
+          RememberedEntity.newBuilder().setType(type).setEntityId(entityId);
+      change(IdHashes.of(type, entityId), entry -> entry.setEntity(entity));
+    }
+  }
+
+  /** Returns whether an entry has the text of a persistence id. */
+  public boolean lists(String persistenceId) {
+    return entry(IdHashes.of(persistenceId)).filter(ChangeRecord::hasPersistenceId).isPresent();
+  }
+
+  /** As {@link #lists}, for an entity that is remembered, or was. */
+  public boolean listsRemembered(String type, String entityId) {
+    return entry(IdHashes.of(type, entityId)).filter(ChangeRecord::hasEntity).isPresent();
+  }
+
+  private Optional<ChangeRecord> entry(ByteString idHash) {
+    byte[] hash = idHash.toByteArray();
+    return overlay
+        .get(keys.lastChange(hash), ChangeRecord.parser())
+        .flatMap(
+            last -> overlay.get(keys.change(last.getGeneration(), hash), ChangeRecord.parser()));
+  }
+
+  /** All of a persistence id is erased. */
+  public void erased(String persistenceId) {
+    erased(IdHashes.of(persistenceId));
+  }
+
+  /** As {@link #erased(String)}, for a remembered entity. Call it after it is forgotten. */
+  public void erasedRemembered(String type, String entityId) {
+    erased(IdHashes.of(type, entityId));
+  }
+
+  private void erased(ByteString hash) {
+    if (generation > 0) {
+      change(hash, entry -> entry.clear().setErasedIn(generation));
+    }
+  }
+
+  private void change(String persistenceId, UnaryOperator<ChangeRecord.Builder> how) {
+    if (generation > 0) {
+      change(IdHashes.of(persistenceId), entry -> how.apply(entry.setPersistenceId(persistenceId)));
+    }
+  }
+
+  private void change(ByteString idHash, UnaryOperator<ChangeRecord.Builder> how) {
+    byte[] hash = idHash.toByteArray();
+    ChangeRecord before =
+        overlay
+            .get(keys.lastChange(hash), ChangeRecord.parser())
+            .orElse(ChangeRecord.getDefaultInstance());
+    if (before.getGeneration() > 0 && before.getGeneration() < generation) {
+      overlay.delete(keys.change(before.getGeneration(), hash));
+    }
+    ChangeRecord.Builder after = how.apply(before.toBuilder()).setGeneration(generation);
+    overlay.put(keys.change(generation, hash), after.build());
+    overlay.put(keys.lastChange(hash), after.clearSubject().build());
+  }
+}

@@ -1,0 +1,25 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import io.troupe.sharding.internal.proto.store.Slices;
+
+/** Groups persistence ids as Pekko does: by the type of their entity, and within it by slices. */
+public final class EntityTypes {
+  static final int SLICES = 1_024;
+
+  private EntityTypes() {}
+
+  /** Returns what stands before the first {@code |} of a persistence id; empty if there is none. */
+  public static String of(String persistenceId) {
+    return persistenceId.substring(0, Math.max(0, persistenceId.indexOf('|')));
+  }
+
+  static int sliceOf(String persistenceId) {
+    return Math.abs(persistenceId.hashCode() % SLICES);
+  }
+
+  /** Returns whether a persistence id, whose type is the right one, falls into some slices. */
+  static boolean isIn(Slices slices, String persistenceId) {
+    int slice = sliceOf(persistenceId);
+    return slice >= slices.getMin() && slice <= slices.getMax();
+  }
+}

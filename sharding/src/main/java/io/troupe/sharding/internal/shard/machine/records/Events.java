@@ -1,0 +1,374 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.ClaimType;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.records.OffsetIndex.Position;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * The events of a shard's persistence ids. An event is stored only if it is the next one of its id
+ * and comes from where its actor runs now. A claim, with which a persistent actor begins its
+ * recovery, names that ActorSystem: whatever comes from another one later is refused, also if its
+ * number would fit. An id that was never claimed belongs to its type's owner: {@link TypeOwners}.
+ */
+public final class Events {
+  private static final String TAKEN_OVER =
+      "an actor with this persistence id has taken over on another node";
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Streams streams;
+  private final Counters counters;
+  private final OffsetIndex offsetIndex;
+  private final Digest digest;
+  private final RecentChanges recent;
+  private final ChangeIndex changes;
+  private final TypeOwners owners;
+
+  /** Saves each new entity a read of the database. */
+  private boolean hasErasedIds;
+
+  public Events(
+      ShardKeys keys,
+      Overlay overlay,
+      Streams streams,
+      Counters counters,
+      OffsetIndex offsetIndex,
+      Digest digest,
+      RecentChanges recent,
+      ChangeIndex changes) {
+    this.changes = changes;
+    this.recent = recent;
+    this.digest = digest;
+    this.keys = keys;
+    this.overlay = overlay;
+    this.streams = streams;
+    this.counters = counters;
+    this.offsetIndex = offsetIndex;
+    this.owners = new TypeOwners(keys, overlay, digest);
+  }
+
+  /** Takes from the database what is kept in memory, too. */
+  public void read() {
+    owners.read();
+    hasErasedIds = overlay.firstKey(keys.erasedIds(), keys.erasedIds()).isPresent();
+  }
+
+  /** Returns what is known of a persistence id; number 0 if it never had an event. */
+  public StreamRecord stream(String persistenceId) {
+    return streams.get(persistenceId);
+  }
+
+  public Reply claim(ClaimType claim) {
+    return owners.claim(claim);
+  }
+
+  /** Returns whether any leader has claimed the type of an id. */
+  public boolean isTypeClaimed(String id) {
+    return owners.of(id).term() > 0;
+  }
+
+  /**
+   * Returns whether an entity of this term has its id by the claim of its type. An erased id needs
+   * a claim of its own, which lets it have snapshots again.
+   */
+  boolean isOwnedByType(String id, long term) {
+    return stream(id).getClaimedBy() == 0 && owners.of(id).term() == term && !isErased(id);
+  }
+
+  public Reply claim(Claim claim) {
+    StreamRecord stream = stream(claim.getPersistenceId());
+    if (isOutdated(claim.getPersistenceId(), claim.getTerm(), claim.getTermShard())) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, outdated(claim.getPersistenceId()));
+    }
+    if (stream.getClaim() != claim.getClaim()) { // else it is repeated
+      StreamRecord.Builder claimed =
+          stream.toBuilder()
+              .setClaim(claim.getClaim())
+              .setClaimedBy(claim.getRun())
+              .setIsClaimed(true);
+      if (claim.getTerm() > 0) {
+        claimed.setTerm(claim.getTerm()).setTermShard(claim.getTermShard());
+      }
+      put(claim.getPersistenceId(), claimed);
+    }
+    return Replies.done(stream.getNewest());
+  }
+
+  /** Answers a claim that was carried out before. */
+  public Reply repeatedClaim(Claim claim) {
+    StreamRecord stream = stream(claim.getPersistenceId());
+    return isTakenOver(claim.getPersistenceId(), claim.getRun())
+        ? Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()))
+        : Replies.done(stream.getNewest());
+  }
+
+  /**
+   * Returns whether an entity has a successor: it ran while its node led the shard in {@code term},
+   * and since then one has begun to run in a later term. 0 for an actor that is no entity here. The
+   * terms of different shards cannot be compared.
+   */
+  boolean isOutdated(String id, long term, int termShard) {
+    StreamRecord stream = stream(id);
+    boolean isBeforeClaim = term < stream.getTerm() && termShard == stream.getTermShard();
+    boolean isBeforeClaimOfType = termShard == 0 && term < owners.of(id).term();
+    return term > 0 && (isBeforeClaim || isBeforeClaimOfType);
+  }
+
+  static String outdated(String persistenceId) {
+    return "entity "
+        + persistenceId
+        + " runs on another node by now: this one does not lead its shard any more";
+  }
+
+  /**
+   * Returns whether an actor on another run has begun to recover. Its predecessor may neither read
+   * events, as some may be deleted by now, nor delete any: the new one may have read a snapshot,
+   * and need those that follow.
+   *
+   * @param run 0 for whoever is no persistent actor
+   */
+  boolean isTakenOver(String id, long run) {
+    StreamRecord stream = stream(id);
+    return isOther(run, stream.getClaimedBy()) || isTakenWithType(id, run, stream);
+  }
+
+  private boolean isTakenWithType(String id, long run, StreamRecord stream) {
+    return stream.getClaimedBy() == 0 && isOther(run, owners.of(id).run());
+  }
+
+  private static boolean isOther(long run, long owner) {
+    return run != 0 && owner != 0 && owner != run;
+  }
+
+  static String takenOver(String persistenceId) {
+    return persistenceId + ": " + TAKEN_OVER;
+  }
+
+  public Reply append(Append append) {
+    String id = append.getPersistenceId();
+    StreamRecord stream = stream(id);
+    Optional<String> refusal = refusal(append, stream);
+    if (refusal.isPresent()) {
+      return isStored(append, stream)
+          ? Replies.DONE
+          : Replies.refused(Refused.Reason.NOT_NEXT, refusal.get());
+    }
+    StreamRecord.Builder next = numbered(id, stream);
+    for (int i = 0; i < append.getEventsCount(); i++) {
+      Event event = append.getEvents(i);
+      put(next.getNumber(), event, next.getNewest(), append);
+      next.setNewest(event.getSequenceNr());
+    }
+    put(id, next.setWriter(append.getWriter()).setIsClaimed(false));
+    recent.add(counters.passed(), append, stream.getNumber() == 0);
+    return Replies.DONE;
+  }
+
+  private void put(long stream, Event event, long previous, Append append) {
+    long offset = counters.nextOffset(append.getClock());
+    offsetIndex.add(
+        EntityTypes.of(append.getPersistenceId()),
+        event.getTagsList(),
+        new Position(offset, stream, event.getSequenceNr()),
+        digest.isKept() ? counters.countInEntry() : 0);
+    byte[] key = keys.event(stream, event.getSequenceNr());
+    byte[] value =
+        EventRecord.newBuilder()
+            .setEvent(event)
+            .setPrevious(previous)
+            .setWriter(append.getWriter())
+            .setOffset(offset)
+            .build()
+            .toByteArray();
+    digest.add(key);
+    digest.add(value);
+    overlay.put(key, value);
+  }
+
+  private Optional<String> refusal(Append append, StreamRecord stream) {
+    long first = append.getEvents(0).getSequenceNr();
+    boolean isSameWriter = append.getWriter().equals(stream.getWriter());
+    String why;
+    if (append.getAfter() < stream.getNewest()) {
+      why =
+          "number "
+              + stream.getNewest()
+              + " is stored already, by writer "
+              + stream.getWriter()
+              + ": another actor with this persistence id was faster";
+    } else if (stream.getIsClaimed() && stream.getClaimedBy() != append.getRun()) {
+      why = TAKEN_OVER;
+    } else if (isTakenWithType(append.getPersistenceId(), append.getRun(), stream)) {
+      why = TAKEN_OVER;
+    } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
+      why = "the events from " + (stream.getNewest() + 1) + " on were not written";
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "event "
+            + first
+            + " of persistence id "
+            + append.getPersistenceId()
+            + " from writer "
+            + append.getWriter()
+            + " is refused: "
+            + why);
+  }
+
+  /**
+   * Whether this very write was carried out before, and is only repeated. Of the newest writer all
+   * events are stored, although some may be deleted by now. Deleted events of others do not count,
+   * as each replica removes them at its own time.
+   */
+  private boolean isStored(Append append, StreamRecord stream) {
+    long last = append.getEvents(append.getEventsCount() - 1).getSequenceNr();
+    if (append.getWriter().equals(stream.getWriter())) {
+      return last <= stream.getNewest();
+    }
+    for (Event event : append.getEventsList()) {
+      boolean isSame =
+          event.getSequenceNr() > stream.getDeletedTo()
+              && overlay
+                  .get(keys.event(stream.getNumber(), event.getSequenceNr()), EventRecord.parser())
+                  .filter(record -> record.getWriter().equals(append.getWriter()))
+                  .isPresent();
+      if (!isSame) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Deletes at once for every reader; {@code DeletedEventsPurge} frees the space. */
+  public Reply delete(DeleteEvents delete) {
+    StreamRecord stream = stream(delete.getPersistenceId());
+    if (delete.getIsStart() // an import, which the claim of a type does not keep out
+        ? isOther(delete.getRun(), stream.getClaimedBy())
+        : isTakenOver(delete.getPersistenceId(), delete.getRun())) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(delete.getPersistenceId()));
+    }
+    if (delete.getIsStart()) {
+      return start(delete.getPersistenceId(), stream, delete.getTo());
+    }
+    long to = Math.min(delete.getTo(), stream.getNewest());
+    if (to > stream.getDeletedTo()) {
+      leaveToPurge(stream);
+      String id = delete.getPersistenceId();
+      put(id, changing(id, stream).setDeletedTo(to));
+    }
+    return Replies.DONE;
+  }
+
+  /**
+   * Has {@code DeletedEventsPurge} look at a stream. Call it before more of its events are deleted.
+   */
+  public void leaveToPurge(StreamRecord stream) {
+    byte[] purged = keys.purged(stream.getNumber());
+    if (overlay.get(purged).isEmpty()) {
+      overlay.putLongs(purged, stream.getDeletedTo());
+    }
+  }
+
+  /** Gives an id the history of one whose events are all deleted. */
+  private Reply start(String id, StreamRecord stream, long highest) {
+    if (stream.getNumber() != 0) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, id + " has events already");
+    }
+    put(id, numbered(id, stream).setNewest(highest).setDeletedTo(highest));
+    recent.addId(counters.nextOffset(0));
+    return Replies.DONE;
+  }
+
+  /** Begins a change of a stream, which gets its number with the first one. */
+  private StreamRecord.Builder numbered(String id, StreamRecord stream) {
+    StreamRecord.Builder next = changing(id, stream);
+    if (stream.getNumber() == 0) { // claimed at most
+      next.setNumber(counters.nextStream());
+      overlay.put(keys.name(next.getNumber()), id.getBytes(UTF_8));
+    }
+    return next;
+  }
+
+  /** Notes that events are added or deleted. Once in a generation is enough. */
+  private StreamRecord.Builder changing(String persistenceId, StreamRecord stream) {
+    if (stream.getChangedIn() != changes.generation()) {
+      changes.historyChanged(persistenceId, stream.getNewest());
+    }
+    return stream.toBuilder().setChangedIn(changes.generation());
+  }
+
+  private void put(String persistenceId, StreamRecord.Builder stream) {
+    StreamRecord record = stream.build();
+    digest.add(record);
+    streams.put(persistenceId, record);
+  }
+
+  /** Removes the record of a persistence id. */
+  public void erase(String persistenceId) {
+    streams.put(persistenceId, StreamRecord.getDefaultInstance());
+  }
+
+  /** Returns the number that a persistence id had when it was erased; empty if it never was. */
+  public Optional<Long> erasedNumber(String persistenceId) {
+    return hasErasedIds
+        ? overlay.get(keys.erasedId(persistenceId)).map(ByteBuffer::getLong)
+        : Optional.empty();
+  }
+
+  /** Notes that a persistence id is erased, and the number that it had. */
+  public void noteErased(String persistenceId, long number) {
+    overlay.putLongs(
+        keys.erasedId(persistenceId), Math.max(number, erasedNumber(persistenceId).orElse(0L)));
+    hasErasedIds = true;
+  }
+
+  /** Returns whether the id was erased, and no actor has begun to recover since. */
+  boolean isErased(String id) {
+    return stream(id).equals(StreamRecord.getDefaultInstance()) && erasedNumber(id).isPresent();
+  }
+
+  /**
+   * Returns the persistence id of a stream; empty if that is erased, and its events are not gone
+   * yet.
+   */
+  Optional<String> unlessErased(long stream) {
+    Optional<String> id = overlay.get(keys.name(stream)).map(Events::nameIn);
+    return id.isPresent() || overlay.get(keys.erasedStream(stream)).isPresent()
+        ? id
+        : Optional.of(persistenceIdOf(stream));
+  }
+
+  /** Returns the persistence id that a stream's number stands for. */
+  public String persistenceIdOf(long stream) {
+    return overlay
+        .get(keys.name(stream))
+        .map(Events::nameIn)
+        .orElseThrow(
+            () ->
+                new JournalException.Damaged(
+                    "persistence id number "
+                        + stream
+                        + " is missing in this node's state database"));
+  }
+
+  /** Returns the persistence id in what is stored under {@link ShardKeys#name}. */
+  public static String nameIn(ByteBuffer value) {
+    return UTF_8.decode(value).toString();
+  }
+}

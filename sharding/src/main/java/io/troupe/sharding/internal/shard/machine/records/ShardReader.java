@@ -1,0 +1,308 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.store.Done;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadIds;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.proto.store.ReadRemembered;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.ReadStateIds;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.records.OffsetIndex.Position;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Answers queries. What waits in memory is written first if it may be part of the answer, which for
+ * most persistent actors that recover it is not.
+ */
+public final class ShardReader {
+  private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+  /** A page of ids ends when so many bytes of their states were read. */
+  private static final int MAX_STATE_BYTES = 4 << 20;
+
+  private final ShardKeys keys;
+  private final StateDatabase database;
+  private final Overlay overlay;
+  private final Runnable write;
+  private final Events events;
+  private final Streams streams;
+  private final Counters counters;
+  private final OffsetIndex offsetIndex;
+  private final StateIndex stateIndex;
+
+  /**
+   * @param write writes all changes of the overlay
+   */
+  public ShardReader(
+      ShardKeys keys,
+      StateDatabase database,
+      Overlay overlay,
+      Runnable write,
+      Events events,
+      Streams streams,
+      Counters counters,
+      OffsetIndex offsetIndex,
+      StateIndex stateIndex) {
+    this.stateIndex = stateIndex;
+    this.keys = keys;
+    this.database = database;
+    this.overlay = overlay;
+    this.write = write;
+    this.events = events;
+    this.streams = streams;
+    this.counters = counters;
+    this.offsetIndex = offsetIndex;
+  }
+
+  public Reply answer(Query query, LargeItems largeItems) {
+    PageBuilder page = new PageBuilder(keys.shard(), query, largeItems);
+    if (page.addContinued()) {
+      return reply(page.build(false));
+    }
+    return switch (query.getBodyCase()) {
+      case EVENTS -> {
+        String id = query.getEvents().getPersistenceId();
+        yield events.isTakenOver(id, query.getEvents().getRun())
+            ? Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id))
+            : reply(events(query.getEvents(), page));
+      }
+      case BY_OFFSET -> reply(byOffset(query.getByOffset(), page));
+      case IDS -> reply(ids(query.getIds(), page));
+      case SNAPSHOT -> reply(snapshot(query.getSnapshot(), page));
+      case STATE -> reply(state(query.getState().getPersistenceId(), page));
+      case REMEMBERED -> reply(remembered(query.getRemembered(), page));
+      case NEWEST -> newest(query.getNewest());
+      case STATE_IDS -> reply(stateIds(query.getStateIds(), page));
+      case LOAD_STATUS, FREE_SPACE, CHANGES, HOLD, BODY_NOT_SET ->
+          throw new IllegalArgumentException(
+              "a query of a later release of Troupe: upgrade this node");
+    };
+  }
+
+  private Reply newest(ReadNewest query) {
+    String id = query.getPersistenceId();
+    StreamRecord stream = events.stream(id);
+    boolean isByType = query.getTerm() != 0;
+    if ((query.getClaim() != 0 && query.getClaim() != stream.getClaim())
+        || (isByType && !events.isOwnedByType(id, query.getTerm()))) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
+    }
+    Done.Builder done =
+        Done.newBuilder()
+            .setNewest(stream.getNewest())
+            .setHasNoSnapshot(isByType && !streams.mayHaveSnapshotFrom(id, 0));
+    return Reply.newBuilder().setDone(done).build();
+  }
+
+  private void writeChanges(byte[] prefix) {
+    if (overlay.hasChanges(prefix)) {
+      write.run();
+    }
+  }
+
+  private Reply reply(Page.Builder page) {
+    return Reply.newBuilder().setPage(page.setPassed(counters.passed())).build();
+  }
+
+  /** Each event names the one before it, so that a missing one is noticed. */
+  private Page.Builder events(ReadEvents query, PageBuilder page) {
+    String id = query.getPersistenceId();
+    StreamRecord stream = events.stream(id);
+    long from = Math.max(query.getFrom(), stream.getDeletedTo() + 1);
+    long to = Math.min(query.getTo(), stream.getNewest());
+    if (from > to) {
+      return page.build(true).setCompleteTo(Math.max(0, to));
+    }
+    writeChanges(keys.events(stream.getNumber()));
+    boolean[] isEnd = {true};
+    long[] last = {0};
+    database.scan(
+        keys.event(stream.getNumber(), from),
+        (key, value) -> {
+          if (!ShardKeys.hasPrefix(key, keys.events(stream.getNumber()))) {
+            return false;
+          }
+          long number = ShardKeys.lastLong(key);
+          boolean belongs = number <= to;
+          if (belongs) {
+            requireNext(last[0], from, value);
+            last[0] = number;
+            isEnd[0] = page.add(id, number, 0, value);
+          }
+          return belongs && isEnd[0] && number < to; // many deleted keys may follow
+        });
+    if (isEnd[0] && to == stream.getNewest() && last[0] != to) {
+      throw keys.missing("event " + to + " of an entity");
+    }
+    return page.build(isEnd[0]).setCompleteTo(isEnd[0] ? to : 0);
+  }
+
+  private void requireNext(long last, long from, ByteBuffer value) {
+    long previous = Overlay.parse(value.duplicate(), EventRecord.parser()).getPrevious();
+    if (last == 0 ? previous >= from : previous != last) {
+      throw keys.missing("event " + previous + " of an entity");
+    }
+  }
+
+  private Page.Builder byOffset(ReadByOffset query, PageBuilder page) {
+    if (query.getOfStates()) {
+      writeChanges(stateIndex.prefixOf(query));
+      return stateIndex.read(query, page, counters.passed());
+    }
+    byte[] index =
+        query.hasSlices()
+            ? keys.ofType(query.getSlices().getEntityType())
+            : keys.tagged(query.getTag());
+    writeChanges(index);
+    List<Position> found =
+        offsetIndex.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
+    boolean isEnd = found.size() < PageBuilder.MAX_ITEMS;
+    long completeTo =
+        isEnd ? Math.min(counters.passed(), query.getTo()) : found.get(found.size() - 1).offset();
+    long before = query.getAfter();
+    for (Position position : found) {
+      if (!add(position, query, page)) {
+        isEnd = false;
+        completeTo = before;
+        break;
+      }
+      before = position.offset();
+    }
+    return page.build(isEnd).setCompleteTo(completeTo);
+  }
+
+  /**
+   * Returns false if the page is full. Deleted events and those of other slices are passed over.
+   */
+  private boolean add(Position position, ReadByOffset query, PageBuilder page) {
+    long stream = position.stream();
+    long number = position.number();
+    String id = events.unlessErased(stream).orElse(null);
+    if (id == null) {
+      return true;
+    }
+    boolean isWanted = !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id);
+    if (!isWanted || number <= events.stream(id).getDeletedTo()) {
+      return true;
+    }
+    ByteBuffer value =
+        database
+            .get(keys.event(stream, number))
+            .orElseThrow(() -> keys.missing("event " + number + " of an entity"));
+    return page.add(id, number, position.offset(), value);
+  }
+
+  private Page.Builder ids(ReadIds query, PageBuilder page) {
+    writeChanges(keys.allNames());
+    long after = query.hasAfterId() ? numberOf(query.getAfterId()) : query.getAfter();
+    boolean[] isEnd = {true};
+    database.scan(
+        keys.name(after + 1),
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, keys.allNames());
+          if (belongs) {
+            isEnd[0] =
+                page.add(Events.nameIn(value.duplicate()), ShardKeys.lastLong(key), 0, EMPTY);
+          }
+          return belongs && isEnd[0];
+        });
+    return page.build(isEnd[0]);
+  }
+
+  private long numberOf(String id) {
+    long number = events.stream(id).getNumber();
+    return number != 0 ? number : events.erasedNumber(id).orElse(0L);
+  }
+
+  private Page.Builder stateIds(ReadStateIds query, PageBuilder page) {
+    byte[] prefix = keys.state("");
+    writeChanges(prefix);
+    boolean[] isEnd = {true};
+    long[] bytes = {0};
+    database.scan(
+        keys.state(query.getFrom()),
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs) {
+            bytes[0] += value.remaining();
+            StateRecord state = Overlay.parse(value, StateRecord.parser());
+            long revision = state.hasState() ? state.getRevision() : 0;
+            isEnd[0] =
+                page.add(ShardKeys.idInState(key), revision, 0, EMPTY)
+                    && bytes[0] < MAX_STATE_BYTES;
+          }
+          return belongs && isEnd[0];
+        });
+    return page.build(isEnd[0]);
+  }
+
+  private Page.Builder remembered(ReadRemembered query, PageBuilder page) {
+    byte[] prefix = keys.remembered(query.getType(), "");
+    byte[] before = keys.remembered(query.getType(), query.getAfter());
+    writeChanges(prefix);
+    boolean[] isEnd = {true};
+    database.scan(
+        before,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs && !Arrays.equals(key, before)) {
+            isEnd[0] = page.add(keys.entityIn(key, query.getType()), 0, 0, EMPTY);
+          }
+          return belongs && isEnd[0];
+        });
+    return page.build(isEnd[0]);
+  }
+
+  private Page.Builder snapshot(ReadSnapshot query, PageBuilder page) {
+    String id = query.getPersistenceId();
+    if (!streams.mayHaveSnapshotFrom(id, query.getCriteria().getMinSequenceNr())) {
+      return page.build(true);
+    }
+    byte[] prefix = keys.snapshots(id);
+    writeChanges(prefix);
+    List<byte[]> matching = new ArrayList<>();
+    database.scan(
+        prefix,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs && Snapshots.matches(key, query.getCriteria())) {
+            matching.clear();
+            matching.add(key);
+          }
+          return belongs;
+        });
+    for (byte[] key : matching) {
+      ByteBuffer value =
+          database.get(ShardKeys.content(key)).orElseThrow(() -> keys.missing("a snapshot"));
+      page.add(id, ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key), value);
+    }
+    return page.build(true);
+  }
+
+  private Page.Builder state(String id, PageBuilder page) {
+    overlay
+        .get(keys.state(id))
+        .ifPresent(
+            value ->
+                page.add(
+                    id,
+                    Overlay.parse(value.duplicate(), StateRecord.parser()).getRevision(),
+                    0,
+                    value));
+    return page.build(true);
+  }
+}

@@ -1,0 +1,151 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.storage.KeyFilter;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link StreamRecord}s of a shard. Those that were used last are cached, and filters tell
+ * which ids are new, so that few commands read from the database. No answer depends on what is
+ * cached, as long as all changes of these records and all new snapshots come through here. Not
+ * thread-safe.
+ */
+public final class Streams {
+  /** Each of the two filters takes one part in so many of the memory. */
+  private static final int SHARE_OF_FILTER = 8;
+
+  /** About how many bytes of memory a cached record takes beyond its texts. */
+  private static final int CACHED_BYTES = 300;
+
+  /** About how many bytes an encoded record has beyond its writer. */
+  private static final int RECORD_BYTES = 30;
+
+  private static final StreamRecord ABSENT = StreamRecord.getDefaultInstance();
+  private static final long NO_SNAPSHOT = -1;
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  private static final class Cached extends Overlay.Entry {
+    private StreamRecord record;
+    private boolean isInFilter;
+
+    /** No snapshot of the id has a higher sequence number. */
+    private long highestSnapshot = UNKNOWN;
+
+    private Cached(byte[] key, StreamRecord record) {
+      super(key);
+      this.record = record;
+    }
+
+    @Override
+    protected byte @Nullable [] value() {
+      return record.equals(ABSENT) ? null : record.toByteArray();
+    }
+
+    @Override
+    protected int valueBytes() {
+      return RECORD_BYTES + record.getWriter().length();
+    }
+
+    private int memoryBytes() {
+      return CACHED_BYTES + 2 * key().length + record.getWriter().length();
+    }
+  }
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final KeyFilter stored;
+  private final KeyFilter withSnapshots;
+  private final Map<String, Cached> cache = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+  private final int maxCachedBytes;
+  private long cachedBytes;
+
+  /**
+   * @param maxBytes of memory, for the cache and the filters together
+   */
+  public Streams(ShardKeys keys, StateDatabase database, Overlay overlay, int maxBytes) {
+    int filterBytes = maxBytes / SHARE_OF_FILTER;
+    this.keys = keys;
+    this.overlay = overlay;
+    this.stored = new KeyFilter(database, keys.allStreams(), key -> key, filterBytes);
+    this.withSnapshots =
+        new KeyFilter(database, keys.allSnapshots(), ShardKeys::snapshotsOf, filterBytes);
+    this.maxCachedBytes = maxBytes - 2 * filterBytes;
+  }
+
+  /** Forgets everything, because the state is replaced. The overlay must be empty. */
+  public void reset() {
+    cache.clear();
+    cachedBytes = 0;
+    stored.reset();
+    withSnapshots.reset();
+  }
+
+  /** Returns the record of a persistence id; the default instance if there is none. */
+  public StreamRecord get(String persistenceId) {
+    return cached(persistenceId).record;
+  }
+
+  /** Replaces the record of a persistence id. The default instance deletes it. */
+  public void put(String persistenceId, StreamRecord record) {
+    Cached entry = cached(persistenceId);
+    if (!entry.isInFilter) {
+      stored.add(entry.key());
+      entry.isInFilter = true;
+    }
+    cachedBytes -= entry.memoryBytes();
+    entry.record = record;
+    cachedBytes += entry.memoryBytes();
+    overlay.put(entry);
+  }
+
+  /** Returns false only if the id has no snapshot with this sequence number or a higher one. */
+  boolean mayHaveSnapshotFrom(String persistenceId, long sequenceNr) {
+    Cached entry = cached(persistenceId);
+    if (entry.highestSnapshot == UNKNOWN && !withSnapshots.mayHave(keys.snapshots(persistenceId))) {
+      entry.highestSnapshot = NO_SNAPSHOT;
+    }
+    return entry.highestSnapshot != NO_SNAPSHOT && entry.highestSnapshot >= sequenceNr;
+  }
+
+  /** Notes the highest sequence number among all snapshots of an id; -1 if it has none. */
+  void foundSnapshotsUpTo(String persistenceId, long sequenceNr) {
+    cached(persistenceId).highestSnapshot = sequenceNr;
+  }
+
+  /** Notes that an id gets a snapshot. */
+  public void snapshotSaved(String persistenceId, long sequenceNr) {
+    withSnapshots.add(keys.snapshots(persistenceId));
+    Cached entry = cache.get(persistenceId);
+    if (entry != null) {
+      entry.highestSnapshot = Math.max(entry.highestSnapshot, Math.max(0, sequenceNr));
+    }
+  }
+
+  private Cached cached(String persistenceId) {
+    Cached entry = cache.get(persistenceId);
+    return entry == null ? load(persistenceId) : entry;
+  }
+
+  /** A record that is dropped before it is written is still found in the overlay. */
+  private Cached load(String persistenceId) {
+    byte[] key = keys.stream(persistenceId);
+    Cached entry =
+        new Cached(
+            key,
+            stored.mayHave(key) ? overlay.get(key, StreamRecord.parser()).orElse(ABSENT) : ABSENT);
+    cachedBytes += entry.memoryBytes();
+    Iterator<Cached> oldestFirst = cache.values().iterator();
+    while (cachedBytes > maxCachedBytes && oldestFirst.hasNext()) {
+      cachedBytes -= oldestFirst.next().memoryBytes();
+      oldestFirst.remove();
+    }
+    cache.put(persistenceId, entry);
+    return entry;
+  }
+}

@@ -1,0 +1,241 @@
+package io.troupe.sharding.internal.shard.machine.storage;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.MessageLite;
+import troupe.shaded.protobuf.Parser;
+
+/**
+ * The database with changes that were made to it and are not written yet. So the changes of many
+ * commands become one write, and each command sees those before it. Not thread-safe.
+ */
+public final class Overlay {
+  /** About how many bytes of memory a change takes beyond its key and value. */
+  private static final int CHANGE_BYTES = 100;
+
+  /**
+   * A key with its value. One that changes often is put again after each change, which costs
+   * little: its value is encoded only when it is read or written.
+   */
+  public abstract static class Entry {
+    private final byte[] key;
+    private boolean isUnwritten;
+    private int countedBytes;
+
+    protected Entry(byte[] key) {
+      this.key = key;
+    }
+
+    public final byte[] key() {
+      return key;
+    }
+
+    /** Returns the value, in an array that never changes; null if the key is deleted. */
+    protected abstract byte @Nullable [] value();
+
+    /** Returns about how many bytes the value has. */
+    protected abstract int valueBytes();
+  }
+
+  private static final class FixedEntry extends Entry {
+    private final byte @Nullable [] value;
+
+    private FixedEntry(byte[] key, byte @Nullable [] value) {
+      super(key);
+      this.value = value;
+    }
+
+    @Override
+    protected byte @Nullable [] value() {
+      return value;
+    }
+
+    @Override
+    protected int valueBytes() {
+      return value == null ? 0 : value.length;
+    }
+  }
+
+  private final StateDatabase database;
+  private final NavigableMap<byte[], Entry> changed = new TreeMap<>(Arrays::compareUnsigned);
+  private long bytes;
+  private long freedBytes;
+
+  public Overlay(StateDatabase database) {
+    this.database = database;
+  }
+
+  public Optional<ByteBuffer> get(byte[] key) {
+    Entry entry = changed.get(key);
+    return entry == null ? database.get(key) : valueOf(entry);
+  }
+
+  private static Optional<ByteBuffer> valueOf(Entry entry) {
+    return Optional.ofNullable(entry.value()).map(ByteBuffer::wrap);
+  }
+
+  /** Returns the message under a key, or empty if there is none. */
+  public <M extends MessageLite> Optional<M> get(byte[] key, Parser<M> parser) {
+    return get(key).map(bytes -> parse(bytes, parser));
+  }
+
+  public void put(byte[] key, byte[] value) {
+    put(new FixedEntry(key, value));
+  }
+
+  public void put(byte[] key, MessageLite value) {
+    put(key, value.toByteArray());
+  }
+
+  public void putLongs(byte[] key, long... numbers) {
+    ByteBuffer value = ByteBuffer.allocate(numbers.length * Long.BYTES);
+    for (long number : numbers) {
+      value.putLong(number);
+    }
+    put(key, value.array());
+  }
+
+  /** Takes note that an entry is new or has changed. It replaces any other of its key. */
+  public void put(Entry entry) {
+    if (!entry.isUnwritten) {
+      Entry before = changed.put(entry.key, entry);
+      if (before == null) {
+        bytes += CHANGE_BYTES + entry.key.length;
+      } else {
+        bytes -= before.countedBytes;
+        before.isUnwritten = false;
+      }
+      entry.isUnwritten = true;
+      entry.countedBytes = 0;
+    }
+    int valueBytes = entry.valueBytes();
+    bytes += valueBytes - entry.countedBytes;
+    entry.countedBytes = valueBytes;
+  }
+
+  public void delete(byte[] key) {
+    put(new FixedEntry(key, null));
+  }
+
+  /** Counts the bytes of a value that is deleted, and that the database's files still hold. */
+  public void freed(int valueBytes) {
+    freedBytes += valueBytes;
+  }
+
+  /** Returns the sum of what was {@link #freed}. */
+  public long freedBytes() {
+    return freedBytes;
+  }
+
+  /** Returns whether there are changes to keys that begin with a prefix. */
+  public boolean hasChanges(byte[] prefix) {
+    byte[] first = changed.ceilingKey(prefix);
+    return first != null && ShardKeys.hasPrefix(first, prefix);
+  }
+
+  /** Returns about how many bytes of memory the changes take. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Returns all entries whose keys begin with a prefix; there must be few. */
+  public NavigableMap<byte[], ByteBuffer> startingWith(byte[] prefix) {
+    NavigableMap<byte[], ByteBuffer> found = new TreeMap<>(Arrays::compareUnsigned);
+    database.scan(
+        prefix,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          if (belongs) {
+            found.put(key, value);
+          }
+          return belongs;
+        });
+    for (Entry entry : changed.tailMap(prefix).values()) {
+      if (!ShardKeys.hasPrefix(entry.key, prefix)) {
+        break;
+      }
+      valueOf(entry)
+          .ifPresentOrElse(value -> found.put(entry.key, value), () -> found.remove(entry.key));
+    }
+    return found;
+  }
+
+  /** Returns the first key from a key on, among those with a prefix. */
+  public Optional<byte[]> firstKey(byte[] from, byte[] prefix) {
+    List<byte[]> firsts = new ArrayList<>(2);
+    for (Entry entry : changed.tailMap(from).values()) {
+      if (!ShardKeys.hasPrefix(entry.key, prefix)) {
+        break;
+      } else if (entry.value() != null) {
+        firsts.add(entry.key);
+        break;
+      }
+    }
+    database.scan(
+        from,
+        (key, value) -> {
+          boolean belongs = ShardKeys.hasPrefix(key, prefix);
+          boolean isCurrent = !changed.containsKey(key);
+          if (belongs && isCurrent) {
+            firsts.add(key);
+          }
+          return belongs && !isCurrent;
+        });
+    return firsts.stream().min(Arrays::compareUnsigned);
+  }
+
+  /** Returns all entries as they are now, without writing any. Close it. */
+  public StateDatabase.Frozen freeze() {
+    byte[][] keys = new byte[changed.size()][];
+    byte[] @Nullable [] values = new byte[keys.length][];
+    int at = 0;
+    for (Entry entry : changed.values()) {
+      keys[at] = entry.key;
+      values[at++] = entry.value();
+    }
+    return new FrozenOverlay(database.freeze(), keys, values);
+  }
+
+  /** Writes all changes at once. */
+  public void write() {
+    Changes changes = new Changes();
+    for (Entry entry : changed.values()) {
+      byte[] value = entry.value();
+      if (value == null) {
+        changes.delete(entry.key);
+      } else {
+        changes.put(entry.key, value);
+      }
+    }
+    database.write(changes);
+    forget();
+  }
+
+  /** Drops all changes. */
+  public void forget() {
+    for (Entry entry : changed.values()) {
+      entry.isUnwritten = false;
+    }
+    changed.clear();
+    bytes = 0;
+  }
+
+  /** Reads a message that this package wrote. */
+  public static <M extends MessageLite> M parse(ByteBuffer bytes, Parser<M> parser) {
+    try {
+      return parser.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException e) {
+      throw new JournalException.Damaged("a record of the state database is not readable", e);
+    }
+  }
+}

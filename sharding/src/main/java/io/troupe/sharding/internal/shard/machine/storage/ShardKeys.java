@@ -1,0 +1,335 @@
+package io.troupe.sharding.internal.shard.machine.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.persistence.JournalException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/**
+ * The keys of one shard in the node's database. All begin with the shard's number, then a letter
+ * tells the kind. Numbers are big-endian, so that the order of keys is that of numbers.
+ */
+public record ShardKeys(int shard) {
+  private static final int PREFIX_BYTES = Integer.BYTES + 1;
+
+  /** Returns what all keys of the shard begin with. */
+  public byte[] all() {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(shard).array();
+  }
+
+  /** The key of the last index that was applied. */
+  public byte[] applied() {
+    return of('a', 0).array();
+  }
+
+  /** The last number given to a persistence id, and the last offset that was passed. */
+  public byte[] counters() {
+    return of('c', 0).array();
+  }
+
+  /** A LoadStatus; there is none unless a restore has begun. */
+  public byte[] loadStatus() {
+    return ofText('l', "s");
+  }
+
+  /**
+   * Returns the prefixes of which a shard that was never used has no key: of streams, states,
+   * snapshots, remembered entities, cuts, erased ids and owners of types.
+   */
+  public Stream<byte[]> kindsOfData() {
+    return Stream.of('s', 'd', 'p', 'r', 'b', 'z', 'T').map(kind -> of(kind, 0).array());
+  }
+
+  /** The number of {@code Counters#shift}. */
+  public byte[] clockShift() {
+    return ofText('l', "c");
+  }
+
+  /** The numbers of {@code FreedSpace}. */
+  public byte[] freed() {
+    return of('f', 0).array();
+  }
+
+  /** A DigestRecord. */
+  byte[] digest() {
+    return of('g', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #session}. */
+  public byte[] sessions() {
+    return of('h', 0).array();
+  }
+
+  /** A SessionRecord. */
+  public byte[] session(long run) {
+    return numbered(sessions(), run);
+  }
+
+  /** The latest ClaimType for an entity type. */
+  public byte[] typeOwner(String type) {
+    return ofText('T', type);
+  }
+
+  /** A StreamRecord. */
+  public byte[] stream(String persistenceId) {
+    return ofText('s', persistenceId);
+  }
+
+  /** The persistence id that a stream's number stands for. */
+  public byte[] name(long stream) {
+    return of('n', Long.BYTES).putLong(stream).array();
+  }
+
+  /** An EventRecord. */
+  public byte[] event(long stream, long sequenceNr) {
+    return of('e', 2 * Long.BYTES).putLong(stream).putLong(sequenceNr).array();
+  }
+
+  /** Returns the prefix of the keys of a stream's events. */
+  public byte[] events(long stream) {
+    return of('e', Long.BYTES).putLong(stream).array();
+  }
+
+  /** Returns the prefix of the keys of the {@code OffsetIndex} of events with a tag. */
+  public byte[] tagged(String tag) {
+    return sized('t', tag, 0).array();
+  }
+
+  /** Returns the prefix of the keys of the {@code OffsetIndex} of the events of an entity type. */
+  public byte[] ofType(String entityType) {
+    return sized('o', entityType, 0).array();
+  }
+
+  /** Returns a prefix with a number after it. */
+  public static byte[] numbered(byte[] prefix, long number) {
+    return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(number).array();
+  }
+
+  /** Up to where a stream's deleted events are gone; there is none if all of them are. */
+  public byte[] purged(long stream) {
+    return of('x', Long.BYTES).putLong(stream).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #purged}. */
+  public byte[] allPurged() {
+    return of('x', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #name}. */
+  public byte[] allNames() {
+    return of('n', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #snapshot}, for one persistence id. */
+  public byte[] snapshots(String persistenceId) {
+    return sized('p', persistenceId, 0).array();
+  }
+
+  /**
+   * Tells that there is a snapshot, so that many can be looked through: the generation in which it
+   * was saved, or no bytes.
+   */
+  public byte[] snapshot(String persistenceId, long sequenceNr, long timestamp) {
+    return sized('p', persistenceId, 2 * Long.BYTES).putLong(sequenceNr).putLong(timestamp).array();
+  }
+
+  /** Returns the prefix of all keys of {@link #snapshot}. */
+  public byte[] allSnapshots() {
+    return of('p', 0).array();
+  }
+
+  /** Returns the {@link #snapshots} prefix of a {@link #snapshot} key. */
+  public static byte[] snapshotsOf(byte[] snapshotKey) {
+    return Arrays.copyOf(snapshotKey, snapshotKey.length - 2 * Long.BYTES);
+  }
+
+  /** A Snapshot, whose {@link #snapshot} key is given. */
+  public static byte[] content(byte[] snapshotKey) {
+    byte[] key = snapshotKey.clone();
+    key[Integer.BYTES] = 'q';
+    return key;
+  }
+
+  /** A StateRecord. */
+  public byte[] state(String persistenceId) {
+    return ofText('d', persistenceId);
+  }
+
+  /** Returns the persistence id that a {@link #state} or {@link #stream} key stands for. */
+  public static String idInState(byte[] key) {
+    return new String(key, PREFIX_BYTES, key.length - PREFIX_BYTES, UTF_8);
+  }
+
+  /** Returns the prefix of the keys of the {@code StateIndex} for a tag. */
+  public byte[] statesTagged(String tag) {
+    return sized('j', tag, 0).array();
+  }
+
+  /** Returns the prefix of the keys of the {@code StateIndex} for an entity type. */
+  public byte[] statesOfType(String entityType) {
+    return sized('k', entityType, 0).array();
+  }
+
+  /**
+   * The state at which {@code States#indexOlder} goes on, as a byte 1 and a persistence id; no
+   * bytes when it is done.
+   */
+  public byte[] statesToIndex() {
+    return of('i', 0).array();
+  }
+
+  /** Tells that an entity is remembered: no bytes. */
+  public byte[] remembered(String type, String entityId) {
+    byte[] id = entityId.getBytes(UTF_8);
+    return sized('r', type, id.length).put(id).array();
+  }
+
+  /** The latest term whose leader has changed or recalled the remembered entities of a type. */
+  public byte[] rememberedInTerm(String type) {
+    return ofText('m', type);
+  }
+
+  /** Returns the id of the entity that a {@link #remembered} key of {@code type} stands for. */
+  public String entityIn(byte[] key, String type) {
+    int from = remembered(type, "").length;
+    return new String(key, from, key.length - from, UTF_8);
+  }
+
+  /** Returns the prefix of the keys of {@link #stream}. */
+  public byte[] allStreams() {
+    return of('s', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #content}. */
+  public byte[] allContents() {
+    return of('q', 0).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #remembered}. */
+  public byte[] allRemembered() {
+    return of('r', 0).array();
+  }
+
+  /** Returns the persistence id of a snapshot's key, or the type of a remembered entity's. */
+  public static String sizedTextIn(byte[] key) {
+    int length = ByteBuffer.wrap(key).getInt(PREFIX_BYTES);
+    return new String(key, PREFIX_BYTES + Integer.BYTES, length, UTF_8);
+  }
+
+  /** The CutStep that holds the shard's writes; there is none if they are not held. */
+  public byte[] hold() {
+    return of('b', 1).put((byte) 0).array();
+  }
+
+  /** The current generation of the {@code ChangeIndex}; there is none before the first. */
+  public byte[] generation() {
+    return of('b', 1).put((byte) 1).array();
+  }
+
+  /** The cut that began a generation, and the offset that the shard had passed then. */
+  public byte[] base(long generation) {
+    return of('b', 1 + Long.BYTES).put((byte) 2).putLong(generation).array();
+  }
+
+  /** A ChangeRecord without its subject, by the hash of an id. */
+  public byte[] lastChange(byte[] hash) {
+    return of('w', 1 + hash.length).put((byte) 0).put(hash).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #change}. */
+  public byte[] allChanges() {
+    return of('w', 1).put((byte) 1).array();
+  }
+
+  /** The whole ChangeRecord, by its generation. */
+  public byte[] change(long generation, byte[] hash) {
+    return of('w', 1 + Long.BYTES + hash.length)
+        .put((byte) 1)
+        .putLong(generation)
+        .put(hash)
+        .array();
+  }
+
+  /** Returns the hash in a {@link #change} key. */
+  public static byte[] hashIn(byte[] key) {
+    return Arrays.copyOfRange(key, PREFIX_BYTES + 1 + Long.BYTES, key.length);
+  }
+
+  /** Returns the prefix of the keys of {@link #erasedStream}. */
+  public byte[] erasedStreams() {
+    return of('y', 0).array();
+  }
+
+  /** The entity type of an erased stream, until its events are gone from this replica. */
+  public byte[] erasedStream(long stream) {
+    return numbered(erasedStreams(), stream);
+  }
+
+  /** Returns the prefix of the keys of {@link #erasedId}. */
+  public byte[] erasedIds() {
+    return of('z', 0).array();
+  }
+
+  /** The number that the stream of an erased persistence id had, under the id's hash. */
+  public byte[] erasedId(String persistenceId) {
+    byte[] hash = IdHashes.of(persistenceId).toByteArray();
+    return of('z', hash.length).put(hash).array();
+  }
+
+  /** The Uploads that are not complete. */
+  public byte[] uploads() {
+    return of('u', 0).array();
+  }
+
+  /** Returns the prefix of the keys of an upload's pieces. */
+  public byte[] parts(byte[] upload) {
+    return of('v', upload.length).put(upload).array();
+  }
+
+  /** A piece of an upload. */
+  public byte[] part(byte[] upload, int number) {
+    return of('v', upload.length + Integer.BYTES).put(upload).putInt(number).array();
+  }
+
+  public static boolean hasPrefix(byte[] key, byte[] prefix) {
+    return key.length >= prefix.length
+        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+  }
+
+  /** Returns the last number in a key. */
+  public static long lastLong(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+  }
+
+  /** Returns the number before the last one. */
+  public static long lastLongButOne(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(key.length - 2 * Long.BYTES);
+  }
+
+  private ByteBuffer of(char kind, int moreBytes) {
+    return ByteBuffer.allocate(PREFIX_BYTES + moreBytes).putInt(shard).put((byte) kind);
+  }
+
+  private byte[] ofText(char kind, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return of(kind, bytes.length).put(bytes).array();
+  }
+
+  /** The length stands before the text, so that no text is the beginning of another's key. */
+  private ByteBuffer sized(char kind, String text, int moreBytes) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return of(kind, Integer.BYTES + bytes.length + moreBytes).putInt(bytes.length).put(bytes);
+  }
+
+  /**
+   * Returns the failure for a key that must exist.
+   *
+   * @param what names no id: health shows the message to callers without credentials
+   */
+  public JournalException.Damaged missing(String what) {
+    return new JournalException.Damaged(
+        what + " of shard " + shard() + " is missing in this node's state database");
+  }
+}
