@@ -42,12 +42,14 @@ class StoreSettingsTest {
           founding-nodes = [{ node = a, rack = "x y" }] | rack "x y"
           rack = "eu west"                         | use 1 to 64 letters
           may-found = maybe                        | use on or off
-          await-restore = maybe                    | BOOLEAN
+          await-restore = maybe                    | use on or off
           hold-timeout = soon                      | duration
           down-after = 1s                          | from 2 s to 1 h
           max-object-bytes = 1                     | from 64 KiB to 1 GiB
           state.native = maybe                     | use on or off
-          entities.max-held-messages = many        | NUMBER
+          entities.max-held-messages = many        | use a whole number
+          entities.refuse-hopeless-asks = maybe    | use on or off
+          entities.stop-timeout = soon             | duration
           query.refresh-interval = often           | duration
           backup.interval = 1ms                    | from 1 s to 36500 days
           backup.max-rate = 1                      | 64 KiB or more

@@ -120,6 +120,10 @@ public final class Section {
     return number(key, 1, LARGEST_COUNT);
   }
 
+  public int number(String key) {
+    return read(key, "use a whole number", config::getInt);
+  }
+
   public int number(String key, int least) {
     return within(key, "use a number of " + least + " or more", config::getInt, least, null);
   }

@@ -95,7 +95,8 @@ final class RegionActor extends AbstractBehavior<Object> {
       ShardAccess shards,
       RingView ring,
       RegionTransport transport,
-      EntitySettings settings) {}
+      int maxHeldMessages,
+      Duration maxHeldTime) {}
 
   /** The route to one shard, and the search for its leader. */
   private static final class Destination {
@@ -141,8 +142,8 @@ final class RegionActor extends AbstractBehavior<Object> {
     this.backlog =
         new Backlog(
             DroppedMessages.of(setup.type(), context, measured),
-            setup.settings().maxHeldMessages(),
-            setup.settings().maxHeldTime(),
+            setup.maxHeldMessages(),
+            setup.maxHeldTime(),
             setup.run().clock());
     this.routes =
         new Route.Setup(

@@ -6,6 +6,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
@@ -225,7 +226,7 @@ public final class Regions implements Extension {
   }
 
   private ActorRef startHosting(EntityType type, Extractor extractor) {
-    HostSettings hosting = HostSettings.of(type, system.settings().config());
+    HostSettings hosting = HostSettings.of(type, settings);
     ActorRef region = region(type.name(), type.settings());
     region.tell(new RegionActor.StartHosting(type, hosting, extractor), ActorRef.noSender());
     return region;
@@ -265,11 +266,13 @@ public final class Regions implements Extension {
   }
 
   private Region spawn(String type, ClusterShardingSettings sharding) {
+    int maxHeld = settings.maxBuffered(sharding.tuningParameters().bufferSize());
     org.apache.pekko.actor.typed.ActorRef<Object> region =
         SystemActors.start(
             system,
             RegionActor.create(
-                new RegionActor.Setup(type, run, access, ring, transport, settings.with(sharding))),
+                new RegionActor.Setup(
+                    type, run, access, ring, transport, maxHeld, settings.maxHeldTime())),
             actorName(type),
             ShardingDispatcher.SELECTOR);
     transport.add(type, region);

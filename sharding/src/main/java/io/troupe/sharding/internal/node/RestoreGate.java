@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
+import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -42,7 +43,11 @@ public final class RestoreGate {
       new AtomicReference<>(LoadStatus.getDefaultInstance());
 
   RestoreGate(Config config) {
-    this.isEnabled = config.getBoolean(KEY);
+    this.isEnabled = isEnabledIn(config);
+  }
+
+  static boolean isEnabledIn(Config config) {
+    return StoreSettings.section(config).flag("await-restore");
   }
 
   /** Returns whether this node was started to wait for a restore, which may be over by now. */

@@ -2,13 +2,14 @@ package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.internal.settings.Section;
 import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
+import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,21 @@ public final class StoreModule implements NodeModule {
   private static final String SECTION = "troupe.sharding.";
   private static final Duration FAILOVER = Duration.ofSeconds(1);
   private static final Duration MOMENT = Duration.ofMillis(1);
+
+  /** A duration below {@code least} is accepted, with a warning that names its effect. */
+  private record ShortestTime(String key, Duration least, String effect) {}
+
+  private static final List<ShortestTime> SHORTEST_TIMES =
+      List.of(
+          new ShortestTime("hold-timeout", FAILOVER, "writes fail whenever a leader changes"),
+          new ShortestTime(
+              "entities.max-held-time", FAILOVER, "messages are dropped whenever a leader changes"),
+          new ShortestTime(
+              "entities.stop-timeout",
+              MOMENT,
+              "entities get no time to finish when their shard moves"),
+          new ShortestTime(
+              "query.refresh-interval", MOMENT, "live queries ask the shards without a pause"));
 
   /** Pekko's keys for its default plugins, and the store's plugin for each. */
   private static final Map<String, String> PLUGINS =
@@ -39,40 +55,24 @@ public final class StoreModule implements NodeModule {
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
     StoreSettings.downAfter(config);
-    config.getBoolean(RestoreGate.KEY);
-    config.getBoolean(SECTION + "entities.refuse-hopeless-asks");
-    checkUnderLease(config);
-    ConfigLists.strings(config, SECTION + "entities.quick-takeover");
+    RestoreGate.isEnabledIn(config);
+    EntitySettings entities = EntitySettings.read(config);
     WritePlugin.of(
         config,
         config.getConfig(SECTION + "query"),
         SECTION + "query",
         SECTION + "journal",
         "class");
-    if (config.getInt(SECTION + "entities.max-held-messages") < 1) {
+    Section store = StoreSettings.section(config);
+    if (entities.maxHeldMessages() < 1) {
       warnings.add(
-          tooSmall(config, "entities.max-held-messages", "messages that must wait are dropped"));
+          tooSmall(store, "entities.max-held-messages", "messages that must wait are dropped"));
     }
-    warnIfBelow(
-        config, "hold-timeout", FAILOVER, "writes fail whenever a leader changes", warnings);
-    warnIfBelow(
-        config,
-        "entities.max-held-time",
-        FAILOVER,
-        "messages are dropped whenever a leader changes",
-        warnings);
-    warnIfBelow(
-        config,
-        "entities.stop-timeout",
-        MOMENT,
-        "entities get no time to finish when their shard moves",
-        warnings);
-    warnIfBelow(
-        config,
-        "query.refresh-interval",
-        MOMENT,
-        "live queries ask the shards without a pause",
-        warnings);
+    for (ShortestTime time : SHORTEST_TIMES) {
+      if (store.duration(time.key()).compareTo(time.least()) < 0) {
+        warnings.add(tooSmall(store, time.key(), time.effect()));
+      }
+    }
     return warnings;
   }
 
@@ -86,7 +86,7 @@ public final class StoreModule implements NodeModule {
     LocalStore.get(Adapter.toClassic(system)).setHost(host);
   }
 
-  /** Pekko finds out when the first persistent actor starts, and lists all configuration files. */
+  /** Pekko would notice a wrong plugin id only when the first persistent actor starts. */
   private static void checkPlugin(Config config, String key, String meant) {
     String id = config.hasPath(key) ? config.getString(key) : "";
     boolean isOfTroupe = id.matches("(?i)'?troupe[.].*");
@@ -96,31 +96,12 @@ public final class StoreModule implements NodeModule {
     }
   }
 
-  private static void checkUnderLease(Config config) {
-    String key = SECTION + "entities.under-lease";
-    if (!ConfigLists.strings(config, key).isEmpty()
-        && !config.getBoolean(SECTION + "raft.leases")) {
-      throw new TroupeConfigurationException(
-          key
-              + " names entity types, but "
-              + SECTION
-              + "raft.leases is off. Turn that on, on all nodes, or leave the list empty");
-    }
-  }
-
   private static boolean hasPlugin(Config config, String id) {
     return id.matches("[\\w-]+([.][\\w-]+)*") && config.hasPath(id + ".class");
   }
 
-  private static void warnIfBelow(
-      Config config, String key, Duration least, String effect, List<String> warnings) {
-    if (config.getDuration(SECTION + key).compareTo(least) < 0) {
-      warnings.add(tooSmall(config, key, effect));
-    }
-  }
-
-  private static String tooSmall(Config config, String key, String effect) {
-    return "%s%s = %s is so small that %s. Raise it, or leave it out for the default"
-        .formatted(SECTION, key, config.getAnyRef(SECTION + key), effect);
+  private static String tooSmall(Section store, String key, String effect) {
+    return "%s = %s is so small that %s. Raise it, or leave it out for the default"
+        .formatted(store.pathOf(key), store.config().getAnyRef(store.pathOf(key)), effect);
   }
 }

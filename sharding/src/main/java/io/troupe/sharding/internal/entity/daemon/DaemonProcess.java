@@ -2,14 +2,12 @@ package io.troupe.sharding.internal.entity.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.typesafe.config.Config;
-import io.troupe.actors.spi.ConfigLists;
+import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.net.URLEncoder;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.ActorRef;
@@ -57,9 +55,8 @@ public record DaemonProcess<T>(
   }
 
   private Entity<T, ShardingEnvelope<T>> entity(ActorSystem<?> system, Turns turns) {
-    Config entities = system.settings().config().getConfig("troupe.sharding.entities");
-    boolean isQuick = ConfigLists.strings(entities, "quick-takeover").contains(name);
-    Duration stopTimeout = entities.getDuration("stop-timeout");
+    EntitySettings entities = EntitySettings.read(system.settings().config());
+    boolean isQuick = entities.quickTakeover().contains(name);
     String type = "sharded-daemon-process-" + name;
     Entity<T, ShardingEnvelope<T>> entity =
         Entity.of(
@@ -73,7 +70,7 @@ public record DaemonProcess<T>(
                               () -> turns.take(type + "|" + id),
                               onForced -> worker(id, onForced),
                               stopMessage,
-                              stopTimeout));
+                              entities.stopTimeout()));
                 })
             .withSettings(sharding(system).withRememberEntities(false).withNoPassivationStrategy());
     entity = stopMessage.map(entity::withStopMessage).orElse(entity);

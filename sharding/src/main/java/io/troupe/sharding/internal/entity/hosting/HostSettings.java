@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
-import com.typesafe.config.Config;
-import io.troupe.actors.spi.ConfigLists;
+import io.troupe.sharding.internal.common.EntitySettings;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
@@ -36,7 +35,6 @@ public record HostSettings(
     boolean remembersEntities,
     Duration restartBackoff,
     Rate startRate) {
-  private static final int PEKKO_BUFFER_SIZE = 100_000;
   private static final Duration PEKKO_HANDOFF_TIMEOUT = Duration.ofSeconds(60);
 
   /** Entities without a message for {@code timeout} are passivated at the next {@code interval}. */
@@ -47,23 +45,19 @@ public record HostSettings(
     static final Rate UNLIMITED = new Rate(Integer.MAX_VALUE, Duration.ZERO);
   }
 
-  /** Reads them. If both have a key for one thing, Pekko's counts unless it has its default. */
-  public static HostSettings of(EntityType type, Config system) {
+  /** If Pekko and Troupe both have a key for one thing, Pekko's counts if it was changed. */
+  public static HostSettings of(EntityType type, EntitySettings troupe) {
     ClusterShardingSettings pekko = type.settings();
-    Config troupe = system.getConfig("troupe.sharding.entities");
     TuningParameters tuning = pekko.tuningParameters();
     PassivationStrategySettings passivation = pekko.passivationStrategySettings();
     boolean remembers = pekko.rememberEntities();
-    int maxHeld = troupe.getInt("max-held-messages");
     Duration handoff = DurationConverters.toJava(tuning.handOffTimeout());
     return new HostSettings(
-        system.getBoolean("troupe.sharding.raft.leases"),
-        ConfigLists.strings(troupe, "under-lease").contains(type.name()),
-        maxHeld,
-        tuning.bufferSize() == PEKKO_BUFFER_SIZE ? maxHeld : tuning.bufferSize(),
-        handoff.equals(PEKKO_HANDOFF_TIMEOUT)
-            ? troupe.getDuration("stop-timeout")
-            : timeOfEntities(handoff),
+        troupe.leases(),
+        troupe.underLease().contains(type.name()),
+        troupe.maxHeldMessages(),
+        troupe.maxBuffered(tuning.bufferSize()),
+        handoff.equals(PEKKO_HANDOFF_TIMEOUT) ? troupe.stopTimeout() : timeOfEntities(handoff),
         remembers ? Optional.empty() : idle(passivation),
         remembers || passivation.activeEntityLimit().isEmpty()
             ? 0
