@@ -198,6 +198,16 @@ class RestRulesTest {
   }
 
   @Test
+  void it_stands_when_the_leader_on_a_live_node_has_been_silent_for_three_minutes() {
+    ReplicaFixture follower = followerAtRest();
+
+    assertThat(follower.tickAfterMs(179_000)).isEmpty();
+    follower.tickAfterMs(1_000);
+
+    assertThat(follower.replica.role()).isEqualTo(RoleKind.CANDIDATE);
+  }
+
+  @Test
   void it_stands_at_once_when_the_leaders_node_is_lost() {
     ReplicaFixture follower = followerAtRest();
     follower.pass(LONG_MS);
