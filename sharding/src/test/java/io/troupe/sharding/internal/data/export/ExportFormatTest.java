@@ -88,6 +88,7 @@ class ExportFormatTest {
         "{\n}",
         "{\"a\":01}",
         "[1e400,-0.0]",
+        "[" + "1".repeat(1001) + ",\"\\u00e4\\/\"]",
         "{\"a\":1,\"a\":2}",
         "[\"\\ud800\"]",
         "[\"\u2028\"]",
@@ -129,6 +130,7 @@ class ExportFormatTest {
           "sequenceNr":4,"timestamp":1001,"offset"; "sequenceNr":3,"timestamp":1,"offset"; line 4: the field "sequenceNr" must be a whole number from 4 to 6
           "offset":"30"; "offset":"5"; line 4: the field "offset" must be a whole number from 10
           by Anna; \\udc00; line 4: the field "text" has a lone surrogate
+          by Anna; \\uİİĴı; line 4: expected a hexadecimal digit
           AAH/; A!; line 5: the field "base64" is not Base64
           "base64"; "text":"","base64"; line 5: a payload needs one of
           "highest":6; "highest":7; line 6: event 7 of "Cart|änna", its highest, is missing
