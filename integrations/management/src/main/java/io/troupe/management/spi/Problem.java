@@ -1,6 +1,7 @@
 package io.troupe.management.spi;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.troupe.actors.spi.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentType;
@@ -40,7 +41,7 @@ public record Problem(
 
   /** The replica on this node is stopped, or still reads its log. */
   public static HttpResponse groupNotRunning(Throwable failure) {
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    Throwable cause = Stages.causeOf(failure);
     return new Problem(503, "Group not running", "Try again, or ask another node: " + cause)
         .toResponse();
   }

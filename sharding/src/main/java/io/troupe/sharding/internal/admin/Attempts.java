@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.admin;
 
 import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.common.Steps;
 import java.time.Duration;
@@ -26,7 +27,7 @@ record Attempts(Steps steps) {
   }
 
   private static <T> AdminResult<T> of(Throwable failure) {
-    Throwable cause = Steps.causeOf(failure);
+    Throwable cause = Stages.causeOf(failure);
     if (cause instanceof MembersChangeException.Refused) {
       return new AdminResult.Refused<>(String.valueOf(cause.getMessage()));
     }
@@ -38,7 +39,7 @@ record Attempts(Steps steps) {
 
   /** Repeats a step, which must be safe to repeat, until it is done or the time is up. */
   <T> CompletionStage<AdminResult<T>> repeat(Supplier<CompletionStage<T>> step) {
-    return attempt(step, steps.clock().getAsLong() + TIME_LIMIT.toNanos(), false);
+    return attempt(step, steps.nowNanos() + TIME_LIMIT.toNanos(), false);
   }
 
   private <T> CompletionStage<AdminResult<T>> attempt(
@@ -47,8 +48,7 @@ record Attempts(Steps steps) {
         .thenCompose(
             latest -> {
               boolean isUnknown = wasUnknown || latest instanceof AdminResult.Unknown;
-              if (latest instanceof AdminResult.Done
-                  || steps.clock().getAsLong() - deadlineNanos >= 0) {
+              if (latest instanceof AdminResult.Done || steps.nowNanos() - deadlineNanos >= 0) {
                 return CompletableFuture.completedStage(
                     isUnknown ? StepResults.afterChange(latest) : latest);
               }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.admin;
 
 import io.troupe.actors.GroupStatus;
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,16 +23,15 @@ final class StatusQuery {
 
   static CompletionStage<ShardingStatus> run(
       StoreNode store, List<Shard> shards, Predicate<NodeId> isReachable) {
-    List<CompletableFuture<Optional<GroupStatus>>> replicas =
+    Stream<CompletionStage<Optional<GroupStatus>>> replicas =
         Stream.concat(
                 Stream.of(store.ring().client().replica()), store.shards().replicas().stream())
             .filter(LocalReplica::exists)
-            .map(replica -> replica.group().status().toCompletableFuture())
-            .map(status -> status.handle((running, stopped) -> Optional.ofNullable(running)))
-            .toList();
-    return CompletableFuture.allOf(replicas.toArray(CompletableFuture<?>[]::new))
+            .map(replica -> replica.group().status())
+            .map(status -> status.handle((running, stopped) -> Optional.ofNullable(running)));
+    return Stages.all(replicas)
         .thenApply(
-            all -> {
+            statuses -> {
               Placement placement = store.ring().placement().orElseThrow();
               Map<Integer, NodeId> leaders = new HashMap<>();
               shards.forEach(
@@ -46,7 +45,7 @@ final class StatusQuery {
                       .filter(isReachable.negate())
                       .collect(Collectors.toSet()),
                   store.health().of(placement),
-                  replicas.stream().flatMap(status -> status.join().stream()).toList());
+                  statuses.stream().flatMap(Optional::stream).toList());
             });
   }
 }

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.common;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.JournalException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -12,7 +11,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -42,6 +40,11 @@ public record Steps(
         system.dispatchers().lookup(ShardingDispatcher.SELECTOR),
         system.dispatchers().lookup(ShardingDispatcher.IO),
         () -> system.classicSystem().whenTerminated().isCompleted());
+  }
+
+  /** Returns the time of the monotonic clock. */
+  public long nowNanos() {
+    return clock.getAsLong();
   }
 
   /**
@@ -113,19 +116,5 @@ public record Steps(
                 end.complete(false);
               }
             });
-  }
-
-  /** Returns the results of steps that run at once, in their order. */
-  public static <T> CompletionStage<List<T>> all(Stream<CompletionStage<T>> steps) {
-    List<CompletableFuture<T>> futures = steps.map(CompletionStage::toCompletableFuture).toList();
-    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
-  }
-
-  /** Returns the exception that a step threw. */
-  public static Throwable causeOf(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? causeOf(failure.getCause())
-        : failure;
   }
 }

@@ -51,7 +51,7 @@ final class Erasure {
     this.shards = shards;
     this.isReachable = isReachable;
     this.steps = steps;
-    this.deadlineNanos = steps.clock().getAsLong() + TIME_LIMIT.toNanos();
+    this.deadlineNanos = steps.nowNanos() + TIME_LIMIT.toNanos();
   }
 
   CompletionStage<AdminResult<List<NodeId>>> run(
@@ -165,7 +165,7 @@ final class Erasure {
                 "nodes that have removed it from their files", done, done + awaited.size()));
     if (awaited.isEmpty() && changed.stream().noneMatch(shard -> hasMoved(shard, asked, now))) {
       return report.thenApply(reported -> new AdminResult.Done<>(left));
-    } else if (steps.clock().getAsLong() - deadlineNanos >= 0) {
+    } else if (steps.nowNanos() - deadlineNanos >= 0) {
       String why =
           "the entity is erased, but may still be in the files of "
               + (awaited.isEmpty() ? "a moving shard" : awaited)

@@ -1,5 +1,6 @@
 package io.troupe.management.internal.jobs;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.Problem;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -119,7 +119,7 @@ public final class Jobs {
   }
 
   private static UnaryOperator<JobView> failed(JobView begun, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Stages.causeOf(failure);
     LOG.error("Job {} failed", begun.id(), cause);
     return job -> job.ended("unknown", now(), null, String.valueOf(cause));
   }

@@ -1,5 +1,6 @@
 package io.troupe.management.internal.routes;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.management.internal.server.Timeouts;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Json;
@@ -128,7 +129,7 @@ public final class EntityRoutes {
   }
 
   private static HttpResponse notRead(EntityReader reader, Throwable failure) {
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    Throwable cause = Stages.causeOf(failure);
     return new Problem(
             503,
             "Not read",

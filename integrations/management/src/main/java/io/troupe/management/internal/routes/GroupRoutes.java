@@ -4,6 +4,7 @@ import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Problem;
@@ -150,7 +151,7 @@ public final class GroupRoutes {
 
   /** Returns 409 if nothing is changed, and 504 if that is unknown. */
   static Problem problemOf(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Stages.causeOf(failure);
     if (cause instanceof MembersChangeException.Refused refused) {
       return notChanged(String.valueOf(refused.getMessage()));
     } else if (cause instanceof MembersChangeException unknown) {

@@ -1,10 +1,10 @@
 package io.troupe.management.internal.server;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.HttpLimits;
 import io.troupe.management.spi.Problem;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -17,7 +17,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +69,7 @@ public final class Exchanges {
         .handleAsync(
             (whole, failure) -> {
               if (failure != null) {
-                throw unreadable(causeOf(failure)).raised();
+                throw unreadable(Stages.causeOf(failure)).raised();
               }
               return request.withEntity(whole);
             },
@@ -120,17 +119,12 @@ public final class Exchanges {
   }
 
   private static HttpResponse failed(Throwable failure) {
-    Throwable cause = causeOf(failure);
+    Throwable cause = Stages.causeOf(failure);
     if (cause instanceof Problem.Raised raised) {
       return raised.problem().toResponse();
     }
     LOG.error("A request failed", cause);
     return Problem.internal().toResponse();
-  }
-
-  private static Throwable causeOf(Throwable failure) {
-    @Nullable Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private static HttpResponse withSecurityHeaders(HttpResponse response) {

@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.admin.job;
 
 import io.troupe.actors.MembersChangeException;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.common.Steps;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -87,7 +87,7 @@ public final class Job {
   }
 
   <T> AdminResult<T> resultOf(Throwable failure) {
-    Throwable cause = Steps.causeOf(failure);
+    Throwable cause = Stages.causeOf(failure);
     if (stopped.isDone()) {
       return interrupted(stopped.join());
     } else if (cause instanceof Refusal) {
@@ -119,7 +119,7 @@ public final class Job {
 
   /** Returns the reason of a failure, for the operator. */
   public static String reasonOf(Throwable failure) {
-    Throwable cause = Steps.causeOf(failure);
+    Throwable cause = Stages.causeOf(failure);
     if (cause instanceof AccessDeniedException denied) {
       return "this node has no permission for " + denied.getFile();
     } else if (cause instanceof NoSuchFileException missing) {

@@ -390,7 +390,7 @@ public final class HealthMonitor {
       NodeId node, Supplier<CompletionStage<Placement>> readPlacement) {
     return setup.placement().get().isEmpty()
         ? CompletableFuture.completedStage(HealthAnswer.unless(List.of(notPlaced())))
-        : new StopQuestion(node, surveyor, steps, clock).ask(self, readPlacement.get());
+        : new StopQuestion(node, surveyor, steps).ask(self, readPlacement.get());
   }
 
   /**

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -36,13 +35,11 @@ final class StopQuestion {
   private final NodeId node;
   private final Surveyor surveyor;
   private final Steps steps;
-  private final LongSupplier clock;
 
-  StopQuestion(NodeId node, Surveyor surveyor, Steps steps, LongSupplier clock) {
+  StopQuestion(NodeId node, Surveyor surveyor, Steps steps) {
     this.node = node;
     this.surveyor = surveyor;
     this.steps = steps;
-    this.clock = clock;
   }
 
   /**
@@ -90,11 +87,11 @@ final class StopQuestion {
     Origin origin = surveyor.newQuestion();
     NodeReport.Stop stop =
         new NodeReport.Stop(node, atCall.report(node).map(NodeReport::run).orElse(0L));
-    long reservedNanos = clock.getAsLong();
+    long reservedNanos = steps.nowNanos();
     return surveyor
         .survey(atCall.placement(), new Question(origin, Optional.of(stop)), Surveyor.TIMEOUT)
-        .thenCompose(reserved -> decide(atCall, reserved, clock.getAsLong() + CATCH_UP.toNanos()))
-        .thenApply(answer -> unlessLate(answer, clock.getAsLong() - reservedNanos))
+        .thenCompose(reserved -> decide(atCall, reserved, steps.nowNanos() + CATCH_UP.toNanos()))
+        .thenApply(answer -> unlessLate(answer, steps.nowNanos() - reservedNanos))
         .whenComplete(
             (answer, failure) -> {
               if (failure != null || !answer.isYes()) {
@@ -121,7 +118,7 @@ final class StopQuestion {
               List<String> obstacles = check.obstacles();
               if (obstacles.isEmpty()) {
                 return CompletableFuture.completedStage(new HealthAnswer(true, check.remarks()));
-              } else if (check.givesWay() || clock.getAsLong() + PAUSE.toNanos() - endNanos >= 0) {
+              } else if (check.givesWay() || steps.nowNanos() + PAUSE.toNanos() - endNanos >= 0) {
                 return CompletableFuture.completedStage(HealthAnswer.unless(obstacles));
               }
               return steps.pause(PAUSE).thenCompose(later -> decide(atCall, reserved, endNanos));

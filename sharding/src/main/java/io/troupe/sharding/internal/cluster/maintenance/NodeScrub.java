@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
@@ -14,7 +15,6 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -75,12 +75,7 @@ final class NodeScrub {
       return;
     }
     isRunning = true;
-    CompletableFuture<?>[] replicas =
-        due.stream()
-            .map(shard -> dropFromReplica(shard).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    CompletionStage<Void> dropped = CompletableFuture.allOf(replicas);
-    dropped
+    Stages.all(due.stream().map(this::dropFromReplica))
         .thenCompose(done -> setup.database().scrub(due))
         .thenComposeAsync(done -> setup.host().scrubJournal(), setup.blocking())
         .thenCompose(done -> setup.ring().reportScrubbed(last))
@@ -101,7 +96,7 @@ final class NodeScrub {
       failure = null;
       LOG.info("The files of this node have nothing of erasures up to number {}", last);
     } else {
-      Throwable cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
+      Throwable cause = Stages.causeOf(thrown);
       failure = String.valueOf(cause.getMessage());
       LOG.debug("Erased data could not be removed from the files; this is tried again", cause);
     }
@@ -114,7 +109,7 @@ final class NodeScrub {
   }
 
   /** A replica that was deleted has left deletions in the database and the journal, too. */
-  private CompletionStage<?> dropFromReplica(int shard) {
+  private CompletionStage<Boolean> dropFromReplica(int shard) {
     LocalReplica<?, ?, ?> replica = setup.replicas().get(shard);
     if (replica.isAbsent()) {
       return CompletableFuture.completedStage(true);

@@ -7,10 +7,10 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RoleKind;
-import io.troupe.sharding.internal.common.Steps;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -146,7 +146,7 @@ public final class LocalReplica<C, Q, R> {
   }
 
   private State after(State before, State wanted, @Nullable Throwable failure) {
-    Throwable cause = failure == null ? null : Steps.causeOf(failure);
+    Throwable cause = failure == null ? null : Stages.causeOf(failure);
     if (cause == null) {
       return wanted;
     } else if (cause instanceof MembersChangeException) {

@@ -72,7 +72,7 @@ final class BackupRunner {
   BackupRunner(Setup setup) {
     this.setup = setup;
     this.steps = setup.steps();
-    this.retentionDueNanos = steps.clock().getAsLong();
+    this.retentionDueNanos = steps.nowNanos();
   }
 
   /** Takes a backup that an operator has asked for. */
@@ -111,7 +111,7 @@ final class BackupRunner {
       @Nullable Throwable failure) {
     EndBackup.Builder end = EndBackup.newBuilder().setRun(run);
     if (result != null && setup.settings().target().map(request.target()::equals).orElse(true)) {
-      long tookNanos = steps.clock().getAsLong() - result.cutNanos();
+      long tookNanos = steps.nowNanos() - result.cutNanos();
       end.setGood(
           GoodBackup.newBuilder()
               .setMillis(result.cutMillis())
@@ -197,7 +197,7 @@ final class BackupRunner {
 
   /** Runs at once after a full backup, and after a first failure, as the target may be full. */
   private void deleteOld(BackupTarget target, Optional<Manifest> taken) throws IOException {
-    long nowNanos = steps.clock().getAsLong();
+    long nowNanos = steps.nowNanos();
     boolean isUrgent = taken.map(backup -> backup.getNumber() == 0).orElse(hasStored);
     hasStored = taken.isPresent();
     if (isUrgent || nowNanos - retentionDueNanos >= 0) {

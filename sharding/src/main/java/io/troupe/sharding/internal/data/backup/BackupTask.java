@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.backup;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
@@ -80,7 +81,7 @@ final class BackupTask {
         .thenCompose(cut -> copy(cut).whenComplete((result, failure) -> cut.close()))
         .exceptionallyCompose(
             failure -> {
-              if (!(Steps.causeOf(failure) instanceof Cut.Lost lost)) {
+              if (!(Stages.causeOf(failure) instanceof Cut.Lost lost)) {
                 return CompletableFuture.failedStage(failure);
               } else if (attempt == MAX_CUTS) {
                 throw new Refusal(
@@ -94,13 +95,13 @@ final class BackupTask {
   }
 
   private CompletionStage<Result> copy(Cut cut) {
-    long cutNanos = steps.clock().getAsLong();
+    long cutNanos = steps.nowNanos();
     Optional<CutPosition> base =
         order
             .parent()
             .flatMap(BackupTask::positionOf)
             .filter(position -> position.getGenerationsCount() == cut.shards());
-    return Steps.all(
+    return Stages.all(
             IntStream.range(0, cut.shards())
                 .mapToObj(shard -> cut.summary(shard, base.map(it -> baseOf(it, shard)))))
         .thenCompose(
@@ -182,7 +183,7 @@ final class BackupTask {
 
     /** Copies the next page of a few shards, and returns whether any page is left. */
     private CompletionStage<Boolean> copyPages() {
-      return Steps.all(unfinished.stream().limit(SHARDS_AT_ONCE).map(Cut.Pages::next))
+      return Stages.all(unfinished.stream().limit(SHARDS_AT_ONCE).map(Cut.Pages::next))
           .thenCompose(pages -> steps.blocking(() -> add(pages)))
           .thenCompose(hasEnded -> hasEnded ? report() : CompletableFuture.completedStage(null))
           .thenApply(reported -> !unfinished.isEmpty());

@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.data.restore;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
-import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.node.RestoreGate;
@@ -102,7 +102,7 @@ public final class Restore {
 
   /** Asks all shards at once, and returns their answers by number. */
   private List<LoadStatus> askAll(IntFunction<CompletionStage<LoadStatus>> ask) {
-    return Blocking.await(Steps.all(IntStream.range(0, destination.shards()).mapToObj(ask)));
+    return Blocking.await(Stages.all(IntStream.range(0, destination.shards()).mapToObj(ask)));
   }
 
   /** A node that does not wait for the restore may have written while shards were being closed. */

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
@@ -84,7 +85,7 @@ public final class EventStorage {
               if (failure == null) {
                 request.succeed(rejections);
               } else {
-                request.fail(Results.causeOf(failure));
+                request.fail(Stages.causeOf(failure));
               }
             });
   }
@@ -207,7 +208,7 @@ public final class EventStorage {
                   .read(request.from(), to, request.max(), to == highest)
                   .thenApply(done -> RecoveryMessages.replayEnded(highest));
             })
-        .exceptionally(failure -> RecoveryMessages.replayFailed(Results.causeOf(failure)))
+        .exceptionally(failure -> RecoveryMessages.replayFailed(Stages.causeOf(failure)))
         .thenAccept(replay::send);
   }
 

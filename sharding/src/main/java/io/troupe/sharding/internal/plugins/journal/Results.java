@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -42,7 +42,7 @@ public final class Results {
 
   /** Returns what a stage has failed with. */
   public static Throwable causeOf(Throwable failure) {
-    return Steps.causeOf(failure);
+    return Stages.causeOf(failure);
   }
 
   /** Returns a stage that fails with the cause itself, not with a {@link CompletionException}. */

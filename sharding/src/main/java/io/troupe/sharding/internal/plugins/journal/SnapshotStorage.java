@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.plugin.Pending;
@@ -59,7 +60,7 @@ public final class SnapshotStorage {
         .thenCompose(taken -> send(load, taken, recovery))
         .exceptionally(
             failure -> {
-              recovery.tell(RecoveryMessages.loadFailed(Results.causeOf(failure)));
+              recovery.tell(RecoveryMessages.loadFailed(Stages.causeOf(failure)));
               return null;
             });
   }

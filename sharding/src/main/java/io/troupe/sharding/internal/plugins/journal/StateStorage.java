@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.pekko.RecoveringActor;
@@ -121,7 +122,7 @@ public final class StateStorage {
         revision < 1 ? refused(id, revision) : write(change(id, revision));
     return deleted.exceptionally(
         failure -> {
-          Throwable cause = Results.causeOf(failure);
+          Throwable cause = Stages.causeOf(failure);
           throw cause instanceof JournalException.NotContiguous
               ? new DeleteRevisionException(cause.getMessage())
               : new CompletionException(cause);

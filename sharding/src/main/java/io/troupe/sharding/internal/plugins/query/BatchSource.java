@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
@@ -43,12 +42,5 @@ final class BatchSource {
     return Source.single(NotUsed.getInstance())
         .mapAsync(1, begun -> Results.unwrapped(stage.get()))
         .flatMapConcat(source::apply);
-  }
-
-  /** Returns all values in order, or the failure of one stage. */
-  static <T> CompletionStage<List<T>> allOf(Stream<? extends CompletionStage<T>> stages) {
-    List<CompletableFuture<T>> all = stages.map(CompletionStage::toCompletableFuture).toList();
-    return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-        .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.plugins.query.BatchSource.Batch;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -33,7 +34,7 @@ final class CurrentOffsetReader {
   /** Returns all that was acknowledged before the stream began, after an offset. */
   static Source<Item, NotUsed> source(List<Shard> shards, ReadByOffset which, long after) {
     return BatchSource.after(
-        () -> BatchSource.allOf(shards.stream().map(Shard::passedOffset)),
+        () -> Stages.all(shards.stream().map(Shard::passedOffset)),
         passed -> {
           ReadByOffset untilNow = which.toBuilder().setTo(Collections.max(passed)).build();
           return BatchSource.of(after, new CurrentOffsetReader(shards, untilNow)::read);
@@ -52,13 +53,13 @@ final class CurrentOffsetReader {
   }
 
   private CompletionStage<Batch<Long>> read(long after) {
-    return BatchSource.allOf(shards.stream().map(shard -> read(shard, after)))
+    return Stages.all(shards.stream().map(shard -> read(shard, after)))
         .thenCompose(
             pages -> {
               long needed = pages.stream().mapToLong(ShardPage::needed).max().orElse(0);
               return needed == 0
                   ? CompletableFuture.completedStage(new Batch<Long>(List.of(), Optional.empty()))
-                  : BatchSource.allOf(pages.stream().map(page -> catchUp(page, after, needed)))
+                  : Stages.all(pages.stream().map(page -> catchUp(page, after, needed)))
                       .thenApply(CurrentOffsetReader::merge);
             });
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.plugins.query.BatchSource.Batch;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -61,9 +62,9 @@ final class LiveOffsetReader {
             .orElse(0);
     CompletionStage<?> step;
     if (needed > 0) {
-      step = BatchSource.allOf(inputs.stream().map(input -> catchUp(input, needed)));
+      step = Stages.all(inputs.stream().map(input -> catchUp(input, needed)));
     } else if (inputs.stream().anyMatch(Input::needsRead)) {
-      step = BatchSource.allOf(inputs.stream().filter(Input::needsRead).map(this::read));
+      step = Stages.all(inputs.stream().filter(Input::needsRead).map(this::read));
     } else {
       step = change;
     }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
@@ -61,7 +62,7 @@ public final class StateQueries {
           plugins
               .shards()
               .open()
-              .thenCompose(all -> BatchSource.allOf(all.all().stream().map(StateQueries::index)))
+              .thenCompose(all -> Stages.all(all.all().stream().map(StateQueries::index)))
               .thenApply(all -> Done.getInstance())
               .toCompletableFuture();
     }

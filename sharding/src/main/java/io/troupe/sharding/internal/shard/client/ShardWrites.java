@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -96,7 +96,7 @@ final class ShardWrites {
               if (failure == null) {
                 answered(number, reply, callback);
               } else {
-                failed(number, Steps.causeOf(failure), callback);
+                failed(number, Stages.causeOf(failure), callback);
               }
             });
   }

@@ -98,7 +98,7 @@ public final class Cut implements AutoCloseable {
   }
 
   private CompletionStage<CutPage> read(ReadCut request) {
-    readNanos = steps.clock().getAsLong();
+    readNanos = steps.nowNanos();
     return replicas.get(request.getShard()).read(request);
   }
 
@@ -136,12 +136,12 @@ public final class Cut implements AutoCloseable {
 
   /** Tells all replicas from time to time that the cut is still needed, also those not read. */
   void keepOpen() {
-    readNanos = steps.clock().getAsLong();
+    readNanos = steps.nowNanos();
     steps.repeat(() -> steps.pause(KEEP_INTERVAL).thenApply(paused -> keep()));
   }
 
   private boolean keep() {
-    if (steps.clock().getAsLong() - readNanos > MAX_UNREAD_NANOS) {
+    if (steps.nowNanos() - readNanos > MAX_UNREAD_NANOS) {
       close();
     } else if (!isClosed.get()) {
       Cuts.writeToAll(shards, step(CutStep.Kind.KEEP));

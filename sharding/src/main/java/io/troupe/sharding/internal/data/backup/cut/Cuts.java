@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.backup.cut;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.common.Steps;
@@ -95,7 +96,7 @@ public final class Cuts {
     CutStep.Builder step = CutStep.newBuilder().setCut(ids.getAsLong());
     step.setIsBase(isBase).setWaitMillis((int) hold.toMillis());
     Cut cut = new Cut(step.getCut(), shards, transport, settings, steps);
-    return Steps.all(shards.stream().map(Shard::findLeader))
+    return Stages.all(shards.stream().map(Shard::findLeader))
         .thenCompose(answers -> writeToAll(shards, step.setKind(CutStep.Kind.HOLD)))
         .thenCompose(
             held -> {
@@ -129,6 +130,6 @@ public final class Cuts {
 
   static CompletionStage<List<Reply>> writeToAll(List<Shard> shards, CutStep.Builder step) {
     Command command = Command.newBuilder().setCutStep(step).build();
-    return Steps.all(shards.stream().map(shard -> shard.write(command)));
+    return Stages.all(shards.stream().map(shard -> shard.write(command)));
   }
 }

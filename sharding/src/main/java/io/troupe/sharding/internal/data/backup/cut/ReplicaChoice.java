@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.backup.cut;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.cut.CutPage;
@@ -94,7 +95,7 @@ final class ReplicaChoice {
             })
         .exceptionallyCompose(
             failure -> {
-              reasons.put(node, String.valueOf(Steps.causeOf(failure).getMessage()));
+              reasons.put(node, String.valueOf(Stages.causeOf(failure).getMessage()));
               return nodes.size() == 1
                   ? CompletableFuture.failedStage(failure)
                   : ask(nodes.subList(1, nodes.size()), request, reasons);

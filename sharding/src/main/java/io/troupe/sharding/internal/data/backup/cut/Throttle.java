@@ -22,13 +22,13 @@ final class Throttle {
   Throttle(long bytesPerSecond, Steps steps) {
     this.bytesPerSecond = bytesPerSecond;
     this.steps = steps;
-    this.dueNanos = steps.clock().getAsLong() - BURST_NANOS;
+    this.dueNanos = steps.nowNanos() - BURST_NANOS;
   }
 
   /** Counts bytes that were read. */
   synchronized void add(int bytes) {
     if (bytesPerSecond > 0) {
-      long earliest = steps.clock().getAsLong() - BURST_NANOS;
+      long earliest = steps.nowNanos() - BURST_NANOS;
       long from = dueNanos - earliest > 0 ? dueNanos : earliest;
       dueNanos = from + Duration.ofSeconds(bytes).toNanos() / bytesPerSecond;
     }
@@ -36,7 +36,7 @@ final class Throttle {
 
   /** Completes when more may be read. */
   synchronized CompletionStage<Boolean> awaitTurn() {
-    long waitNanos = dueNanos - steps.clock().getAsLong();
+    long waitNanos = dueNanos - steps.nowNanos();
     return waitNanos > 0
         ? steps.pause(Duration.ofNanos(waitNanos))
         : CompletableFuture.completedStage(true);
