@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.spi.NodeHealth;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
@@ -213,6 +214,14 @@ class PekkoClusterTest {
         () ->
             cluster.systems().stream()
                 .allMatch(system -> ReplicaHost.get(system).compatibility().level() >= 3));
+    // A quarantine ends a node only if that node last knew the replicas of the others to count.
+    until(
+        "each node has seen that all replicas count",
+        () ->
+            cluster.systems().stream()
+                .flatMap(system -> StoreNode.get(system).health().nodes().stream())
+                .allMatch(
+                    node -> node.state() == NodeHealth.State.READY && node.notCounting() == 0));
   }
 
   private void start(String node) {

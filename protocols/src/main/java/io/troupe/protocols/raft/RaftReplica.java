@@ -38,7 +38,7 @@ public final class RaftReplica {
    * The terms that a replica skips when it goes on alone. The lost members may have had later terms
    * than it knows, and other groups that keep those as fences would refuse a lower one.
    */
-  private static final long TERMS_OF_LOST_MEMBERS = 1_000_000_000;
+  public static final long TERMS_OF_LOST_MEMBERS = 1_000_000_000;
 
   private final RaftContext context;
   private final Map<NodeId, Long> incarnations = new HashMap<>();

@@ -275,9 +275,11 @@ class PlantedBugsTest {
     MutantLoader mutant = new MutantLoader(bug);
     String wanted = "(?s)" + invariant + ": .*";
     String found = "";
-    for (int seed = firstSeed; seed < firstSeed + seeds && !found.matches(wanted); seed++) {
-      found = mutant.violation(run, seed);
+    int seed = firstSeed - 1;
+    while (!found.matches(wanted) && seed + 1 < firstSeed + seeds) {
+      found = mutant.violation(run, ++seed);
     }
+    System.out.printf("%s: searched from seed %d to seed %d%n", bug, firstSeed, seed);
 
     assertThat(found).as("what was found where " + bug).matches(wanted);
   }

@@ -36,6 +36,15 @@ class RepairSimulationTest {
             RepairCase.DAMAGED_STATE_LEFT_OUT));
   }
 
+  /** Two disks of the ring group are lost before the node that is to join it has any entry. */
+  @Test
+  @Tag("soak")
+  void a_ring_group_that_stopped_in_a_change_of_members_is_recovered() {
+    Coverage coverage = RepairSimulation.run(Recipe.of(223)).coverage();
+
+    assertReached(coverage, List.of(RepairCase.RECOVERED));
+  }
+
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
   @Test
   @Tag("soak")

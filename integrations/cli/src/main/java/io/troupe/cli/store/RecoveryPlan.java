@@ -44,8 +44,12 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
     StatusView placement = newestPlacement(views);
 
     Map<String, List<String>> holders = new LinkedHashMap<>();
-    if (!hasMajority(placement.ringVoters(), names)) {
-      holders.put(GroupView.RING, placement.ringVoters());
+    List<GroupView> ring =
+        replicas.stream().filter(it -> it.group().equals(GroupView.RING) && it.hasLog()).toList();
+    if (!hasMajority(placement.ringVoters(), names)
+        || ring.stream()
+            .noneMatch(it -> it.leader().isPresent() || hasMajority(it.voters(), names))) {
+      holders.put(GroupView.RING, ringHolders(placement.ringVoters(), ring));
     }
     for (StatusView.Shard shard : placement.table()) {
       if (!hasMajority(shard.nodes(), names)
@@ -73,6 +77,14 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
       left.remove(next);
     }
     return new RecoveryPlan(order, groups, List.copyOf(holders.keySet()));
+  }
+
+  /** The ring group may have stopped before its voters in the placement had any entries. */
+  private static List<String> ringHolders(List<String> placed, List<GroupView> logs) {
+    List<String> nodes = logs.stream().map(GroupView::node).toList();
+    return nodes.stream().anyMatch(placed::contains)
+        ? nodes.stream().filter(placed::contains).toList()
+        : nodes;
   }
 
   /** The survivor with the newest replica of the ring group knows best where the shards are. */

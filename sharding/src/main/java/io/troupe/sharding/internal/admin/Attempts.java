@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.common.Steps;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -39,22 +40,28 @@ record Attempts(Steps steps) {
 
   /** Repeats a step, which must be safe to repeat, until it is done or the time is up. */
   <T> CompletionStage<AdminResult<T>> repeat(Supplier<CompletionStage<T>> step) {
-    return attempt(step, steps.nowNanos() + TIME_LIMIT.toNanos(), false);
+    return repeat(step, () -> false);
+  }
+
+  /** Does the same, but ends as soon as further attempts are in vain. */
+  <T> CompletionStage<AdminResult<T>> repeat(
+      Supplier<CompletionStage<T>> step, BooleanSupplier isInVain) {
+    long deadlineNanos = steps.nowNanos() + TIME_LIMIT.toNanos();
+    return attempt(
+        step, () -> isInVain.getAsBoolean() || steps.nowNanos() - deadlineNanos >= 0, false);
   }
 
   private <T> CompletionStage<AdminResult<T>> attempt(
-      Supplier<CompletionStage<T>> step, long deadlineNanos, boolean wasUnknown) {
+      Supplier<CompletionStage<T>> step, BooleanSupplier isOver, boolean wasUnknown) {
     return once(step)
         .thenCompose(
             latest -> {
               boolean isUnknown = wasUnknown || latest instanceof AdminResult.Unknown;
-              if (latest instanceof AdminResult.Done || steps.nowNanos() - deadlineNanos >= 0) {
+              if (latest instanceof AdminResult.Done || isOver.getAsBoolean()) {
                 return CompletableFuture.completedStage(
                     isUnknown ? StepResults.afterChange(latest) : latest);
               }
-              return steps
-                  .pause(PAUSE)
-                  .thenCompose(paused -> attempt(step, deadlineNanos, isUnknown));
+              return steps.pause(PAUSE).thenCompose(paused -> attempt(step, isOver, isUnknown));
             });
   }
 }

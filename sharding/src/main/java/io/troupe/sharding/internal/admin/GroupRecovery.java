@@ -28,14 +28,21 @@ final class GroupRecovery {
   private final List<NodeId> survivors;
   private final List<NodeId> holders;
   private final List<NodeId> nextHolders;
+  private final NodeId first;
+  private final boolean isLostByLogs;
   private final Supplier<CompletionStage<?>> read;
 
   /** Whether an attempt has found the group without a majority. */
   private volatile boolean wasLost;
 
+  private volatile boolean lacksState;
+
   /**
-   * @param holders the nodes of the group in the placement, of which at least one has survived
+   * @param holders the nodes of the group in the placement
    * @param nextHolders the nodes that it is moving to, if any
+   * @param first the survivor that continues the group
+   * @param isLostByLogs whether the logs of the survivors show that the group has no majority,
+   *     whatever the placement says
    * @param read reads linearizably from the group, and fails without an answer
    */
   GroupRecovery(
@@ -43,18 +50,24 @@ final class GroupRecovery {
       List<NodeId> survivors,
       List<NodeId> holders,
       List<NodeId> nextHolders,
+      NodeId first,
+      boolean isLostByLogs,
       Supplier<CompletionStage<?>> read) {
     this.replica = replica;
     this.survivors = survivors;
     this.holders = holders;
     this.nextHolders = nextHolders;
+    this.first = first;
+    this.isLostByLogs = isLostByLogs;
     this.read = read;
   }
 
   /** Makes one attempt, and returns whether there was anything to recover. */
   CompletionStage<Boolean> attempt() {
     boolean mayBeLost =
-        !hasMajority(holders) || (!nextHolders.isEmpty() && !hasMajority(nextHolders));
+        isLostByLogs
+            || !hasMajority(holders)
+            || (!nextHolders.isEmpty() && !hasMajority(nextHolders));
     if (!mayBeLost || replica.isAbsent()) {
       return CompletableFuture.completedStage(wasLost);
     }
@@ -67,6 +80,11 @@ final class GroupRecovery {
             })
         .thenCompose(this::recover)
         .thenApply(done -> wasLost);
+  }
+
+  /** Returns whether this node is to continue the group, and has no state from which it could. */
+  boolean isInVain() {
+    return lacksState;
   }
 
   private CompletionStage<Boolean> recover(GroupStatus status) {
@@ -96,7 +114,7 @@ final class GroupRecovery {
   private boolean canElectLeader(GroupStatus status) {
     Members members = status.members();
     if (status.commitIndex() <= status.snapshotIndex()) {
-      return hasMajority(holders);
+      return !isLostByLogs && hasMajority(holders);
     }
     return hasMajority(members.voters())
         && (members.stage() != Members.Stage.JOINT || hasMajority(members.next()));
@@ -110,10 +128,10 @@ final class GroupRecovery {
   }
 
   private CompletionStage<Boolean> continueAlone(GroupStatus status) {
-    NodeId first = survivors.stream().filter(holders::contains).findFirst().orElseThrow();
     if (!first.equals(status.node())) {
       throw refusal("it is to be continued by " + first + ": call recover there first");
     }
+    lacksState = status.lacksState();
     return replica
         .group()
         .goOnAlone()

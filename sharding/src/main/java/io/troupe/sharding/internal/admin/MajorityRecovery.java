@@ -6,6 +6,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.cluster.health.SurvivorLists;
+import io.troupe.sharding.internal.cluster.health.SurvivorLogs;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -38,20 +39,36 @@ record MajorityRecovery(
       return StepResults.refused(objection.get());
     }
     SurvivorLists lists = store.health().survivorLists();
-    return lists.ifAgreed(known, survivors, () -> recoverAll(known));
+    return lists.ifAgreed(known, survivors, logs -> recoverAll(known, logs));
   }
 
-  private CompletionStage<AdminResult<List<GroupId>>> recoverAll(Placement known) {
+  private CompletionStage<AdminResult<List<GroupId>>> recoverAll(
+      Placement known, SurvivorLogs logs) {
+    Optional<NodeId> first = firstOf(logs.ringHolders());
+    if (first.isEmpty()) {
+      return StepResults.refused(
+          "all nodes of the group ring, %s, are lost: bring one back, or restore a backup"
+              .formatted(known.ringVoters()));
+    }
     RingClient ring = store.ring().client();
+    boolean isLost = logs.cannotElectLeader(ring.replica().group().id());
     GroupRecovery ofRing =
-        new GroupRecovery(ring.replica(), survivors, known.ringVoters(), List.of(), ring::read);
+        new GroupRecovery(
+            ring.replica(),
+            survivors,
+            known.ringVoters(),
+            List.of(),
+            first.get(),
+            isLost,
+            ring::read);
     CompletionStage<AdminResult<Boolean>> ringStep = attempts.repeat(ofRing::attempt);
     Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps = new LinkedHashMap<>();
     steps.put(ring.replica().group().id(), ringStep);
     return ringStep.thenCompose(
         result ->
             result instanceof AdminResult.Done<Boolean> done
-                ? StepResults.andThen(attempts.repeat(ring::read), now -> recoverShards(now, steps))
+                ? StepResults.andThen(
+                        attempts.repeat(ring::read), now -> recoverShards(now, logs, steps))
                     .thenApply(all -> done.value() ? StepResults.afterChange(all) : all)
                 : StepResults.ofAll(steps));
   }
@@ -75,31 +92,33 @@ record MajorityRecovery(
       return Optional.of(
           "the nodes %s run: name them as survivors, or stop them if their disks were lost"
               .formatted(unnamed));
-    } else if (placement.ringVoters().stream().noneMatch(survivors::contains)) {
-      return Optional.of(
-          "all nodes of the group ring, %s, are lost: bring one back, or restore a backup"
-              .formatted(placement.ringVoters()));
     }
     return Optional.empty();
   }
 
   private CompletionStage<AdminResult<List<GroupId>>> recoverShards(
-      Placement placement, Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps) {
+      Placement placement,
+      SurvivorLogs logs,
+      Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps) {
     List<Integer> lost = new ArrayList<>();
     for (Shard shard : shards) {
       List<NodeId> holders = placement.nodesOf(shard.number());
-      if (holders.stream().noneMatch(survivors::contains)) {
+      Optional<NodeId> first = firstOf(holders);
+      if (first.isEmpty()) {
         lost.add(shard.number());
         continue;
       }
+      GroupId id = shard.group().id();
       GroupRecovery recovery =
           new GroupRecovery(
               store.shards().replicas().get(shard.number()),
               survivors,
               holders,
               placement.moves().getOrDefault(shard.number(), List.of()),
+              first.get(),
+              logs.cannotElectLeader(id),
               () -> read(shard));
-      steps.put(shard.group().id(), attempts.repeat(recovery::attempt));
+      steps.put(id, attempts.repeat(recovery::attempt, recovery::isInVain));
     }
     if (!lost.isEmpty()) {
       LOG.error(
@@ -108,6 +127,10 @@ record MajorityRecovery(
           lost);
     }
     return StepResults.ofAll(steps);
+  }
+
+  private Optional<NodeId> firstOf(List<NodeId> holders) {
+    return survivors.stream().filter(holders::contains).findFirst();
   }
 
   private static CompletionStage<?> read(Shard shard) {

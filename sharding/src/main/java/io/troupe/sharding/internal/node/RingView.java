@@ -41,4 +41,10 @@ public final class RingView {
   public RingClient client() {
     return Objects.requireNonNull(client, "this node has not joined a Pekko Cluster yet");
   }
+
+  /** Returns whether this node is known to have no replica of the ring group. */
+  boolean lacksReplica() {
+    RingClient joined = client;
+    return joined != null && joined.replica().isAbsent();
+  }
 }

@@ -98,6 +98,7 @@ public final class StoreNode implements Extension {
             new HealthMonitor.Setup(
                 run.id(),
                 ring::placement,
+                ring::lacksReplica,
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,

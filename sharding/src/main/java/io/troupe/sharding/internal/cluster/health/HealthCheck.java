@@ -58,10 +58,22 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
             ? Stream.concat(reported, Stream.of(self)).distinct().sorted().toList()
             : reported.toList(),
         problemsHere,
-        Stream.concat(
+        Stream.of(
                 nodes.stream().flatMap(node -> problemsOf(node, problemsHere).stream()),
-                remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())))
+                remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())),
+                remedies.isEmpty() ? remedyOfRing().stream() : Stream.<String>of())
+            .flatMap(lines -> lines)
             .toList());
+  }
+
+  /** The remedies of the shards mend the ring group, too. */
+  private Optional<String> remedyOfRing() {
+    return !isServed(now.group(Survey.RING).orElseThrow())
+            && remedyIn(now, Survey.RING) == Remedy.RECOVER
+        ? Optional.of(
+            "the group ring has lost the disks of a majority: run `troupe recover`, which gives up"
+                + " no write of a shard that is served")
+        : Optional.empty();
   }
 
   /** Until an election, a whole replica may seem stale: it does not know what is committed. */

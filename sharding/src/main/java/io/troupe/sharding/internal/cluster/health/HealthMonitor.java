@@ -60,7 +60,9 @@ public final class HealthMonitor {
   /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
   private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
 
-  private static final int LEVEL_OF_WHOLE_SHARDS = 3;
+  /** From this level on, a report has {@code wholeShards} and {@code lacksRing}. */
+  private static final int LEVEL_OF_FURTHER_FACTS = 3;
+
   private static final int MAX_PROBLEMS = 16;
   private static final int MAX_PROBLEM_CHARS = 1000;
 
@@ -68,6 +70,7 @@ public final class HealthMonitor {
    * The facts of this node. They are read on any thread, and must not block.
    *
    * @param run the random id of this run of the node
+   * @param lacksRing whether it is known to have no replica of the ring group
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
    * @param isWhole whether the state of a shard is sound nevertheless
@@ -76,6 +79,7 @@ public final class HealthMonitor {
   public record Setup(
       long run,
       Supplier<Optional<Placement>> placement,
+      BooleanSupplier lacksRing,
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
       IntPredicate isWhole,
@@ -260,12 +264,13 @@ public final class HealthMonitor {
             .map(line -> line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS)))
             .toList(),
         survivors.shown(),
+        host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS && setup.lacksRing().getAsBoolean(),
         replicas);
   }
 
   private List<Integer> wholeShards() {
     int shards = setup.placement().get().map(now -> now.table().keys().shards()).orElse(0);
-    return host.compatibility().level() >= LEVEL_OF_WHOLE_SHARDS
+    return host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS
         ? IntStream.range(0, shards).filter(setup.isWhole()).boxed().toList()
         : List.of();
   }

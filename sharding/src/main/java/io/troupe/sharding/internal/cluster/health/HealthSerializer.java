@@ -75,6 +75,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
         NodeRecord.newBuilder()
             .setPhase(NodeRecord.Phase.valueOf(report.phase().name()))
             .setIsDamaged(report.isDamaged())
+            .setLacksRing(report.lacksRing())
             .addAllWholeShards(report.wholeShards())
             .setFreeBytes(report.disk().freeBytes())
             .setTotalBytes(report.disk().totalBytes())
@@ -173,6 +174,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
         read.getReservedList().stream().map(HealthSerializer::stop).toList(),
         List.copyOf(read.getProblemsList()),
         read.getSurvivorsList().stream().map(NodeId::new).toList(),
+        read.getLacksRing(),
         replicas);
   }
 }

@@ -17,6 +17,8 @@ import java.util.SortedMap;
  * @param reserved the nodes that were told lately that they may stop, as far as it has heard
  * @param problems those that only this node can see
  * @param survivors the list with which it recovers groups, or has done so lately; mostly none
+ * @param lacksRing whether it has no replica of the ring group. A replica that is only missing from
+ *     the report may be starting, or stopped for a moment
  * @param replicas those that run, also of the application's groups
  */
 record NodeReport(
@@ -31,6 +33,7 @@ record NodeReport(
     List<Stop> reserved,
     List<String> problems,
     List<NodeId> survivors,
+    boolean lacksRing,
     SortedMap<GroupId, ReplicaReport> replicas) {
   NodeReport with(SortedMap<GroupId, ReplicaReport> others) {
     return new NodeReport(
@@ -45,6 +48,7 @@ record NodeReport(
         reserved,
         problems,
         survivors,
+        lacksRing,
         others);
   }
 

@@ -8,13 +8,14 @@ import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Keeps two survivors from recovering with different lists, by which each could take itself for the
@@ -53,12 +54,16 @@ public final class SurvivorLists {
   public CompletionStage<AdminResult<List<GroupId>>> ifAgreed(
       Placement placement,
       List<NodeId> survivors,
-      Supplier<CompletionStage<AdminResult<List<GroupId>>>> recovery) {
+      Function<SurvivorLogs, CompletionStage<AdminResult<List<GroupId>>>> recovery) {
     if (!begin(survivors)) {
       return refused(differs(self, shown()));
     }
-    return objection(placement, survivors)
-        .thenCompose(objection -> objection.map(SurvivorLists::refused).orElseGet(recovery))
+    return survey(placement, survivors)
+        .thenCompose(
+            survey ->
+                objection(survey, survivors)
+                    .map(SurvivorLists::refused)
+                    .orElseGet(() -> recovery.apply(new SurvivorLogs(self, survivors, survey))))
         .whenComplete((result, failure) -> end(failure != null || mayHaveChanged(result)));
   }
 
@@ -83,24 +88,27 @@ public final class SurvivorLists {
     }
   }
 
-  private CompletionStage<Optional<String>> objection(Placement placement, List<NodeId> survivors) {
+  private CompletionStage<Survey> survey(Placement placement, List<NodeId> survivors) {
     if (!surveyor.asksOthers()) {
-      List<NodeId> sorted = survivors.stream().sorted().toList();
-      String why =
-          "at compatibility level 1 the survivors cannot compare their lists: name them as ";
-      return CompletableFuture.completedStage(
-          sorted.equals(survivors) ? Optional.empty() : Optional.of(why + sorted));
+      return CompletableFuture.completedStage(Survey.none(placement));
     }
     return surveyor
         .ask(survivors, new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
         .exceptionally(notAsked -> List.of())
-        .thenApply(
-            reports ->
-                objection(survivors, reports)
-                    .or(() -> lostDisks(new Survey(placement, true, reports))));
+        .thenApply(reports -> new Survey(placement, true, reports));
   }
 
-  private static Optional<String> objection(List<NodeId> survivors, List<NodeReport> reports) {
+  private static Optional<String> objection(Survey survey, List<NodeId> survivors) {
+    if (survey.asksOthers()) {
+      return disagreement(survivors, survey.reports()).or(() -> lostDisks(survey));
+    }
+    List<NodeId> sorted = survivors.stream().sorted().toList();
+    String why = "at compatibility level 1 the survivors cannot compare their lists: name them as ";
+    return sorted.equals(survivors) ? Optional.empty() : Optional.of(why + sorted);
+  }
+
+  private static Optional<String> disagreement(
+      List<NodeId> survivors, Collection<NodeReport> reports) {
     List<NodeId> silent = new ArrayList<>(survivors);
     for (NodeReport report : reports) {
       silent.removeIf(report.node()::equals);

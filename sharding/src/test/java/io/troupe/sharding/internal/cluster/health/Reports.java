@@ -42,11 +42,16 @@ public final class Reports {
     List<String> problems = List.of();
     boolean hasReplicas = true;
     boolean hasShards = true;
+    boolean lacksRing;
+    boolean hasEmptyRing;
     Condition condition = Condition.COUNTS;
     long term = 2;
     String leader = "a";
     long index = INDEX;
     boolean keepsUp = true;
+
+    /** The voters in this node's logs, if they are not those of the other nodes. */
+    List<String> majorities = List.of();
   }
 
   final Map<NodeId, Node> nodes = new TreeMap<>();
@@ -122,6 +127,11 @@ public final class Reports {
           .filter(group -> node.hasShards || group.equals(Survey.RING))
           .forEach(group -> replicas.put(group, replica(node, majorities, next)));
     }
+    if (node.hasEmptyRing) {
+      Node empty = new Node();
+      empty.condition = Condition.EMPTY;
+      replicas.put(Survey.RING, replica(empty, majorities, next));
+    }
     if (ownGroup.contains(name)) {
       replicas.put(new GroupId("kv"), replica(node, List.of(ownGroup), ownGroup));
     }
@@ -137,6 +147,7 @@ public final class Reports {
         node.reserved,
         node.problems,
         List.of(),
+        node.lacksRing,
         replicas);
   }
 
@@ -147,7 +158,8 @@ public final class Reports {
         ids(node.leader).stream().findFirst(),
         node.index,
         node.keepsUp,
-        majorities.stream().map(Reports::ids).toList(),
+        (node.majorities.isEmpty() ? majorities : node.majorities)
+            .stream().map(Reports::ids).toList(),
         ids(next));
   }
 }

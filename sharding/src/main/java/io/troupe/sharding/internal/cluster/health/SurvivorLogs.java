@@ -1,0 +1,85 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.RaftReplica;
+import io.troupe.sharding.internal.common.Majority;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The replicas of the survivors when a recovery begins. The placement says which voters a group
+ * shall have. A group that was stopped in a change of members has other voters, which only the logs
+ * of its replicas show. Immutable.
+ */
+public final class SurvivorLogs {
+  private final NodeId self;
+  private final List<NodeId> survivors;
+  private final Survey survey;
+
+  SurvivorLogs(NodeId self, List<NodeId> survivors, Survey survey) {
+    this.self = self;
+    this.survivors = survivors;
+    this.survey = survey;
+  }
+
+  /**
+   * Returns whether the logs show that this node's replica will never have a leader. One log may be
+   * behind, so the logs of all survivors must show it, and each survivor that shall hold the group
+   * must have reported.
+   */
+  public boolean cannotElectLeader(GroupId id) {
+    GroupView group = survey.group(id).orElseThrow();
+    ReplicaReport own = logOf(group, self).orElse(null);
+    return own != null
+        && Stream.concat(group.holders().stream(), group.target().stream())
+            .filter(survivors::contains)
+            .allMatch(node -> group.replica(node).isPresent() || isEmpty(group, node))
+        && survivors.stream()
+            .flatMap(node -> logOf(group, node).stream())
+            .allMatch(log -> !hasMajorities(log) || isContinued(log, own));
+  }
+
+  /**
+   * Returns the nodes that may continue the ring group: its voters in the placement, without those
+   * that have no entries yet. If none of them has survived, these are the survivors that were still
+   * voters when the group stopped.
+   */
+  public List<NodeId> ringHolders() {
+    GroupView ring = survey.group(Survey.RING).orElseThrow();
+    List<NodeId> placed = ring.holders().stream().filter(node -> !isEmpty(ring, node)).toList();
+    if (placed.stream().anyMatch(survivors::contains)) {
+      return placed;
+    }
+    List<NodeId> known =
+        survivors.stream()
+            .flatMap(node -> logOf(ring, node).stream())
+            .flatMap(log -> log.majorities().stream())
+            .flatMap(List::stream)
+            .toList();
+    return survivors.stream().filter(node -> known.contains(node) && !isEmpty(ring, node)).toList();
+  }
+
+  private boolean hasMajorities(ReplicaReport log) {
+    return log.majorities().stream().allMatch(voters -> Majority.of(voters, survivors::contains));
+  }
+
+  /** A survivor that goes on alone begins a new group, which the old replicas do not follow. */
+  private static boolean isContinued(ReplicaReport log, ReplicaReport own) {
+    return log.term() - own.term() > RaftReplica.TERMS_OF_LOST_MEMBERS / 2;
+  }
+
+  private static Optional<ReplicaReport> logOf(GroupView group, NodeId node) {
+    return group.replica(node).filter(replica -> replica.condition() != Condition.EMPTY);
+  }
+
+  /** A replica that does not report may have entries. */
+  private boolean isEmpty(GroupView group, NodeId node) {
+    return group.replica(node).filter(it -> it.condition() == Condition.EMPTY).isPresent()
+        || (group.id().equals(Survey.RING)
+            && survey.report(node).filter(NodeReport::lacksRing).isPresent());
+  }
+}
