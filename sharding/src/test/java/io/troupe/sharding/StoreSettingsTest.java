@@ -73,6 +73,17 @@ class StoreSettingsTest {
   }
 
   @Test
+  void downing_after_less_than_two_leases_is_refused() {
+    assertRefused(
+        """
+        pekko.cluster.downing-provider-class = io.troupe.sharding.spi.TroupeDowningProvider
+        troupe.gateway.lease = 6s
+        """,
+        "troupe.sharding.down-after",
+        "twice troupe.gateway.lease, 12000 ms");
+  }
+
+  @Test
   void a_refused_node_has_written_nothing(@TempDir Path directory) {
     Config config =
         config(

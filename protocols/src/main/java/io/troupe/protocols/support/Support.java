@@ -28,7 +28,7 @@ public final class Support {
   private long answeredNanos;
 
   /**
-   * @param durationNanos how long support lasts; the same on all nodes, several times the interval
+   * @param durationNanos how long support lasts; the same on both nodes, several times the interval
    *     of the beats
    * @param firstNumber larger than any number that this node gave in an earlier life
    */
@@ -48,7 +48,16 @@ public final class Support {
   }
 
   /** Takes the other node's beat. One that is older than another which came before is ignored. */
-  public synchronized void onBeat(Beat beat, long nowNanos) {
+  public void onBeat(Beat beat, long nowNanos) {
+    onBeat(beat, durationNanos, nowNanos);
+  }
+
+  /**
+   * Takes the beat of a node that may keep its support for less than the duration.
+   *
+   * @param keptNanos the longest support that the other node keeps, also if it is restarted
+   */
+  public synchronized void onBeat(Beat beat, long keptNanos, long nowNanos) {
     if (beat.count() <= heard || beat.heard() > count) {
       return;
     }
@@ -59,7 +68,7 @@ public final class Support {
     givenUntil = nowNanos + durationNanos;
     if (beat.heard() > 0 && beat.heard() > count - REMEMBERED) {
       long asked = sentNanos[(int) (beat.heard() % REMEMBERED)];
-      long until = asked + durationNanos / 5 * 4;
+      long until = asked + Math.min(durationNanos, keptNanos) / 5 * 4;
       boolean isSame = beat.number() == receivedNumber;
       receivedUntil = isSame ? Math.max(receivedUntil, until) : until;
       receivedNumber = beat.number();

@@ -15,7 +15,7 @@ public final class SupportTable implements Promises {
   private long forgottenUntilNanos;
 
   /**
-   * @param durationNanos how long support lasts; the same on all nodes
+   * @param durationNanos the longest support that an earlier life of this node may have given
    * @param incarnation larger than in any earlier life of this node
    */
   public SupportTable(long durationNanos, long incarnation, long nowNanos) {
@@ -24,12 +24,21 @@ public final class SupportTable implements Promises {
     this.forgottenUntilNanos = nowNanos + durationNanos;
   }
 
-  /** Begins anew with a life of another node. The last one may still run, and rely on this node. */
-  public synchronized Support meet(NodeId node, long nowNanos) {
+  /** Begins anew with a life of another node, for support of the constructor's duration. */
+  public Support meet(NodeId node, long nowNanos) {
+    return meet(node, durationNanos, nowNanos);
+  }
+
+  /**
+   * Begins anew with a life of another node. The last one may still run, and rely on this node.
+   *
+   * @param agreedNanos how long support lasts between the two nodes
+   */
+  public synchronized Support meet(NodeId node, long agreedNanos, long nowNanos) {
     long number = Optional.ofNullable(nodes.get(node)).map(Support::next).orElse(firstNumber + 1);
     find(node)
         .ifPresent(old -> forgottenUntilNanos = Math.max(forgottenUntilNanos, old.withdraw()));
-    Support support = new Support(durationNanos, number, nowNanos);
+    Support support = new Support(agreedNanos, number, nowNanos);
     nodes.put(node, support);
     return support;
   }

@@ -6,7 +6,6 @@ import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
-import io.troupe.actors.internal.transport.GatewayActor;
 import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.Identity;
 import io.troupe.actors.internal.transport.MetNode;
@@ -94,16 +93,20 @@ final class NodeStart {
     NodeLevel level =
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
     long incarnation;
+    LeaseFile leaseFile;
     try {
       incarnation = nextIncarnation(directory);
+      leaseFile =
+          new LeaseFile(directory, settings.gateway().timing().lease(), surroundings::nanoTime);
     } catch (IOException unreadable) {
       directory.close();
       throw new TroupeConfigurationException(
           "troupe.data-dir: a file cannot be read or written: " + unreadable, unreadable);
     }
     Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
+    onEnd(system, leaseFile::close);
     SupportTable support =
-        new SupportTable(GatewayActor.SUPPORT.toNanos(), incarnation, surroundings.nanoTime());
+        new SupportTable(leaseFile.earlierLease().toNanos(), incarnation, surroundings.nanoTime());
     NodeActor.GatewayPlan gateway =
         onDuplicate ->
             new GatewaySetup(

@@ -16,6 +16,7 @@ import io.troupe.actors.spi.NodeModule;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.SupportTiming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,8 @@ record TroupeSettings(
             ContactPoints.read(system, self),
             Duration.ofNanos(troupe.nanos("gateway.seek-interval")),
             MessageSize.read(troupe, "gateway.max-envelope-bytes"),
-            troupe.flag("gateway.watch-connections")),
+            troupe.flag("gateway.watch-connections"),
+            timing(troupe)),
         DirectSettings.read(system, self),
         BudgetSettings.read(system),
         GroupSettingsReader.defaults(system),
@@ -91,6 +93,22 @@ record TroupeSettings(
                 DoubtfulSettings.in(system).stream(),
                 modules.stream().flatMap(module -> module.check(system).stream()))
             .toList());
+  }
+
+  /** A node relies on four fifths of a lease. In that time each of the two nodes must beat. */
+  private static SupportTiming timing(Section troupe) {
+    Duration beat =
+        troupe.duration("gateway.beat-interval", Duration.ofMillis(20), Duration.ofSeconds(5));
+    Duration lease =
+        troupe.duration("gateway.lease", Duration.ofMillis(200), Duration.ofSeconds(30));
+    SupportTiming timing = new SupportTiming((int) beat.toMillis(), (int) lease.toMillis());
+    int leastMillis = 4 * timing.beatMillis();
+    troupe.require(
+        timing.leaseMillis() >= leastMillis,
+        "gateway.lease",
+        "a lease must last four beats; use %d ms or more, or lower troupe.gateway.beat-interval"
+            .formatted(leastMillis));
+    return timing;
   }
 
   private static int maxLevel(Config system) {

@@ -1,50 +1,67 @@
 package io.troupe.actors.internal.transport;
 
-import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.support.SupportTiming;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Sends the node's heartbeats. It shares neither the gateway's mailbox nor its threads: a node that
  * is only busy must not seem dead.
  */
 final class BeatActor {
-  /** The time between two heartbeats. */
-  static final Duration INTERVAL = Duration.ofMillis(100);
-
-  /** A longer time between two checks of the peers means that this node itself has paused. */
-  static final Duration STALL = INTERVAL.multipliedBy(3);
-
   /** The dispatcher of Pekko's own heartbeats. */
   static final DispatcherSelector DISPATCHER =
       DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
 
   private record Beat() {}
 
-  private BeatActor() {}
+  private final Collection<Peer> peers;
+  private final GatewaySetup setup;
+  private final ActorRef<Object> gateway;
+  private final TimerScheduler<Beat> timers;
+
+  private BeatActor(
+      Collection<Peer> peers,
+      GatewaySetup setup,
+      ActorRef<Object> gateway,
+      TimerScheduler<Beat> timers) {
+    this.peers = peers;
+    this.setup = setup;
+    this.gateway = gateway;
+    this.timers = timers;
+  }
 
   /**
    * @param peers get the heartbeats; the gateway changes them concurrently
    * @param gateway is woken only if the support of one of them has changed
    */
-  static Behavior<?> create(
-      Collection<Peer> peers, Surroundings surroundings, ActorRef<Object> gateway) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Beat(), INTERVAL);
-          return Behaviors.receiveMessage(
-              beat -> {
-                long now = surroundings.nanoTime();
-                peers.forEach(peer -> peer.beat(now));
-                if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
-                  gateway.tell(new GatewayCommand.CheckSupport());
-                }
-                return Behaviors.same();
-              });
+  static Behavior<?> create(Collection<Peer> peers, GatewaySetup setup, ActorRef<Object> gateway) {
+    return Behaviors.<Beat>withTimers(
+        timers -> new BeatActor(peers, setup, gateway, timers).every(SupportTiming.DEFAULT.beat()));
+  }
+
+  /** All peers get their beats together, as often as the most demanding one needs them. */
+  private Behavior<Beat> every(Duration interval) {
+    timers.startTimerWithFixedDelay(new Beat(), interval);
+    return Behaviors.receiveMessage(
+        beat -> {
+          long now = setup.surroundings().nanoTime();
+          peers.forEach(peer -> peer.beat(now));
+          if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
+            gateway.tell(new GatewayCommand.CheckSupport());
+          }
+          Duration needed =
+              peers.stream()
+                  .map(peer -> peer.timing().beat())
+                  .min(Comparator.naturalOrder())
+                  .orElse(interval);
+          return needed.equals(interval) ? Behaviors.same() : every(needed);
         });
   }
 }

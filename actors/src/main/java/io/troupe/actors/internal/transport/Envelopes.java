@@ -82,7 +82,9 @@ final class Envelopes {
   }
 
   private void onBeat(Peer peer, Envelope envelope) {
-    envelope.beat().ifPresent(beat -> peer.onBeat(beat, setup.surroundings().nanoTime()));
+    envelope
+        .beat()
+        .ifPresent(beat -> peer.onBeat(beat, envelope.level(), setup.surroundings().nanoTime()));
   }
 
   /** An item without a recipient is dropped, unless a client waits for the answer. */

@@ -13,7 +13,6 @@ import io.troupe.actors.internal.transport.GatewayCommand.Send;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.OtherVersion;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -31,9 +30,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <p>Delivers at most once, in order while the connection lasts; the protocols allow for the rest.
  */
 public final class GatewayActor extends AbstractBehavior<Object> {
-  /** The time for which nodes support each other after a heartbeat. */
-  public static final Duration SUPPORT = BeatActor.INTERVAL.multipliedBy(6);
-
   private final Recipients recipients = new Recipients();
   private final Handshake handshake;
   private final Liveness liveness;
@@ -51,8 +47,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     this.envelopes = new Envelopes(setup, peers, recipients, () -> CyclePool.at(Step.SEND, flush));
     setup.direct().ifPresent(port -> port.receive(envelope -> receiveDirect(envelope, self)));
     setup.direct().ifPresent(port -> port.setReachable(peers::isReachable));
-    context.spawn(
-        BeatActor.create(peers.all(), setup.surroundings(), self), "beats", BeatActor.DISPATCHER);
+    context.spawn(BeatActor.create(peers.all(), setup, self), "beats", BeatActor.DISPATCHER);
     setup.settings().contactPoints().forEach(handshake::discover);
     timers.startTimerWithFixedDelay(new Seek(), setup.settings().seekInterval());
   }

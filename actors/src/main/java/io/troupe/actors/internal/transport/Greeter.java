@@ -58,7 +58,8 @@ final class Greeter {
             self.isGuest(),
             ActorUid.of(gateway),
             setup.direct().map(DirectPort::access),
-            setup.level().levels());
+            setup.level().levels(),
+            setup.settings().timing());
     if (maySelect) {
       setup.surroundings().actorAt(address, gateway.toStringWithoutAddress()).accept(hello);
     } else {

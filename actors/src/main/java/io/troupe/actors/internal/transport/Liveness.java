@@ -12,7 +12,10 @@ import org.slf4j.LoggerFactory;
 final class Liveness {
   private static final Logger LOG = LoggerFactory.getLogger(Liveness.class);
 
-  /** The number of seek intervals without a message after which a peer is greeted again. */
+  /**
+   * The number of seek intervals without a message after which a peer is greeted again, if its
+   * lease has ended, too.
+   */
   private static final int SILENT_INTERVALS = 3;
 
   private final GatewaySetup setup;
@@ -46,8 +49,9 @@ final class Liveness {
    */
   void greetSilent() {
     long silence = SILENT_INTERVALS * setup.settings().seekInterval().toNanos();
-    long since = setup.surroundings().nanoTime() - silence;
+    long now = setup.surroundings().nanoTime();
     for (Peer peer : List.copyOf(peers.all())) {
+      long since = now - Math.max(silence, peer.timing().lease().toNanos());
       if (peer.isLost() || peer.isSilentSince(since)) {
         greeter.greetAgain(peer);
         if (peer.countUnanswered()) {

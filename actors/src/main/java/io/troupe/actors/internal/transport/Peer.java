@@ -7,6 +7,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.Beat;
 import io.troupe.protocols.support.Reachability;
 import io.troupe.protocols.support.Support;
+import io.troupe.protocols.support.SupportTiming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,16 @@ final class Peer {
   /** The number of unanswered hellos, one in each seek interval, after which the node is lost. */
   private static final int MAX_UNANSWERED = 4;
 
+  /** More beats than these between two checks of the peer mean that this node itself has paused. */
+  private static final int STALL_BEATS = 3;
+
+  /** From this compatibility level on, no release without a lease file can run on a node's data. */
+  private static final int LEVEL_OF_LONG_LEASES = 3;
+
   private final GatewaySetup setup;
   private final Hello hello;
   private final Links links;
+  private final SupportTiming timing;
   private final Support support;
   private final Reachability reachability;
   private List<Item> items = new ArrayList<>();
@@ -39,8 +47,9 @@ final class Peer {
     this.hello = hello;
     this.links = links;
     long now = setup.surroundings().nanoTime();
-    this.support = setup.support().meet(hello.node(), now);
-    this.reachability = new Reachability(support, BeatActor.STALL.toNanos(), now);
+    this.timing = setup.settings().timing().agreedWith(hello.timing());
+    this.support = setup.support().meet(hello.node(), timing.lease().toNanos(), now);
+    this.reachability = new Reachability(support, STALL_BEATS * timing.beat().toNanos(), now);
     heard();
   }
 
@@ -75,14 +84,26 @@ final class Peer {
     return hello.levels().understood() >= level;
   }
 
+  /** Returns the beat and the lease that the two nodes use with each other. */
+  SupportTiming timing() {
+    return timing;
+  }
+
   /** Sends a heartbeat, which asks for support. */
   void beat(long nowNanos) {
     send(List.of(), Optional.of(support.beat(nowNanos)));
   }
 
-  void onBeat(Beat beat, long nowNanos) {
+  /**
+   * Takes a heartbeat. A node that can still be rolled back keeps only the default lease for
+   * certain, because an earlier release would forget a longer one.
+   *
+   * @param level the compatibility level that the other node has stored
+   */
+  void onBeat(Beat beat, int level, long nowNanos) {
+    SupportTiming kept = level < LEVEL_OF_LONG_LEASES ? SupportTiming.DEFAULT : timing;
     heardNanos = nowNanos;
-    support.onBeat(beat, nowNanos);
+    support.onBeat(beat, kept.lease().toNanos(), nowNanos);
   }
 
   /** Returns whether the recipients were last told that the node is reachable. */

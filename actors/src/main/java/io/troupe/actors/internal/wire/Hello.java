@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.wire;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.SupportTiming;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.actor.DeadLetterSuppression;
@@ -21,6 +22,7 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param uid of the sender's gateway, as in Pekko's actor paths
  * @param direct how to reach the sender without Artery, if it can be
  * @param levels what the sender understands and uses
+ * @param timing the beat and the lease that the sender wants
  */
 public record Hello(
     String system,
@@ -32,7 +34,8 @@ public record Hello(
     boolean isGuest,
     int uid,
     Optional<DirectAccess> direct,
-    Levels levels)
+    Levels levels,
+    SupportTiming timing)
     implements DeadLetterSuppression {
   public Hello {
     if (incarnation < 0) {

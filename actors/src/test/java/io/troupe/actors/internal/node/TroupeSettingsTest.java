@@ -9,6 +9,7 @@ import io.troupe.actors.spi.GroupOptions;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.support.SupportTiming;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -94,6 +95,9 @@ class TroupeSettingsTest {
         "troupe.client.max-writes-in-flight = 0",
         "troupe.client.request-timeout = 0s",
         "troupe.client.request-timeout = -5s",
+        "troupe.gateway.beat-interval = 19ms",
+        "troupe.gateway.lease = 199ms",
+        "troupe.gateway.lease = 31s",
         "troupe.gateway.max-envelope-bytes = 256KiB",
         "troupe.gateway.seek-interval = 0ms",
         "troupe.paxos.compact-after-events = 0",
@@ -121,6 +125,14 @@ class TroupeSettingsTest {
       })
   void a_value_out_of_its_bounds_is_refused_with_the_bounds(String line) {
     assertRefused(line, line.substring(0, line.indexOf(' ')) + " = ", ": use a ");
+  }
+
+  @Test
+  void a_lease_of_less_than_four_beats_is_refused() {
+    assertThat(settings("troupe.gateway.beat-interval = 150ms").gateway().timing())
+        .isEqualTo(new SupportTiming(150, 600));
+    assertRefused(
+        "troupe.gateway.beat-interval = 151ms", "troupe.gateway.lease = 600ms", "604 ms or more");
   }
 
   @Test

@@ -33,6 +33,7 @@ import io.troupe.protocols.raft.RaftMessage.VoteReply;
 import io.troupe.protocols.raft.SnapshotFile;
 import io.troupe.protocols.raft.Vote;
 import io.troupe.protocols.raft.Vote.VotedFor;
+import io.troupe.protocols.support.SupportTiming;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +71,8 @@ public final class Samples {
             false,
             -1_234_567,
             Optional.of(new DirectAccess(7356, -42)),
-            Levels.FIRST));
+            Levels.FIRST,
+            SupportTiming.DEFAULT));
     all.put(
         "Hello-level-2",
         new Hello(
@@ -83,7 +85,22 @@ public final class Samples {
             false,
             7,
             Optional.empty(),
-            new Levels(2, 2)));
+            new Levels(2, 2),
+            SupportTiming.DEFAULT));
+    all.put(
+        "Hello-with-timing",
+        new Hello(
+            "bank",
+            NODE,
+            new UUID(1, 2),
+            4,
+            "pekko://bank@10.0.0.2:2551",
+            true,
+            false,
+            7,
+            Optional.empty(),
+            new Levels(3, 3),
+            new SupportTiming(500, 3_000)));
     all.put("Envelope-level-2", new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2));
     all.put(
         "Hello-guest",
@@ -97,7 +114,8 @@ public final class Samples {
             true,
             0,
             Optional.empty(),
-            new Levels(0, 1)));
+            new Levels(0, 1),
+            SupportTiming.DEFAULT));
     all.put(
         "Envelope-of-three",
         new Envelope(

@@ -71,7 +71,18 @@ public record StoreSettings(
 
   /** Returns how long a member of the Pekko Cluster must be unreachable before it is downed. */
   public static Duration downAfter(Config system) {
-    return section(system).duration("down-after", Duration.ofSeconds(2), Duration.ofHours(1));
+    Section store = section(system);
+    Duration downAfter = store.duration("down-after", Duration.ofSeconds(2), Duration.ofHours(1));
+    // A member may notice one lease later than the others that it is cut off, and must end first.
+    Duration least = system.getDuration("troupe.gateway.lease").multipliedBy(2);
+    boolean isUsed =
+        system.getString("pekko.cluster.downing-provider-class").endsWith(".TroupeDowningProvider");
+    store.require(
+        !isUsed || downAfter.compareTo(least) >= 0,
+        "down-after",
+        "a singleton could run twice; use at least twice troupe.gateway.lease, %d ms, on all nodes"
+            .formatted(least.toMillis()));
+    return downAfter;
   }
 
   public int maxUploadBytes() {

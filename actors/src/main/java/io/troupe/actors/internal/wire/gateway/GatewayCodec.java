@@ -24,6 +24,7 @@ import io.troupe.actors.internal.wire.format.WireFormatException;
 import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.protocols.raft.RaftHeader;
 import io.troupe.protocols.support.Beat;
+import io.troupe.protocols.support.SupportTiming;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.actor.AddressFromURIString;
@@ -37,6 +38,11 @@ final class GatewayCodec {
     hello
         .direct()
         .ifPresent(direct -> builder.setDirectPort(direct.port()).setDirectToken(direct.token()));
+    if (!hello.timing().equals(SupportTiming.DEFAULT)) {
+      builder
+          .setBeatMillis(hello.timing().beatMillis())
+          .setLeaseMillis(hello.timing().leaseMillis());
+    }
     return builder
         .setFormat(FormatVersion.WIRE.newest())
         .setSystem(hello.system())
@@ -72,7 +78,14 @@ final class GatewayCodec {
         hello.getDirectPort() == 0
             ? Optional.empty()
             : Optional.of(new DirectAccess(hello.getDirectPort(), hello.getDirectToken())),
-        new Levels(understood(hello), decodeLevel(hello.getLevel())));
+        new Levels(understood(hello), decodeLevel(hello.getLevel())),
+        timing(hello));
+  }
+
+  private static SupportTiming timing(GatewayProto.Hello hello) {
+    return hello.getBeatMillis() == 0 && hello.getLeaseMillis() == 0
+        ? SupportTiming.DEFAULT
+        : new SupportTiming(hello.getBeatMillis(), hello.getLeaseMillis());
   }
 
   /** Release 468f6c9 names no uid. All later ones do, and Pekko gives no actor the uid 0. */

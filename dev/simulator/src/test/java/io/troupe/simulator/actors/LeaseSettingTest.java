@@ -1,0 +1,208 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.GroupStatus;
+import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.SimulatedNetwork;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * I17 among real actors whose leases differ, and are changed node by node. Node 0 leads. A node
+ * with the default lease sends the same bytes as one of an earlier release.
+ */
+class LeaseSettingTest {
+  private static final int DEFAULT = 600;
+  private static final int LONG = 3_000;
+  private static final Duration STEP = Duration.ofMillis(10);
+
+  /** The milliseconds from the cut to the end of the old leader's lease, and to the next write. */
+  private record Failover(long leaseEnd, long firstWrite) {}
+
+  @ParameterizedTest
+  @CsvSource({
+    "3000,  600,  600",
+    " 600, 3000,  600",
+    " 600,  200,  600",
+    " 200,  600,  600",
+    "3000,  200,  600",
+    " 200,  300,  300",
+    "5000, 3000, 3000"
+  })
+  void a_leader_relies_on_the_lease_that_its_followers_keep(int leader, int followers, int agreed) {
+    run(
+        leader,
+        followers,
+        world -> {
+          raiseLevel(world);
+
+          Failover failover = cutOffLeader(world, follower -> {});
+
+          assertThat(failover.leaseEnd()).isBetween(agreed / 3L, agreed * 4L / 5);
+          assertThat(failover.firstWrite()).isBetween(failover.leaseEnd(), agreed + 1_500L);
+        });
+  }
+
+  @Test
+  void followers_that_restart_twice_with_a_shorter_lease_keep_their_earlier_promise() {
+    run(
+        LONG,
+        LONG,
+        world -> {
+          raiseLevel(world);
+
+          Failover failover =
+              cutOffLeader(
+                  world,
+                  follower -> {
+                    restart(world, follower, DEFAULT);
+                    restart(world, follower, DEFAULT);
+                  });
+
+          assertThat(failover.leaseEnd()).isGreaterThan(DEFAULT).isLessThan(failover.firstWrite());
+          restart(world, 1, DEFAULT);
+          assertThat(leaseFile(world, 1)).doesNotExist();
+        });
+  }
+
+  /** The second case shows the fault, which only a release that refuses level 3 could commit. */
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void followers_may_be_rolled_back_to_a_release_that_forgets_long_leases_only_below_level_3(
+      boolean isLevelRaised, boolean isSafe) {
+    run(
+        LONG,
+        LONG,
+        world -> {
+          if (isLevelRaised) {
+            raiseLevel(world);
+          }
+
+          Failover failover =
+              cutOffLeader(
+                  world,
+                  follower -> {
+                    assertThat(leaseFile(world, follower).toFile().delete()).isTrue();
+                    restart(world, follower, DEFAULT);
+                  });
+
+          assertThat(failover.leaseEnd() < failover.firstWrite())
+              .as("%s", failover)
+              .isEqualTo(isSafe);
+        });
+  }
+
+  /** The long pause also outlasts the greetings after which a silent node counts as lost. */
+  @ParameterizedTest
+  @CsvSource({"600, 2000, false", "3000, 2000, true", "8000, 5000, true"})
+  void a_leader_stays_through_a_pause_that_is_shorter_than_the_lease(
+      int lease, int pause, boolean stays) {
+    run(
+        lease,
+        lease,
+        world -> {
+          long term = termOf(world);
+
+          world.node(0).pause();
+          world.pass(Duration.ofMillis(pause));
+          world.node(0).resume();
+          world.pass(Duration.ofSeconds(3));
+
+          assertThat(termOf(world) == term).isEqualTo(stays);
+        });
+  }
+
+  /** Gives the nodes their leases one by one, and has node 0 lead. */
+  private static void run(int leader, int followers, Consumer<GroupWorld> test) {
+    new GroupWorld(
+            "raft.leases = on, preferred-leader = n1",
+            new StringBuilder(),
+            world -> {
+              assertThat(leaseFile(world, 0)).doesNotExist();
+              for (int node = 0; node < 3; node++) {
+                restart(world, node, node == 0 ? leader : followers);
+                world.pass(Duration.ofSeconds(5));
+              }
+              world.await("node 0 does not lead", () -> world.leader().orElse(-1) == 0);
+              world.pass(Duration.ofSeconds(10));
+              test.accept(world);
+            })
+        .run();
+  }
+
+  private static void restart(GroupWorld world, int node, int leaseMillis) {
+    String timing =
+        "troupe.gateway { lease = %dms, beat-interval = %dms }"
+            .formatted(leaseMillis, leaseMillis / 6);
+    world.all().get(node).configure(ConfigFactory.parseString(timing));
+    world.node(node).crash(Loss.NOTHING);
+    world.node(node).restart();
+    world.runAll();
+  }
+
+  private static void raiseLevel(GroupWorld world) {
+    world
+        .all()
+        .forEach(
+            node ->
+                ReplicaHost.get(node.life().system())
+                    .compatibility()
+                    .require(Compatibility.NEWEST));
+    world.pass(Duration.ofSeconds(2));
+  }
+
+  private static Path leaseFile(GroupWorld world, int node) {
+    return world.path(world.nodes().get(node).value()).resolve("lease");
+  }
+
+  private static long termOf(GroupWorld world) {
+    CompletableFuture<GroupStatus> status = world.groupAt(0).status().toCompletableFuture();
+    world.runAll();
+    return status.getNow(null).term();
+  }
+
+  /** The old leader claims its lease all the time, while a follower writes. */
+  private static Failover cutOffLeader(GroupWorld world, IntConsumer toEachFollower) {
+    long term = termOf(world);
+    NodeId old = world.nodes().get(0);
+    world
+        .network()
+        .cut(new SimulatedNetwork.Block((from, to) -> from.equals(old) || to.equals(old)));
+    toEachFollower.accept(1);
+    toEachFollower.accept(2);
+    long leaseEnd = 0;
+    long firstWrite = Long.MAX_VALUE;
+    CompletableFuture<Outcome<String>> write = null;
+    for (long now = 0; now < 2 * LONG; now += STEP.toMillis()) {
+      CompletableFuture<LeaderConfirmation> lease =
+          ((HostedGroup<?, ?, ?>) world.groupAt(0)).claimLease(term).toCompletableFuture();
+      world.runAll();
+      if (lease.getNow(LeaderConfirmation.NO).aloneUntilNanos()
+          > world.all().get(0).clock().nowNanos()) {
+        leaseEnd = now;
+      }
+      if (write != null && write.getNow(null) instanceof Outcome.Committed) {
+        firstWrite = Math.min(firstWrite, now);
+      } else if (world.leader().orElse(0) != 0 && (write == null || write.isDone())) {
+        write = world.groupAt(world.leader().orElseThrow()).write("1").toCompletableFuture();
+      }
+      world.pass(STEP);
+    }
+    assertThat(firstWrite).as("the first write of another leader").isLessThan(Long.MAX_VALUE);
+    return new Failover(leaseEnd, firstWrite);
+  }
+}
