@@ -106,7 +106,7 @@ public final class StoreNode implements Extension {
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("the database", database::problems);
     health.problems().add("erasure", maintenance::problems);
-    StoreStart.run(system, this);
+    StoreParts.start(system, this);
     health.start(system);
     Departure.register(system, host, ring::placement);
     if (system.settings().classicSettings().HasCluster()) {

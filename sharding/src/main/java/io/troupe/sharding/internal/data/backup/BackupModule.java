@@ -5,37 +5,19 @@ import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.data.backup.cut.CutSettings;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.node.StoreStart;
+import io.troupe.sharding.internal.node.StoreParts;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.List;
-import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the settings of backups when an ActorSystem starts, and starts {@link NodeBackups} with
  * the store. Every node needs them, because another node may read a cut from its replicas.
  */
 public final class BackupModule implements NodeModule {
-  private static final ExtensionId<Slot> SLOT =
-      new ExtensionId<>() {
-        @Override
-        public Slot createExtension(ActorSystem<?> system) {
-          return new Slot();
-        }
-      };
-
-  /** Holds the backups of one ActorSystem, once its store has started. */
-  private static final class Slot implements Extension {
-    volatile @Nullable NodeBackups backups;
-  }
-
   /** Returns a node's part in backups, and starts the store if need be. */
   public static NodeBackups backupsOf(ActorSystem<?> system) {
-    StoreNode.get(system);
-    return Objects.requireNonNull(SLOT.apply(system).backups);
+    return StoreParts.get(system, NodeBackups.class);
   }
 
   @Override
@@ -47,7 +29,7 @@ public final class BackupModule implements NodeModule {
 
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
-    StoreStart.add(system, store -> SLOT.apply(system).backups = start(system, store));
+    StoreParts.add(system, NodeBackups.class, store -> start(system, store));
   }
 
   private static NodeBackups start(ActorSystem<?> system, StoreNode store) {
