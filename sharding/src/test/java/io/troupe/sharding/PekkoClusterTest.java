@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.UnreachableMembers;
 import io.troupe.sharding.spi.NodeHealth;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -120,6 +121,21 @@ class PekkoClusterTest {
     get(cluster.system("node-1").getWhenTerminated());
     awaitOneCluster();
     assertThat(deposit("node-2")).isEqualTo(2);
+  }
+
+  @Test
+  void a_member_is_reachable_again_when_the_one_that_quarantined_it_is_gone() {
+    settings = "troupe.sharding.down-after = 1h";
+    found();
+    quarantine("node-3", "node-1");
+    until("the gossip has spread", () -> !pekko("node-2").state().getUnreachable().isEmpty());
+    Address gone = pekko("node-3").selfAddress();
+
+    cluster.kill("node-3");
+    pekko("node-2").down(gone);
+
+    awaitOneCluster();
+    assertThat(pekko("node-2").state().getUnreachable()).as("Pekko's own view").isNotEmpty();
   }
 
   @Test
@@ -284,7 +300,7 @@ class PekkoClusterTest {
           () -> {
             assertThat(upMembers(node)).containsExactlyInAnyOrderElementsOf(running);
             assertThat(pekko(node).state().getMembers()).hasSameSizeAs(running);
-            assertThat(pekko(node).state().getUnreachable()).isEmpty();
+            assertThat(UnreachableMembers.of(pekko(node), pekko(node).state())).isEmpty();
           });
     }
   }

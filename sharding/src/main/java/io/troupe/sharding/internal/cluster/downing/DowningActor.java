@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.downing;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.pekko.Singletons;
+import io.troupe.sharding.internal.pekko.UnreachableMembers;
 import io.troupe.sharding.internal.proto.downing.SilenceReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -95,7 +96,7 @@ public final class DowningActor extends AbstractActorWithTimers {
 
   private List<Downing.Member> otherMembers() {
     CurrentClusterState state = cluster.state();
-    Set<Member> unreachable = state.getUnreachable();
+    Set<Member> unreachable = UnreachableMembers.of(cluster, state);
     return StreamSupport.stream(state.getMembers().spliterator(), false)
         .filter(member -> !GONE.contains(member.status()))
         .filter(member -> !member.uniqueAddress().equals(cluster.selfUniqueAddress()))

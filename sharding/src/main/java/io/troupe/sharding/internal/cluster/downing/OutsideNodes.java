@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.pekko.UnreachableMembers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.ClusterSettings;
+import org.apache.pekko.cluster.Member;
 
 /**
  * Finds the nodes of the store that run, and have not been reachable members of this node's Pekko
@@ -52,8 +54,9 @@ public final class OutsideNodes {
 
   private static Set<String> reachableMembers(Cluster cluster) {
     CurrentClusterState state = cluster.state();
+    Set<Member> unreachable = UnreachableMembers.of(cluster, state);
     return StreamSupport.stream(state.getMembers().spliterator(), false)
-        .filter(member -> !cluster.isTerminated() && !state.unreachable().contains(member))
+        .filter(member -> !cluster.isTerminated() && !unreachable.contains(member))
         .map(member -> member.address().toString())
         .collect(Collectors.toSet());
   }
