@@ -1,10 +1,10 @@
 package io.troupe.app.http;
 
-import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.ApplicationServer;
 import io.troupe.management.spi.Problem;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -52,7 +52,8 @@ final class ManagementPaths {
   }
 
   private static boolean isTooEarly(Throwable failure) {
-    return Stages.causeOf(failure) instanceof Problem.Raised raised
+    return failure instanceof CompletionException
+        && failure.getCause() instanceof Problem.Raised raised
         && raised.problem().status() == 503;
   }
 }
