@@ -110,9 +110,9 @@
     <surefire.forks>1</surefire.forks>
     <!-- Test classes that take long should not begin last, while the other JVMs have no more to do. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- Which tests run, by JUnit's tags; the profile "soak" turns it round. -->
+    <!-- Which tests run, by JUnit's tags; the profiles "ci" and "soak" run the others. -->
     <tests.tags></tests.tags>
-    <tests.excludedTags>soak</tests.excludedTags>
+    <tests.excludedTags>ci,soak</tests.excludedTags>
   </properties>
 
   <dependencyManagement>
@@ -656,11 +656,19 @@
         </plugins>
       </build>
     </profile>
-    <!-- The tests that take minutes of real time, and only those; see docs/internals/testing.md. -->
+    <!-- The longer tests that protect the data, and only those. CI runs them after the others. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <tests.tags>ci</tests.tags>
+        <tests.excludedTags></tests.excludedTags>
+      </properties>
+    </profile>
+    <!-- All long tests, and only those; see docs/internals/testing.md. -->
     <profile>
       <id>soak</id>
       <properties>
-        <tests.tags>soak</tests.tags>
+        <tests.tags>ci,soak</tests.tags>
         <tests.excludedTags></tests.excludedTags>
         <!-- Each uses all cores, and some say how long clients waited. -->
         <tests.concurrent>false</tests.concurrent>

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupTest {
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void copies_of_all_nodes_that_were_made_while_all_were_stopped_bring_that_moment_back(
       @TempDir Path directory) throws IOException {
     Path data = directory.resolve("data");

@@ -40,7 +40,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void it_does_so_on_the_java_engine() throws IOException {
     damageLeader(false);
   }
@@ -67,7 +67,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("soak")
+  @Tag("ci")
   void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled(boolean useNative)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
@@ -89,7 +89,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("soak")
+  @Tag("ci")
   void a_damaged_state_stays_in_place_until_the_others_are_back(boolean useNative)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
@@ -115,7 +115,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void a_node_that_ends_while_its_state_is_set_aside_goes_on_with_that() throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
       accounts.depositUntilCompacted();
@@ -135,7 +135,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void when_all_nodes_are_damaged_each_keeps_its_state_until_one_can_fill_the_others()
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, NO_SCAN)) {
@@ -162,7 +162,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("soak")
+  @Tag("ci")
   void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third(
       boolean useNative) throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
@@ -191,7 +191,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("soak")
+  @Tag("ci")
   void the_last_node_serves_the_shards_that_its_damage_does_not_touch(boolean useNative)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
@@ -218,7 +218,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void the_last_node_serves_all_shards_although_the_footer_of_a_table_is_damaged()
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
@@ -266,7 +266,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void the_only_copy_stays_in_place_and_is_named() throws IOException {
     try (StoredAccounts accounts =
         new StoredAccounts(directory, true, SCAN + ", troupe.sharding.replicas = 1")) {
@@ -286,7 +286,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void a_replica_that_differs_from_the_others_with_sound_files_is_filled_again()
       throws IOException {
     try (StoredAccounts accounts =

@@ -22,7 +22,7 @@ class FailingDiskTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void they_do_so_on_the_java_engine() throws IOException {
     failAndGoOn(false);
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The procedures of docs/operations.md for lost disks, on real nodes. */
-@Tag("soak")
+@Tag("ci")
 class LostDisksTest {
   private static final int ACCOUNTS = 12;
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import scala.Option;
 
 /** Pekko Cluster beside a store on three nodes, which die without leaving it. */
-@Tag("soak")
+@Tag("ci")
 class PekkoClusterTest {
 
   private static final Duration LONGER_THAN_TIMEOUTS = Duration.ofSeconds(5);

@@ -161,7 +161,7 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void a_cluster_that_does_not_wait_for_it_is_refused_although_it_is_empty() throws IOException {
     writeBackup(1);
     try (TestCluster cluster = Clusters.start(directory.resolve("new"), 1, "")) {
@@ -173,7 +173,7 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part() throws Exception {
     int entities = 20_000;
     writeBackup(entities);
@@ -213,7 +213,7 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void shards_that_the_caller_left_closed_are_opened_by_the_waiting_nodes() {
     try (TestCluster cluster = Clusters.start(directory.resolve("new"), 1, AWAIT)) {
       List<Shard> shards = get(StoreNode.get(cluster.system("node-1")).shards().placed()).all();

@@ -2,7 +2,7 @@ package io.troupe.persistence.commit;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("soak")
+@Tag("ci")
 class JavaEngineDamageTest extends DamageContract {
   @Override
   boolean useNative() {

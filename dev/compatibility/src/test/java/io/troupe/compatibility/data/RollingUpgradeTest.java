@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * a machine that is otherwise idle: a node that stands still for 0.6 s loses the messages that its
  * entities have not answered.
  */
+@Tag("ci")
 @EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
 class RollingUpgradeTest {
   private static final List<Integer> NODES = List.of(1, 2, 3);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The simulations find bugs that are planted in Troupe's own classes: each is a call that is left
  * out. Each stands with the seed that found it last, where the search begins.
  */
-@Tag("soak")
+@Tag("ci")
 class PlantedBugsTest {
   static Stream<Arguments> inActors() {
     return Stream.of(

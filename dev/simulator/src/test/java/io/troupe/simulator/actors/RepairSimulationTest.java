@@ -38,7 +38,7 @@ class RepairSimulationTest {
 
   /** Two disks of the ring group are lost before the node that is to join it has any entry. */
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void a_ring_group_that_stopped_in_a_change_of_members_is_recovered() {
     Coverage coverage = RepairSimulation.run(Recipe.of(223)).coverage();
 

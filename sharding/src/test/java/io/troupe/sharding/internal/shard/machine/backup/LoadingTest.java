@@ -257,7 +257,7 @@ class LoadingTest {
 
   /** More than 16 pieces are read out of order, and their histories are split. */
   @Test
-  @Tag("soak")
+  @Tag("ci")
   void a_backup_of_many_pieces_is_loaded_whole() throws IOException {
     BackupWriter writer = BackupWriter.full(target, 1, random);
     for (int from = 1; from < 7_000; from += 20) {
