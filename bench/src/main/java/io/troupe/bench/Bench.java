@@ -1,5 +1,19 @@
 package io.troupe.bench;
 
+import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.entity.BackupBenchmark;
+import io.troupe.bench.entity.EntityBenchmark;
+import io.troupe.bench.entity.OverloadBenchmark;
+import io.troupe.bench.entity.QueriesBenchmark;
+import io.troupe.bench.entity.StoreBenchmark;
+import io.troupe.bench.events.EventsBenchmark;
+import io.troupe.bench.group.FailoverBenchmark;
+import io.troupe.bench.group.GroupBenchmark;
+import io.troupe.bench.group.GroupsBenchmark;
+import io.troupe.bench.group.SingleBenchmark;
+import io.troupe.bench.journal.JournalBenchmark;
+import io.troupe.bench.register.RegisterBenchmark;
+import io.troupe.bench.ring.RingBenchmark;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -21,18 +35,14 @@ import picocli.CommandLine.Command;
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,
-      BackupBenchmark.class,
-      CellCommand.class,
-      GroupsCellCommand.class,
-      JournalCellCommand.class,
-      RegisterCellCommand.class
+      BackupBenchmark.class
     })
 final class Bench {
 
   private Bench() {}
 
   public static void main(String[] args) {
-    shareTheCommonPool();
+    ForkedJvm.shareTheCommonPool();
     CommandLine commands = new CommandLine(new Bench()).setCaseInsensitiveEnumValuesAllowed(true);
     if (args.length == 0) {
       commands.usage(System.out);
@@ -40,12 +50,5 @@ final class Bench {
     }
     // Explicit: systems under test leave threads behind.
     System.exit(commands.execute(args));
-  }
-
-  /**
-   * With a smaller pool, the JVM starts a thread whenever a client handles the answer to an ask.
-   */
-  static void shareTheCommonPool() {
-    System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
   }
 }

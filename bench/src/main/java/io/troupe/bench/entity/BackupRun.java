@@ -3,6 +3,8 @@ package io.troupe.bench.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Table;
 import io.troupe.persistence.Directories;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
@@ -14,19 +16,10 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.spi.BackupTarget;
-import io.troupe.testkit.multijvm.FreePorts;
-import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
-import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,16 +40,8 @@ import troupe.shaded.protobuf.ByteString;
  * generated backup, whose ids are shuffled: so they lie on disk as if they had been written in a
  * random order.
  */
-public final class BackupRun {
-  /** The first lines of a table of {@link #row}s. */
-  public static final String HEADING =
-      """
-      | entities | MB | backup s | restore s | events/s without | beside it | kept \
-      | longest wait without, ms | beside it | increment s | its KB |
-      |--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|\
-      """;
+final class BackupRun {
 
-  private static final int NODES = 3;
   private static final int EVENT_BYTES = 1_024;
   private static final int SAMPLES = 100;
 
@@ -78,25 +63,39 @@ public final class BackupRun {
     }
   }
 
-  private final HttpClient http =
-      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
   private final Path directory;
   private final int entities;
   private final String maxRate;
-  private List<Integer> httpPorts = List.of();
+
   private long turnNanos;
 
   /**
    * @param maxRate empty for the default
    */
-  public BackupRun(Path directory, int entities, String maxRate) {
+  BackupRun(Path directory, int entities, String maxRate) {
     this.directory = directory;
     this.entities = entities;
     this.maxRate = maxRate;
   }
 
-  /** Runs it, and returns its line of the table. Fails if the restored store lacks an entity. */
-  public String row(int writers, Duration warmUp, Duration turn) throws IOException {
+  /** Returns a table for the rows of {@link #run}. */
+  static Table table() {
+    return new Table()
+        .column("entities", "%,d")
+        .column("MB", "%,.0f")
+        .column("backup s", "%.1f")
+        .column("restore s", "%.1f")
+        .column("events/s without", "%,.0f")
+        .column("beside it", "%,.0f")
+        .column("kept", "%.0f %%")
+        .column("longest wait without, ms", "%.0f")
+        .column("beside it", "%.0f")
+        .column("increment s", "%.1f")
+        .column("its KB", "%,.0f");
+  }
+
+  /** Runs it, and prints its row of the table. Fails if the restored store lacks an entity. */
+  void run(int writers, Duration warmUp, Duration turn, Table table) throws IOException {
     Path generated = directory.resolve("generated");
     Path backups = directory.resolve("backups");
     Turn without;
@@ -104,26 +103,25 @@ public final class BackupRun {
     Turn increment;
     long[] fullSize;
     long[] incrementSize;
-    try (JvmGroup nodes = nodes("first")) {
-      announce("filling the store");
-      nodes.startAll();
+    announce("filling the store");
+    try (TallyJvms nodes = start("first")) {
       generate(generated);
       awaitPlaced(nodes);
-      ask(0, "restore", generated);
+      nodes.ask(0, "restore", generated);
       Directories.deleteAll(generated);
-      IntStream.range(0, NODES).forEach(node -> ask(node, "write", writers));
+      IntStream.range(0, ClusterSpec.NODES).forEach(node -> nodes.ask(node, "write", writers));
       announce("warming up");
-      pass(warmUp);
+      pass(nodes, warmUp);
       announce("writing");
-      Turn before = pass(turn);
+      Turn before = pass(nodes, turn);
       announce("backing up");
-      fullSize = ask(0, "backup", backups);
-      beside = endTurn();
+      fullSize = nodes.ask(0, "backup", backups);
+      beside = endTurn(nodes);
       announce("writing");
-      without = before.plus(pass(turn));
+      without = before.plus(pass(nodes, turn));
       announce("taking an increment");
-      incrementSize = ask(0, "backup", backups);
-      increment = endTurn();
+      incrementSize = nodes.ask(0, "backup", backups);
+      increment = endTurn(nodes);
     }
     Directories.deleteAll(directory.resolve("first"));
     if (fullSize[0] < entities) {
@@ -131,9 +129,7 @@ public final class BackupRun {
     }
     long restoreNanos = restore(backups);
     Directories.deleteAll(directory);
-    return String.format(
-        Locale.ROOT,
-        "| %,d | %,.0f | %.1f | %.1f | %,.0f | %,.0f | %.0f %% | %.0f | %.0f | %.1f | %,.0f |",
+    table.print(
         entities,
         fullSize[1] / 1e6,
         beside.nanos() / 1e9,
@@ -148,16 +144,15 @@ public final class BackupRun {
   }
 
   private long restore(Path backups) throws IOException {
-    try (JvmGroup nodes = nodes("second")) {
-      nodes.startAll();
+    try (TallyJvms nodes = start("second")) {
       awaitPlaced(nodes);
       announce("restoring");
       long beganNanos = System.nanoTime();
-      ask(0, "restore", backups);
+      nodes.ask(0, "restore", backups);
       long tookNanos = System.nanoTime() - beganNanos;
       for (long sample = 0; sample < SAMPLES; sample++) {
-        String entity = TallyCluster.name((int) (sample * entities / SAMPLES));
-        if (ask(1, "count", entity)[0] != 1) {
+        String entity = Tally.name((int) (sample * entities / SAMPLES));
+        if (nodes.ask(1, "count", entity)[0] != 1) {
           throw new IllegalStateException(entity + " is not restored");
         }
       }
@@ -199,7 +194,7 @@ public final class BackupRun {
     KeySpace keys = KeySpace.of(ConfigFactory.defaultReference().getInt("troupe.sharding.shards"));
     List<String> ids =
         IntStream.range(0, entities)
-            .mapToObj(entity -> Tally.TYPE.name() + "|" + TallyCluster.name(entity))
+            .mapToObj(entity -> Tally.TYPE.name() + "|" + Tally.name(entity))
             .collect(Collectors.toCollection(ArrayList::new));
     Collections.shuffle(ids, new Random(entities));
     return ids.stream()
@@ -210,46 +205,34 @@ public final class BackupRun {
         .toList();
   }
 
-  private JvmGroup nodes(String name) throws IOException {
-    Path data = Files.createDirectories(directory.resolve(name));
-    List<Integer> free = FreePorts.take(2 * NODES);
-    List<Integer> ports = free.subList(0, NODES);
-    httpPorts = free.subList(NODES, 2 * NODES);
-    List<String> options = new ArrayList<>();
-    options.addAll(
-        List.of(
-            "-Xmx512m",
-            "-XX:+UseG1GC",
-            "-Dpekko.remote.artery.bind.bind-timeout=60s",
-            "-XX:MetaspaceSize=128m",
-            "--add-opens=java.base/java.nio=ALL-UNNAMED",
-            "-Dtroupe.sharding.await-restore=on"));
+  private TallyJvms start(String name) throws IOException {
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "-Xmx512m",
+                "-XX:+UseG1GC",
+                "-Dpekko.remote.artery.bind.bind-timeout=60s",
+                "-XX:MetaspaceSize=128m",
+                "--add-opens=java.base/java.nio=ALL-UNNAMED",
+                "-Dtroupe.sharding.await-restore=on"));
     if (!maxRate.isEmpty()) {
       options.add("-Dtroupe.sharding.backup.max-rate=" + maxRate);
     }
-    List<JvmSpec> specs = new ArrayList<>();
-    for (int node = 0; node < NODES; node++) {
-      List<Object> arguments = new ArrayList<>(List.of(data, httpPorts.get(node), ports.get(node)));
-      arguments.addAll(ports);
-      specs.add(
-          JvmSpec.of("node-" + node, BackupNode.class, data.resolve("node-" + node + ".log"))
-              .withArguments(arguments.stream().map(String::valueOf).toArray(String[]::new))
-              .withOptions(options.toArray(String[]::new)));
-    }
-    return JvmGroup.of(specs);
+    Path data = Files.createDirectories(directory.resolve(name));
+    return new TallyJvms(ShardingContestant.TROUPE, ClusterSpec.onFreePorts(data), options);
   }
 
-  private void awaitPlaced(JvmGroup nodes) {
-    for (int node : IntStream.range(0, NODES).toArray()) {
+  private void awaitPlaced(TallyJvms nodes) {
+    for (int node : IntStream.range(0, ClusterSpec.NODES).toArray()) {
       Waiting.until(
           "node " + node + " knows the shards", TallyCluster.UP, () -> placed(nodes, node));
     }
   }
 
-  private Optional<long[]> placed(JvmGroup nodes, int node) {
-    nodes.members().forEach(JvmProcess::requireAlive);
+  private Optional<long[]> placed(TallyJvms nodes, int node) {
+    nodes.jvms().members().forEach(JvmProcess::requireAlive);
     try {
-      return Optional.of(ask(node, "placed", ""));
+      return Optional.of(nodes.ask(node, "placed", ""));
     } catch (UncheckedIOException notListeningYet) {
       return Optional.empty();
     }
@@ -259,41 +242,19 @@ public final class BackupRun {
     System.err.printf(Locale.ROOT, "%,d entities: %s%n", entities, step);
   }
 
-  private Turn pass(Duration duration) {
+  private Turn pass(TallyJvms nodes, Duration duration) {
     Waiting.pause(duration.toNanos());
-    return endTurn();
+    return endTurn(nodes);
   }
 
   /** Returns what was written since the last call. */
-  private Turn endTurn() {
+  private Turn endTurn(TallyJvms nodes) {
     Turn turn = new Turn(0, 0, System.nanoTime() - turnNanos);
     turnNanos += turn.nanos();
-    for (int node = 0; node < NODES; node++) {
-      long[] written = ask(node, "written", "");
+    for (int node = 0; node < ClusterSpec.NODES; node++) {
+      long[] written = nodes.ask(node, "written", "");
       turn = turn.plus(new Turn(written[0], written[1], 0));
     }
     return turn;
-  }
-
-  /** Returns the numbers that a {@link BackupNode} answers. */
-  private long[] ask(int node, String command, Object argument) {
-    try {
-      URI uri =
-          new URI(
-              "http", null, "127.0.0.1", httpPorts.get(node), "/" + command, "" + argument, null);
-      HttpResponse<String> answer =
-          http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
-      if (answer.statusCode() != 200) {
-        throw new IllegalStateException(command + ": " + answer.body());
-      }
-      return answer.body().replace(' ', '\n').lines().mapToLong(Long::parseLong).toArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    } catch (URISyntaxException e) {
-      throw new IllegalArgumentException(e);
-    }
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.bench.entity;
 
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Sample;
 import io.troupe.bench.entity.Tally.Answer;
 import io.troupe.testkit.multijvm.JvmProcess;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -36,24 +40,15 @@ final class EntityFailover implements AutoCloseable {
   private static final Duration BEFORE_ASKING = Duration.ofMillis(100);
 
   /**
-   * The times from one kill until each watched entity answered, in milliseconds and sorted.
+   * The times from one kill until each watched entity answered, in milliseconds.
    *
    * @param byHttp to a handler on a node with shards
    * @param byClient to the node without shards
    */
-  record Kill(List<Long> byHttp, List<Long> byClient) {
-    long longest() {
-      return Math.max(byHttp.get(byHttp.size() - 1), byClient.get(byClient.size() - 1));
+  record Kill(Sample byHttp, Sample byClient) {
+    double longest() {
+      return Math.max(byHttp.percentile(100), byClient.percentile(100));
     }
-  }
-
-  /** Returns the median of sorted times, or the higher of two. */
-  static long median(List<Long> sorted) {
-    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
-  }
-
-  private interface Question {
-    void await(int number) throws InterruptedException;
   }
 
   private final TallyCluster cluster;
@@ -72,7 +67,7 @@ final class EntityFailover implements AutoCloseable {
   void begin() {
     cluster.awaitUp();
     for (int i = 0; i < ENTITIES; i++) {
-      cluster.await(TallyCluster.name(i), System.nanoTime() + TallyCluster.UP.toNanos());
+      cluster.await(Tally.name(i));
     }
     for (int writer = 0; writer < WRITERS; writer++) {
       int first = writer;
@@ -83,7 +78,7 @@ final class EntityFailover implements AutoCloseable {
   /** Writes to every second entity; the others are watched. */
   private void write(int first) {
     for (int i = first; !isOver.get(); i += WRITERS) {
-      String entity = TallyCluster.name(i * 2 % ENTITIES);
+      String entity = Tally.name(i * 2 % ENTITIES);
       try {
         Answer answer =
             cluster.ask(entity, true, 0, Duration.ofSeconds(1)).toCompletableFuture().join();
@@ -102,25 +97,25 @@ final class EntityFailover implements AutoCloseable {
   Kill kill(boolean isFreezing) throws Exception {
     Map<Integer, List<String>> places = new HashMap<>();
     for (int i = 1; i < ENTITIES; i += 2) {
-      Answer answer =
-          cluster.await(TallyCluster.name(i), System.nanoTime() + TallyCluster.UP.toNanos());
-      places.computeIfAbsent(answer.node(), port -> new ArrayList<>()).add(TallyCluster.name(i));
+      Answer answer = cluster.await(Tally.name(i));
+      places.computeIfAbsent(answer.node(), any -> new ArrayList<>()).add(Tally.name(i));
     }
-    int port =
+    int home =
         places.entrySet().stream()
             .max((a, b) -> Integer.compare(a.getValue().size(), b.getValue().size()))
             .orElseThrow()
             .getKey();
-    List<String> watched = places.getOrDefault(port, List.of()).stream().limit(WATCHED).toList();
+    List<String> watched = places.getOrDefault(home, List.of()).stream().limit(WATCHED).toList();
     // What is sent to a frozen node is lost for as long as that stays frozen, so callers repeat it.
     Duration timeout = isFreezing ? TallyCluster.ASK : ORDINARY_TIMEOUT;
     long deadline = System.nanoTime() + TallyCluster.UP.toNanos();
-    List<Integer> survivors = cluster.nodesBut(port);
-    Question byHttp =
+    List<Integer> survivors =
+        IntStream.range(0, ClusterSpec.NODES).filter(node -> node != home).boxed().toList();
+    IntConsumer byHttp =
         i -> cluster.awaitByHttp(survivors.get(i % 2), watched.get(i), timeout, deadline);
-    Question byClient = i -> cluster.await(watched.get(i), timeout, deadline);
-    sorted(askAll(watched.size(), byHttp, System.nanoTime())); // the handlers are in use before
-    JvmProcess victim = cluster.node(port);
+    IntConsumer byClient = i -> cluster.await(watched.get(i), timeout, deadline);
+    times(askAll(watched.size(), byHttp, System.nanoTime())); // the handlers are in use before
+    JvmProcess victim = cluster.node(home);
     long killed = System.nanoTime();
     if (isFreezing) {
       victim.pause();
@@ -130,7 +125,7 @@ final class EntityFailover implements AutoCloseable {
     Thread.sleep(BEFORE_ASKING.toMillis());
     List<Future<Long>> handlers = askAll(watched.size(), byHttp, killed);
     List<Future<Long>> clients = askAll(watched.size(), byClient, killed);
-    Kill kill = new Kill(sorted(handlers), sorted(clients));
+    Kill kill = new Kill(times(handlers), times(clients));
     if (isFreezing) {
       victim.resume();
     } else {
@@ -140,25 +135,24 @@ final class EntityFailover implements AutoCloseable {
   }
 
   /** Asks all at once; each result is the time of the answer in milliseconds. */
-  private List<Future<Long>> askAll(int count, Question question, long sinceNanos) {
+  private List<Future<Long>> askAll(int count, IntConsumer question, long sinceNanos) {
     return IntStream.range(0, count)
         .mapToObj(
             number ->
                 threads.submit(
                     () -> {
-                      question.await(number);
+                      question.accept(number);
                       return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis();
                     }))
         .toList();
   }
 
-  private static List<Long> sorted(List<Future<Long>> answers) throws Exception {
-    List<Long> millis = new ArrayList<>();
+  private static Sample times(List<Future<Long>> answers) throws Exception {
+    DoubleStream.Builder millis = DoubleStream.builder();
     for (Future<Long> answer : answers) {
-      millis.add(answer.get());
+      millis.add(answer.get().doubleValue());
     }
-    millis.sort(null);
-    return millis;
+    return new Sample(millis.build());
   }
 
   /** Waits until the node that was killed runs entities again, or for a while. */
@@ -167,15 +161,10 @@ final class EntityFailover implements AutoCloseable {
     while (System.nanoTime() - deadline < 0) {
       long places =
           IntStream.range(0, ENTITIES)
-              .map(
-                  i ->
-                      cluster
-                          .await(
-                              TallyCluster.name(i), System.nanoTime() + TallyCluster.UP.toNanos())
-                          .node())
+              .map(i -> cluster.await(Tally.name(i)).node())
               .distinct()
               .count();
-      if (places == cluster.size()) {
+      if (places == ClusterSpec.NODES) {
         return;
       }
     }
@@ -189,8 +178,7 @@ final class EntityFailover implements AutoCloseable {
     }
     long missing = 0;
     for (Map.Entry<String, Integer> entity : acknowledged.entrySet()) {
-      int found =
-          cluster.await(entity.getKey(), System.nanoTime() + TallyCluster.UP.toNanos()).count();
+      int found = cluster.await(entity.getKey()).count();
       missing += Math.max(0, entity.getValue() - found);
     }
     return missing;

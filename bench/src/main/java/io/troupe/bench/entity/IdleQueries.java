@@ -1,7 +1,11 @@
 package io.troupe.bench.entity;
 
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.Pairs;
+import io.troupe.bench.driver.Sample;
+import io.troupe.bench.driver.Table;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,13 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -37,9 +39,8 @@ import org.apache.pekko.stream.javadsl.Source;
  * Entities write as fast as they can, in turns with and without live queries. Each query follows a
  * quiet actor of its own, and these write a few events in all turns.
  */
-public final class IdleQueries implements AutoCloseable {
-  private static final int NODES = 3;
-  private static final int ENTITIES = 1_000;
+final class IdleQueries implements AutoCloseable {
+
   private static final int QUIET_EVENTS_PER_SECOND = 20;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -79,20 +80,19 @@ public final class IdleQueries implements AutoCloseable {
     }
   }
 
-  private final List<ActorSystem<Void>> nodes = new ArrayList<>();
+  private final Tallies busy;
+  private final Nodes nodes;
   private final List<ActorRef<ActorRef<Done>>> quiet = new ArrayList<>();
   private final int[] written;
-  private int nextEntity;
+
   private int nextQuiet;
 
   /** Starts three nodes with all shards, and one with none. */
-  public IdleQueries(Path directory, int queries) {
-    List<Integer> ports = FreePorts.take(NODES);
-    Stream.concat(ports.stream(), Stream.of(0))
-        .forEach(
-            port -> nodes.add(EntityNode.start(ShardingContestant.TROUPE, port, ports, directory)));
+  IdleQueries(Path directory, int queries) {
+    this.busy = new Tallies(directory, true);
+    this.nodes = busy.nodes();
     for (int i = 0; i < queries; i++) {
-      quiet.add(nodes.get(0).systemActorOf(new Quiet(typeOf(i)), typeOf(i), Props.empty()));
+      quiet.add(nodes.system(0).systemActorOf(new Quiet(typeOf(i)), typeOf(i), Props.empty()));
     }
     this.written = new int[queries];
   }
@@ -102,48 +102,40 @@ public final class IdleQueries implements AutoCloseable {
   }
 
   /** Prints a line for each kind of query on each kind of node. */
-  public void run(Duration warmUp, int pairs, Duration turn) {
+  void run(Duration warmUp, int pairs, Duration turn) {
     System.out.printf("warming up for %d s ...%n%n", warmUp.toSeconds());
     IntStream.range(0, quiet.size())
         .mapToObj(i -> writeQuiet())
         .toList()
         .forEach(it -> it.toCompletableFuture().join());
     for (Kind kind : Kind.values()) {
-      rateBeside(kind, nodes.get(0), warmUp.dividedBy(Kind.values().length));
+      rateBeside(kind, nodes.system(0), warmUp.dividedBy(Kind.values().length));
     }
-    System.out.println(
-        "| queries by | their node has | events/s without | with | kept, median | range |");
-    System.out.println("|---|---|--:|--:|--:|--:|");
+    Table table =
+        new Table()
+            .text("queries by")
+            .text("their node has")
+            .column("events/s without", "%,.0f")
+            .column("with", "%,.0f")
+            .column("kept, median", "%.0f %%")
+            .column("range");
     for (Kind kind : Kind.values()) {
-      measure(kind, nodes.get(0), "all shards", pairs, turn);
-      measure(kind, nodes.get(NODES), "no shard", pairs, turn);
+      measure(kind, nodes.system(0), "all shards", pairs, turn, table);
+      measure(kind, nodes.system(ClusterSpec.NODES), "no shard", pairs, turn, table);
     }
   }
 
-  /** Every other pair has its turns the other way round. */
-  private void measure(Kind kind, ActorSystem<?> node, String shards, int pairs, Duration turn) {
-    double[] without = new double[pairs];
-    double[] with = new double[pairs];
-    for (int pair = 0; pair < pairs; pair++) {
-      if (pair % 2 == 0) {
-        without[pair] = rate(turn);
-      }
-      with[pair] = rateBeside(kind, node, turn);
-      if (pair % 2 == 1) {
-        without[pair] = rate(turn);
-      }
-    }
-    double[] kept =
-        IntStream.range(0, pairs).mapToDouble(i -> 100 * with[i] / without[i]).sorted().toArray();
-    System.out.printf(
-        "| %s | %s | %,.0f | %,.0f | %.0f %% | %.0f to %.0f %% |%n",
+  private void measure(
+      Kind kind, ActorSystem<?> node, String shards, int pairs, Duration turn, Table table) {
+    Pairs rates = new Pairs(pairs, () -> rate(turn), () -> rateBeside(kind, node, turn));
+    Sample kept = new Sample(rates.map((without, with) -> 100 * with / without));
+    table.print(
         kind.name().toLowerCase(Locale.ROOT),
         shards,
-        Arrays.stream(without).average().orElseThrow(),
-        Arrays.stream(with).average().orElseThrow(),
-        kept[pairs / 2],
-        kept[0],
-        kept[pairs - 1]);
+        rates.meanWithout(),
+        rates.meanWith(),
+        kept.percentile(50),
+        kept.range("%.0f to %.0f %%", 0, 100));
   }
 
   /** The queries have caught up before the turn, and must have delivered every event after it. */
@@ -185,46 +177,29 @@ public final class IdleQueries implements AutoCloseable {
     }
   }
 
-  /** Keeps as many asks under way as there are entities; returns the events in a second. */
+  /** Returns the events in a second, of which a few are those of the quiet actors. */
   private double rate(Duration turn) {
-    Semaphore free = new Semaphore(ENTITIES);
-    LongAdder answered = new LongAdder();
-    long startNanos = System.nanoTime();
-    long quietEvents = 0;
-    for (long passed = 0; passed < turn.toNanos(); passed = System.nanoTime() - startNanos) {
-      free.acquireUninterruptibly();
-      boolean isQuiet = quietEvents < passed * QUIET_EVENTS_PER_SECOND / 1_000_000_000;
-      quietEvents += isQuiet ? 1 : 0;
-      (isQuiet ? writeQuiet() : writeBusy())
-          .whenCompleteAsync(
-              (answer, failure) -> {
-                answered.add(failure == null ? 1 : 0);
-                free.release();
-              },
-              Runnable::run);
-    }
-    free.acquireUninterruptibly(ENTITIES);
-    return answered.sum() * 1e9 / (System.nanoTime() - startNanos);
-  }
-
-  private CompletionStage<?> writeBusy() {
-    nextEntity = (nextEntity + 1) % ENTITIES;
-    return ShardingContestant.TROUPE
-        .sharding(nodes.get(nextEntity % NODES))
-        .entityRefFor(Tally.TYPE, "tally-" + nextEntity)
-        .<Tally.Answer>ask(replyTo -> new Tally.Count(true, 0, replyTo), TIMEOUT);
+    AtomicLong quietEvents = new AtomicLong();
+    return Tallies.rate(
+        turn,
+        passedNanos -> {
+          if (quietEvents.get() >= passedNanos * QUIET_EVENTS_PER_SECOND / 1_000_000_000) {
+            return busy.writeNext(TIMEOUT);
+          }
+          quietEvents.incrementAndGet();
+          return writeQuiet();
+        });
   }
 
   private CompletionStage<?> writeQuiet() {
     nextQuiet = (nextQuiet + 1) % quiet.size();
     written[nextQuiet]++;
     return AskPattern.<ActorRef<Done>, Done>ask(
-        quiet.get(nextQuiet), replyTo -> replyTo, TIMEOUT, nodes.get(0).scheduler());
+        quiet.get(nextQuiet), replyTo -> replyTo, TIMEOUT, nodes.system(0).scheduler());
   }
 
   @Override
   public void close() {
-    nodes.forEach(ActorSystem::terminate);
-    nodes.forEach(node -> node.getWhenTerminated().toCompletableFuture().join());
+    busy.close();
   }
 }

@@ -3,7 +3,9 @@ package io.troupe.bench.entity;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.troupe.bench.journal.Meter;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.Pairs;
+import io.troupe.bench.driver.Table;
 import io.troupe.management.TroupeMetrics;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
@@ -11,52 +13,42 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Entities on three nodes write as fast as they can, in short turns with and without metrics. Many
  * such turns in one JVM show a smaller difference than two long runs would.
  */
-public final class MetricsCost implements AutoCloseable {
-  private static final int ENTITIES = 1_000;
+final class MetricsCost implements AutoCloseable {
+
   private static final Duration TURN = Duration.ofSeconds(1);
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Tallies store;
-  private final Meter meter = new Meter(ENTITIES);
+  private final ClosedLoop loop = new ClosedLoop(Tallies.ENTITIES);
 
-  public MetricsCost(Path directory) {
-    this.store = new Tallies(directory);
+  MetricsCost(Path directory) {
+    this.store = new Tallies(directory, false);
   }
 
-  /** Prints both rates, and the cost with its error. Every other pair has its turns reversed. */
-  public void run(Duration warmUp, int pairs) throws InterruptedException {
-    store.counts(ENTITIES);
-    store.write(ENTITIES, meter);
+  /** Prints both rates, and the cost with its error. */
+  void run(Duration warmUp, int pairs) {
+    for (int entity = 0; entity < Tallies.ENTITIES; entity++) {
+      store.ask(entity, false, ASK_TIMEOUT).toCompletableFuture().join();
+    }
+    loop.ask((entity, number) -> store.ask(entity, true, ASK_TIMEOUT));
     System.out.printf("warming up for %d s ...%n%n", warmUp.toSeconds());
     rateWithMetrics(warmUp.dividedBy(2));
     rate(warmUp.dividedBy(2), () -> {});
-    double[] without = new double[pairs];
-    double[] with = new double[pairs];
-    for (int pair = 0; pair < pairs; pair++) {
-      if (pair % 2 == 0) {
-        without[pair] = rate(TURN, () -> {});
-      }
-      with[pair] = rateWithMetrics(TURN);
-      if (pair % 2 == 1) {
-        without[pair] = rate(TURN, () -> {});
-      }
-    }
-    if (!meter.stop(TIMEOUT.toSeconds()) || !meter.problems().isEmpty()) {
-      throw new IllegalStateException("requests failed, first " + meter.problems().peek());
-    }
-    print(without, with);
+    Pairs rates = new Pairs(pairs, () -> rate(TURN, () -> {}), () -> rateWithMetrics(TURN));
+    loop.stop();
+    print(rates, pairs);
   }
 
   /** The nodes are scraped in each turn, which is far more often than Prometheus would. */
   private double rateWithMetrics(Duration turn) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    List<TroupeMetrics> binders = store.nodes().stream().map(TroupeMetrics::new).toList();
+    List<TroupeMetrics> binders = store.nodes().systems().stream().map(TroupeMetrics::new).toList();
     binders.forEach(binder -> binder.bindTo(registry));
     Waiting.until(
         "all nodes count events",
@@ -76,30 +68,26 @@ public final class MetricsCost implements AutoCloseable {
   }
 
   private double rate(Duration turn, Runnable during) {
-    meter.restart();
+    loop.takeLatencies();
     long startNanos = System.nanoTime();
     during.run();
     Waiting.pause(turn.toNanos());
     long nanos = System.nanoTime() - startNanos;
-    return meter.restart().getTotalCount() * 1e9 / nanos;
+    return loop.takeLatencies().getTotalCount() * 1e9 / nanos;
   }
 
-  private static void print(double[] without, double[] with) {
-    int pairs = with.length;
-    double base = Arrays.stream(without).average().orElseThrow();
-    double[] costs =
-        IntStream.range(0, pairs).mapToDouble(i -> 100 * (without[i] - with[i]) / base).toArray();
+  private static void print(Pairs rates, int pairs) {
+    double base = rates.meanWithout();
+    double[] costs = rates.map((without, with) -> 100 * (without - with) / base).toArray();
     double cost = Arrays.stream(costs).average().orElseThrow();
     double variance = Arrays.stream(costs).map(it -> (it - cost) * (it - cost)).sum() / (pairs - 1);
-    System.out.println("| pairs | events/s without metrics | with | cost | its standard error |");
-    System.out.println("|--:|--:|--:|--:|--:|");
-    System.out.printf(
-        "| %d | %,.0f | %,.0f | %.1f %% | %.1f %% |%n",
-        pairs,
-        base,
-        Arrays.stream(with).average().orElseThrow(),
-        cost,
-        Math.sqrt(variance / pairs));
+    new Table()
+        .column("pairs")
+        .column("events/s without metrics", "%,.0f")
+        .column("with", "%,.0f")
+        .column("cost", "%.1f %%")
+        .column("its standard error", "%.1f %%")
+        .print(pairs, base, rates.meanWith(), cost, Math.sqrt(variance / pairs));
   }
 
   @Override

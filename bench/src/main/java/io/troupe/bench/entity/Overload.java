@@ -1,20 +1,21 @@
 package io.troupe.bench.entity;
 
+import io.troupe.bench.driver.Table;
 import io.troupe.sharding.AskRefusedException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /** Asks 1,000 entities at a fixed rate, whether they answer or not, and counts the outcomes. */
-public final class Overload implements AutoCloseable {
-  private static final int ENTITIES = 1_000;
+final class Overload implements AutoCloseable {
+
   private static final int SECONDS_MEASURED = 5;
   private static final int SECONDS_AFTER = 10;
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -25,29 +26,28 @@ public final class Overload implements AutoCloseable {
   private final LongAdder answerNanos = new LongAdder();
   private final LongAdder refused = new LongAdder();
   private final LongAdder timedOut = new LongAdder();
-  private int nextEntity;
 
   /** Starts three nodes. */
-  public Overload(Path directory, Duration timeout) {
-    this.store = new Tallies(directory);
+  Overload(Path directory, Duration timeout) {
+    this.store = new Tallies(directory, false);
     this.timeout = timeout;
   }
 
   /** Prints a line for each second of the overload, and of the time after it. */
-  public void run(int warmUpSeconds, int factor, int seconds) {
+  void run(int warmUpSeconds, int factor, int seconds) {
     System.out.printf("warming up for %d s ...%n", warmUpSeconds);
-    sustain(warmUpSeconds);
-    long rate = sustain(SECONDS_MEASURED);
+    store.rate(Duration.ofSeconds(warmUpSeconds));
+    long rate = (long) store.rate(Duration.ofSeconds(SECONDS_MEASURED));
     System.out.printf("sustained: %,d events/s%n%n", rate);
-    System.out.println("| second | asked | in time | mean ms | refused | timed out | heap MiB |");
-    System.out.println("|--:|--:|--:|--:|--:|--:|--:|");
+    Table table = new Table().column("second");
+    List.of("asked", "in time", "mean ms", "refused", "timed out", "heap MiB")
+        .forEach(head -> table.column(head, "%,d"));
     long inTime = 0;
     for (int second = 1; second <= seconds + SECONDS_AFTER; second++) {
       long asked = offer(second <= seconds ? factor * rate : rate / 2);
       long answers = answered.sumThenReset();
       inTime += second <= seconds ? answers : 0;
-      System.out.printf(
-          "| %d | %,d | %,d | %,d | %,d | %,d | %,d |%n",
+      table.print(
           second,
           asked,
           answers,
@@ -61,38 +61,19 @@ public final class Overload implements AutoCloseable {
         100 * inTime / seconds / rate);
   }
 
-  /** Keeps as many asks under way as there are entities; returns the answers in a second. */
-  private long sustain(int seconds) {
-    Semaphore free = new Semaphore(ENTITIES);
-    long endNanos = System.nanoTime() + seconds * SECOND;
-    long asks = 0;
-    for (; System.nanoTime() - endNanos < 0; asks++) {
-      free.acquireUninterruptibly();
-      ask(Duration.ofMinutes(1))
-          .whenCompleteAsync((answer, failure) -> free.release(), Runnable::run);
-    }
-    free.acquireUninterruptibly(ENTITIES);
-    return asks * SECOND / (System.nanoTime() - endNanos + seconds * SECOND);
-  }
-
   /** Asks at an even rate for one second; returns how many asks were made. */
   private long offer(long rate) {
     long startNanos = System.nanoTime();
     long asks = 0;
     for (long passed = 0; passed < SECOND; passed = System.nanoTime() - startNanos) {
       if (asks < rate * passed / SECOND) {
-        count(System.nanoTime(), ask(timeout));
+        count(System.nanoTime(), store.writeNext(timeout));
         asks++;
       } else {
         LockSupport.parkNanos(SECOND / 1_000);
       }
     }
     return asks;
-  }
-
-  private CompletionStage<Tally.Answer> ask(Duration within) {
-    nextEntity = (nextEntity + 1) % ENTITIES;
-    return store.ask(nextEntity, true, within);
   }
 
   private void count(long askedNanos, CompletionStage<Tally.Answer> ask) {

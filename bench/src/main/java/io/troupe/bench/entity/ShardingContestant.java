@@ -1,13 +1,11 @@
 package io.troupe.bench.entity;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Nodes;
 import io.troupe.sharding.ReplicatedSharding;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 
 /** Those who run entities, each with the settings of its documentation. */
 enum ShardingContestant {
@@ -50,41 +48,36 @@ enum ShardingContestant {
   abstract ClusterSharding sharding(ActorSystem<?> system);
 
   /**
-   * Returns a node's configuration.
+   * Starts a node with tallies in this JVM.
    *
-   * @param port 0 for the client
-   * @param ports of the nodes that run entities
+   * @param node its number in {@code spec}; the number after the last gives a client without shards
    */
-  Config config(int port, List<Integer> ports, Path directory) {
-    String seeds =
-        ports.stream()
-            .map(each -> "\"pekko://tally@127.0.0.1:" + each + "\"")
-            .collect(Collectors.joining(", "));
-    return ConfigFactory.parseString(
-            """
-            pekko {
-              actor {
-                provider = cluster
-                serializers.tally = "%s"
-                serialization-bindings { "%s" = tally, "%s" = tally, "%s" = tally }
-              }
-              remote.artery.canonical { hostname = "127.0.0.1", port = %d }
-              cluster { seed-nodes = [%s], roles = [%s] }
-              cluster.jmx.multi-mbeans-in-same-jvm = on
-              loglevel = WARNING
-            }
-            troupe.data-dir = "%s"
-            """
-                .formatted(
-                    TallySerializer.class.getName(),
-                    Tally.Count.class.getName(),
-                    Tally.Counted.class.getName(),
-                    Tally.Answer.class.getName(),
-                    port,
-                    seeds,
-                    port == 0 ? "client" : ROLE,
-                    directory))
-        .withFallback(ConfigFactory.parseString(settings))
-        .withFallback(ConfigFactory.load());
+  ActorSystem<Void> start(ClusterSpec spec, int node) {
+    boolean isClient = node == spec.ports().size();
+    String own =
+        """
+        pekko.actor {
+          provider = cluster
+          serializers.tally = "%s"
+          serialization-bindings { "%s" = tally, "%s" = tally, "%s" = tally }
+        }
+        pekko.cluster { seed-nodes = %s, roles = [%s] }
+        troupe.data-dir = "%s"
+        """
+            .formatted(
+                TallySerializer.class.getName(),
+                Tally.Count.class.getName(),
+                Tally.Counted.class.getName(),
+                Tally.Answer.class.getName(),
+                spec.addresses("tally"),
+                isClient ? "client" : ROLE,
+                spec.directory());
+    ActorSystem<Void> system =
+        Nodes.start("tally", isClient ? 0 : spec.ports().get(node), own + settings);
+    sharding(system)
+        .init(
+            Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node))
+                .withRole(ROLE));
+    return system;
   }
 }

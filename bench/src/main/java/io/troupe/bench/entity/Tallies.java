@@ -1,77 +1,80 @@
 package io.troupe.bench.entity;
 
-import io.troupe.bench.journal.Meter;
-import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Nodes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorSystem;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongFunction;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 
-/** Tallies that store one event after the other, on three nodes of Troupe in this JVM. */
+/** A thousand tallies on three nodes of Troupe in this JVM. */
 final class Tallies implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  static final int ENTITIES = 1_000;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private final List<ActorSystem<Void>> nodes = new ArrayList<>();
+  private final Nodes nodes;
+  private int nextEntity;
 
-  Tallies(Path directory) {
-    List<Integer> ports = FreePorts.take(3);
-    for (int port : ports) {
-      nodes.add(EntityNode.start(ShardingContestant.TROUPE, port, ports, directory));
-    }
+  /** Starts the nodes, and after them a client without shards if one is wanted. */
+  Tallies(Path directory, boolean hasClient) {
+    ClusterSpec spec = ClusterSpec.onFreePorts(directory);
+    this.nodes =
+        new Nodes(
+            ClusterSpec.NODES + (hasClient ? 1 : 0),
+            node -> ShardingContestant.TROUPE.start(spec, node));
   }
 
-  List<ActorSystem<Void>> nodes() {
+  Nodes nodes() {
     return nodes;
   }
 
-  /** Has each entity store events until {@code meter} is stopping, one after the other. */
-  void write(int entities, Meter meter) {
-    IntStream.range(0, entities).forEach(entity -> next(entity, meter));
-  }
-
-  private void next(int entity, Meter meter) {
-    if (meter.isStopping()) {
-      meter.ended();
-      return;
-    }
-    long askedNanos = System.nanoTime();
-    ask(entity, true)
-        .whenCompleteAsync(
-            (answer, failure) -> {
-              if (failure != null) {
-                meter.failed(failure.toString());
-                return;
-              }
-              meter.acknowledged(entity, System.nanoTime() - askedNanos);
-              next(entity, meter);
-            },
-            Runnable::run);
-  }
-
-  private CompletionStage<Tally.Answer> ask(int entity, boolean isMore) {
-    return ask(entity, isMore, TIMEOUT);
-  }
-
   CompletionStage<Tally.Answer> ask(int entity, boolean isMore, Duration timeout) {
-    return ShardingContestant.TROUPE
-        .sharding(nodes.get(entity % nodes.size()))
-        .entityRefFor(Tally.TYPE, "tally-" + entity)
-        .ask(replyTo -> new Tally.Count(isMore, 0, replyTo), timeout);
+    ClusterSharding sharding =
+        ShardingContestant.TROUPE.sharding(nodes.system(entity % ClusterSpec.NODES));
+    return Tally.ask(sharding, Tally.name(entity), isMore, 0, timeout);
   }
 
-  /** Returns how many events each entity has. */
-  long[] counts(int entities) {
-    return IntStream.range(0, entities)
-        .mapToLong(entity -> ask(entity, false).toCompletableFuture().join().count())
-        .toArray();
+  /** Has the next entity in turn store an event. One thread calls. */
+  CompletionStage<Tally.Answer> writeNext(Duration timeout) {
+    nextEntity = (nextEntity + 1) % ENTITIES;
+    return ask(nextEntity, true, timeout);
+  }
+
+  /** Returns the events in a second that the entities store when one thread asks them in turn. */
+  double rate(Duration turn) {
+    return rate(turn, passedNanos -> writeNext(TIMEOUT));
+  }
+
+  /**
+   * Keeps as many requests under way as there are entities, and returns the answers in a second.
+   * Unlike in a {@link ClosedLoop}, the calling thread sends all requests.
+   *
+   * @param send gets the nanoseconds that have passed
+   */
+  static double rate(Duration turn, LongFunction<CompletionStage<?>> send) {
+    Semaphore free = new Semaphore(ENTITIES);
+    LongAdder answered = new LongAdder();
+    long startNanos = System.nanoTime();
+    for (long passed = 0; passed < turn.toNanos(); passed = System.nanoTime() - startNanos) {
+      free.acquireUninterruptibly();
+      send.apply(passed)
+          .whenCompleteAsync(
+              (answer, failure) -> {
+                answered.add(failure == null ? 1 : 0);
+                free.release();
+              },
+              Runnable::run);
+    }
+    free.acquireUninterruptibly(ENTITIES);
+    return answered.sum() * 1e9 / (System.nanoTime() - startNanos);
   }
 
   @Override
   public void close() {
-    nodes.forEach(ActorSystem::terminate);
-    nodes.forEach(node -> node.getWhenTerminated().toCompletableFuture().join());
+    nodes.close();
   }
 }

@@ -1,6 +1,9 @@
 package io.troupe.bench.entity;
 
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -23,11 +26,23 @@ final class Tally extends EventSourcedBehavior<Tally.Count, Tally.Counted, Integ
   /**
    * The count that a node answers.
    *
-   * @param node port of the node that answers
+   * @param node the number of the node that answers
    */
   record Answer(int count, int node) {}
 
   private final int node;
+
+  static String name(int entity) {
+    return "tally-" + entity;
+  }
+
+  /** Has a tally count one more with an event of so many bytes, or only asks it. */
+  static CompletionStage<Answer> ask(
+      ClusterSharding sharding, String entity, boolean isMore, int eventBytes, Duration timeout) {
+    return sharding
+        .entityRefFor(TYPE, entity)
+        .ask(replyTo -> new Count(isMore, eventBytes, replyTo), timeout);
+  }
 
   Tally(String id, int node) {
     super(PersistenceId.of(TYPE.name(), id));

@@ -1,19 +1,13 @@
 package io.troupe.bench.entity;
 
+import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.entity.Tally.Answer;
-import io.troupe.bench.entity.Tally.Count;
-import io.troupe.testkit.multijvm.FreePorts;
-import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
-import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -28,9 +22,7 @@ final class TallyCluster implements AutoCloseable {
   static final Duration UP = Duration.ofMinutes(3);
   static final Duration ASK = Duration.ofMillis(250);
 
-  private final Map<Integer, Integer> httpPorts = new HashMap<>();
-  private final TallyHttp http = new TallyHttp();
-  private final JvmGroup nodes;
+  private final TallyJvms nodes;
   private final ActorSystem<Void> client;
   private final ClusterSharding sharding;
 
@@ -39,24 +31,9 @@ final class TallyCluster implements AutoCloseable {
    * @param directory for their data and logs
    */
   TallyCluster(ShardingContestant contestant, List<String> options, Path directory) {
-    List<Integer> free = FreePorts.take(6);
-    List<Integer> ports = free.subList(0, 3);
-    List<JvmSpec> specs = new ArrayList<>();
-    for (int port : ports) {
-      httpPorts.put(port, free.get(3 + ports.indexOf(port)));
-      List<String> own = new ArrayList<>(options);
-      own.add("-D" + TallyHttp.PORT + "=" + httpPorts.get(port));
-      List<String> arguments = new ArrayList<>();
-      arguments.addAll(List.of(contestant.name(), directory.toString(), String.valueOf(port)));
-      ports.forEach(each -> arguments.add(String.valueOf(each)));
-      specs.add(
-          JvmSpec.of(String.valueOf(port), EntityNode.class, directory.resolve(port + ".log"))
-              .withArguments(arguments.toArray(String[]::new))
-              .withOptions(own.toArray(String[]::new)));
-    }
-    nodes = JvmGroup.of(specs);
-    nodes.startAll();
-    client = EntityNode.start(contestant, 0, ports, directory);
+    ClusterSpec spec = ClusterSpec.onFreePorts(directory);
+    nodes = new TallyJvms(contestant, spec, options);
+    client = contestant.start(spec, ClusterSpec.NODES);
     sharding = contestant.sharding(client);
   }
 
@@ -69,32 +46,22 @@ final class TallyCluster implements AutoCloseable {
               StreamSupport.stream(Cluster.get(client).state().getMembers().spliterator(), false)
                   .filter(member -> member.status().equals(MemberStatus.up()))
                   .count();
-          return Optional.of(up).filter(count -> count == size() + 1);
+          return Optional.of(up).filter(count -> count == ClusterSpec.NODES + 1);
         });
   }
 
-  int size() {
-    return nodes.members().size();
-  }
-
   /** Returns the process of the node that an {@link Answer} names. */
-  JvmProcess node(int port) {
-    return nodes.member(String.valueOf(port));
-  }
-
-  static String name(int entity) {
-    return "tally-" + entity;
+  JvmProcess node(int node) {
+    return nodes.jvms().members().get(node);
   }
 
   CompletionStage<Answer> ask(String entity, boolean isMore, int eventBytes, Duration timeout) {
-    return sharding
-        .entityRefFor(Tally.TYPE, entity)
-        .ask(replyTo -> new Count(isMore, eventBytes, replyTo), timeout);
+    return Tally.ask(sharding, entity, isMore, eventBytes, timeout);
   }
 
   /** Asks an entity how many it has counted, again and again until it answers. */
-  Answer await(String entity, long deadlineNanos) {
-    return await(entity, ASK, deadlineNanos);
+  Answer await(String entity) {
+    return await(entity, ASK, System.nanoTime() + UP.toNanos());
   }
 
   /** Does the same with a timeout for each ask. */
@@ -111,24 +78,24 @@ final class TallyCluster implements AutoCloseable {
   }
 
   /** Does the same through the HTTP handler of a node. */
-  void awaitByHttp(int node, String entity, Duration timeout, long deadlineNanos)
-      throws InterruptedException {
-    while (!http.isAnswered(Objects.requireNonNull(httpPorts.get(node)), entity, timeout)) {
-      if (System.nanoTime() - deadlineNanos > 0) {
-        throw new IllegalStateException("entity " + entity + " does not answer at node " + node);
+  void awaitByHttp(int node, String entity, Duration timeout, long deadlineNanos) {
+    do {
+      try {
+        nodes.ask(node, "answers", entity + "," + timeout);
+        return;
+      } catch (UncheckedIOException notListeningYet) {
+        Waiting.pause(timeout.dividedBy(10).toNanos());
+      } catch (IllegalStateException unanswered) {
+        // Its timeout has passed already.
       }
-    }
-  }
-
-  /** Returns the ports of all nodes but one. */
-  List<Integer> nodesBut(int node) {
-    return httpPorts.keySet().stream().filter(port -> port != node).sorted().toList();
+    } while (System.nanoTime() - deadlineNanos < 0);
+    throw new IllegalStateException("entity " + entity + " does not answer at node " + node);
   }
 
   /** Kills all nodes at once and starts them again. */
   void killAll() {
-    nodes.killAll();
-    nodes.startAll();
+    nodes.jvms().killAll();
+    nodes.jvms().startAll();
   }
 
   @Override

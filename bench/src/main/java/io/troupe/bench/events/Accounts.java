@@ -26,7 +26,7 @@ final class Accounts {
   /** The requests under way at a time outside of a measurement. */
   private static final int PARALLELISM = 32;
 
-  private final Nodes nodes;
+  private final Application nodes;
   private final EntityTypeKey<Command> type;
   private final String prefix;
   private final AtomicIntegerArray sent;
@@ -37,7 +37,7 @@ final class Accounts {
   private final byte[] homes;
 
   /** Takes the ids {@code prefix-0} up to, and without, {@code prefix-capacity}. */
-  Accounts(Nodes nodes, EntityTypeKey<Command> type, String prefix, int capacity) {
+  Accounts(Application nodes, EntityTypeKey<Command> type, String prefix, int capacity) {
     this.nodes = nodes;
     this.type = type;
     this.prefix = prefix + "-";

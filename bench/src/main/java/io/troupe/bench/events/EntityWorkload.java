@@ -1,7 +1,7 @@
 package io.troupe.bench.events;
 
-import io.troupe.bench.Load;
-import io.troupe.bench.Workload;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.ClosedLoop.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ public final class EntityWorkload implements Workload {
   private final Deployment deployment;
   private final int entities;
   private final Path directory;
-  private final Nodes nodes;
+  private final Application nodes;
   private final Accounts usual;
   private final Accounts leased;
   private final Accounts created;
@@ -43,7 +43,7 @@ public final class EntityWorkload implements Workload {
     this.deployment = deployment;
     this.entities = entities;
     this.directory = Files.createDirectory(directory);
-    this.nodes = new Nodes(deployment, directory);
+    this.nodes = new Application(deployment, directory);
     this.usual = new Accounts(nodes, Account.TYPE, "usual", TEN_TIMES * entities);
     this.leased = new Accounts(nodes, Account.UNDER_LEASE, "usual", entities);
     this.created = new Accounts(nodes, Account.TYPE, "new", MAX_CREATED);
@@ -75,7 +75,7 @@ public final class EntityWorkload implements Workload {
 
   private void fill(long events) {
     usual.start(entities);
-    Callers.run(
+    ClosedLoop.run(
         entities, () -> events() < events, (caller, number) -> post(caller, caller + number));
   }
 
@@ -85,13 +85,13 @@ public final class EntityWorkload implements Workload {
       case FIRST_EVENTS, EVENTS -> store(seconds);
       case PERSIST -> persistAtHome(usual, seconds);
       case PERSIST_UNDER_LEASE -> persistAtHome(leased, seconds);
-      case CREATE -> Callers.run(entities, seconds, this::create);
+      case CREATE -> ClosedLoop.run(entities, seconds, this::create);
       case ANSWERS -> answer(usual, seconds);
       case ANSWERS_UNDER_LEASE -> answer(leased, seconds);
       case LOCAL_ANSWERS -> answerAtHome(usual, seconds);
       case LOCAL_ANSWERS_UNDER_LEASE -> answerAtHome(leased, seconds);
       case MANY_ENTITIES ->
-          Callers.run(
+          ClosedLoop.run(
               entities,
               seconds,
               (caller, number) -> post(caller + number % TEN_TIMES * entities, caller + number));
@@ -108,7 +108,7 @@ public final class EntityWorkload implements Workload {
   }
 
   private Done store(double seconds) {
-    return Callers.run(entities, seconds, (caller, number) -> post(caller, caller + number));
+    return ClosedLoop.run(entities, seconds, (caller, number) -> post(caller, caller + number));
   }
 
   private CompletionStage<?> post(int entity, int turn) {
@@ -116,19 +116,19 @@ public final class EntityWorkload implements Workload {
   }
 
   private Done persistAtHome(Accounts accounts, double seconds) {
-    return Callers.run(
+    return ClosedLoop.run(
         1,
         seconds,
         (caller, number) -> accounts.post(number % entities, accounts.home(number % entities)));
   }
 
   private Done answer(Accounts accounts, double seconds) {
-    return Callers.run(
+    return ClosedLoop.run(
         entities, seconds, (caller, number) -> accounts.get(caller, nodeOf(caller + number)));
   }
 
   private Done answerAtHome(Accounts accounts, double seconds) {
-    return Callers.run(
+    return ClosedLoop.run(
         entities, seconds, (caller, number) -> accounts.get(caller, accounts.home(caller)));
   }
 
@@ -138,7 +138,7 @@ public final class EntityWorkload implements Workload {
 
   private Done createSleepers(int count) {
     int target = createdCount.get() + count;
-    return Callers.run(entities, () -> createdCount.get() < target, this::create);
+    return ClosedLoop.run(entities, () -> createdCount.get() < target, this::create);
   }
 
   /**

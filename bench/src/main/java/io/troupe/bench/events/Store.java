@@ -1,6 +1,5 @@
 package io.troupe.bench.events;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
 import java.util.Optional;
@@ -62,12 +61,11 @@ public enum Store {
     return Optional.of(readJournal).filter(id -> !id.isEmpty());
   }
 
-  Config config() {
-    Config config = ConfigFactory.parseString(settings);
+  /** Returns its settings as HOCON. */
+  String settings() {
     // Release 58752d80 does not know the key.
     return this == TROUPE && ConfigFactory.defaultReference().hasPath(UNDER_LEASE)
-        ? ConfigFactory.parseString(UNDER_LEASE + " = [" + Account.UNDER_LEASE.name() + "]")
-            .withFallback(config)
-        : config;
+        ? settings + UNDER_LEASE + " = [" + Account.UNDER_LEASE.name() + "]"
+        : settings;
   }
 }

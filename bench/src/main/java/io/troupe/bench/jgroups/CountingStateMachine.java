@@ -1,6 +1,6 @@
 package io.troupe.bench.jgroups;
 
-import io.troupe.bench.AppliedValues;
+import io.troupe.bench.group.AppliedValues;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

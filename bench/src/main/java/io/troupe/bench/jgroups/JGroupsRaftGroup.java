@@ -1,11 +1,11 @@
 package io.troupe.bench.jgroups;
 
-import io.troupe.bench.AppliedValues;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.ReplicatedGroups;
-import io.troupe.bench.ReplicatedSystem;
-import io.troupe.bench.RivalGroups;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
+import io.troupe.bench.group.AppliedValues;
+import io.troupe.bench.group.ReplicatedGroups;
+import io.troupe.bench.group.ReplicatedSystem;
+import io.troupe.bench.group.RivalGroups;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -147,11 +147,6 @@ public final class JGroupsRaftGroup implements ReplicatedSystem {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public String name() {
-    return NAME;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.troupe.bench.journal;
 
+import io.troupe.bench.driver.ClosedLoop;
 import java.nio.file.Path;
 import java.util.SortedMap;
 
@@ -24,11 +25,11 @@ public interface JournalContestant {
 
     /**
      * Starts writers in a closed loop: each waits for its events to be durable before it writes the
-     * next, until the meter stops it. Returns at once.
+     * next, until the loop stops it. Returns at once.
      *
      * @param atOnce events of one atomic write
      */
-    void write(int writers, int atOnce, int eventBytes, Meter meter);
+    void write(int writers, int atOnce, int eventBytes, ClosedLoop loop);
 
     /** Writes many events of each writer, in large atomic writes. */
     void fill(int writers, int eventsEach, int eventBytes);

@@ -2,6 +2,7 @@ package io.troupe.bench.journal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.bench.driver.ClosedLoop;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,25 +100,25 @@ final class PersistentActors implements JournalContestant {
   private record Open(ActorSystem system) implements Store {
 
     @Override
-    public void write(int writers, int atOnce, int eventBytes, Meter meter) {
+    public void write(int writers, int atOnce, int eventBytes, ClosedLoop loop) {
       for (int writer = 0; writer < writers; writer++) {
-        system.actorOf(WritingActor.props(writer, atOnce, eventBytes, meter));
+        system.actorOf(WritingActor.props(writer, atOnce, eventBytes, loop));
       }
     }
 
     @Override
     public void fill(int writers, int eventsEach, int eventBytes) {
       CountDownLatch done = new CountDownLatch(writers);
-      Meter none = new Meter(0);
+      ClosedLoop none = new ClosedLoop(0);
+      none.stop();
       try {
-        none.stop(0);
         for (int writer = 0; writer < writers; writer++) {
           system
               .actorOf(WritingActor.props(writer, 1, eventBytes, none))
               .tell(new WritingActor.Fill(eventsEach, done), ActorRef.noSender());
         }
         if (!done.await(SECONDS_MAX, TimeUnit.SECONDS)) {
-          throw new IllegalStateException("not filled in time: " + none.problems());
+          throw new IllegalStateException("not filled in time: " + none.failures());
         }
       } catch (InterruptedException e) {
         throw interrupted(e);

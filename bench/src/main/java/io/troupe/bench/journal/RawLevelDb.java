@@ -1,6 +1,7 @@
 package io.troupe.bench.journal;
 
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.Values;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -71,11 +72,11 @@ final class RawLevelDb implements JournalContestant {
     }
 
     @Override
-    public void write(int writers, int atOnce, int eventBytes, Meter meter) {
+    public void write(int writers, int atOnce, int eventBytes, ClosedLoop loop) {
       Thread started =
           new Thread(
               () -> {
-                for (long first = 1; !meter.isStopping(); first += atOnce) {
+                for (long first = 1; loop.goesOn(); first += atOnce) {
                   long start = System.nanoTime();
                   try (WriteBatch batch = db.createWriteBatch()) {
                     for (int writer = 0; writer < writers; writer++) {
@@ -88,12 +89,12 @@ final class RawLevelDb implements JournalContestant {
                   long nanos = System.nanoTime() - start;
                   for (int writer = 0; writer < writers; writer++) {
                     for (int event = 0; event < atOnce; event++) {
-                      meter.acknowledged(writer, nanos);
+                      loop.acknowledged(writer, nanos);
                     }
                   }
                 }
                 for (int writer = 0; writer < writers; writer++) {
-                  meter.ended();
+                  loop.ended();
                 }
               },
               "raw-leveldb");

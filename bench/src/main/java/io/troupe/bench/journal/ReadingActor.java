@@ -1,6 +1,6 @@
 package io.troupe.bench.journal;
 
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.Values;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.persistence.AbstractPersistentActor;

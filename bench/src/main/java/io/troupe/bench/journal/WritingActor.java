@@ -1,6 +1,7 @@
 package io.troupe.bench.journal;
 
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.Values;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
@@ -15,18 +16,18 @@ final class WritingActor extends AbstractPersistentActor {
   private final int writer;
   private final int atOnce;
   private final int eventBytes;
-  private final Meter meter;
+  private final ClosedLoop loop;
 
-  private WritingActor(int writer, int atOnce, int eventBytes, Meter meter) {
+  private WritingActor(int writer, int atOnce, int eventBytes, ClosedLoop loop) {
     this.writer = writer;
     this.atOnce = atOnce;
     this.eventBytes = eventBytes;
-    this.meter = meter;
+    this.loop = loop;
   }
 
-  static Props props(int writer, int atOnce, int eventBytes, Meter meter) {
+  static Props props(int writer, int atOnce, int eventBytes, ClosedLoop loop) {
     return Props.create(
-        WritingActor.class, () -> new WritingActor(writer, atOnce, eventBytes, meter));
+        WritingActor.class, () -> new WritingActor(writer, atOnce, eventBytes, loop));
   }
 
   static String persistenceId(int writer) {
@@ -44,7 +45,7 @@ final class WritingActor extends AbstractPersistentActor {
   @Override
   public void preStart() throws Exception {
     super.preStart();
-    if (!meter.isStopping()) {
+    if (loop.goesOn()) {
       getSelf().tell(NEXT, getSelf());
     }
   }
@@ -64,8 +65,8 @@ final class WritingActor extends AbstractPersistentActor {
 
   /** Writes events in answer to a message, as a command does. */
   private void writeNext() {
-    if (meter.isStopping()) {
-      meter.ended();
+    if (!loop.goesOn()) {
+      loop.ended();
       return;
     }
     long start = System.nanoTime();
@@ -74,7 +75,7 @@ final class WritingActor extends AbstractPersistentActor {
     persistAll(
         events,
         event -> {
-          meter.acknowledged(writer, System.nanoTime() - start);
+          loop.acknowledged(writer, System.nanoTime() - start);
           if (event == last) {
             getSelf().tell(NEXT, getSelf());
           }
@@ -100,16 +101,16 @@ final class WritingActor extends AbstractPersistentActor {
 
   @Override
   public void onPersistFailure(Throwable cause, Object event, long sequenceNr) {
-    meter.failed("writer " + writer + ", event " + sequenceNr + ": " + cause);
+    loop.failed("writer " + writer + ", event " + sequenceNr + ": " + cause);
   }
 
   @Override
   public void onPersistRejected(Throwable cause, Object event, long sequenceNr) {
-    meter.failed("writer " + writer + ", event " + sequenceNr + " rejected: " + cause);
+    loop.failed("writer " + writer + ", event " + sequenceNr + " rejected: " + cause);
   }
 
   @Override
   public void onRecoveryFailure(Throwable cause, scala.Option<Object> event) {
-    meter.failed("writer " + writer + " did not start: " + cause);
+    loop.failed("writer " + writer + " did not start: " + cause);
   }
 }

@@ -1,27 +1,30 @@
 package io.troupe.bench.register;
 
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.journal.Meter;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A closed loop on counters: each client has one request under way, and the thread that completes
- * it makes the next. After one that was refused, or has no answer, the client waits a millisecond.
+ * Increments or reads counters in a {@link ClosedLoop}.
  *
  * <p>It knows what every counter must be: at least what was acknowledged, at most that and what is
  * unknown.
  */
 public final class CounterLoad {
+  /** The kinds of request. */
+  public enum Kind {
+    CHANGE,
+    READ
+  }
+
   /** Which keys clients use, and where they sit. */
   public enum Keys {
     /** Each client has a key of its own, and all sit at one node. */
@@ -42,15 +45,13 @@ public final class CounterLoad {
     }
   }
 
-  private static final Executor PAUSE =
-      CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
   private static final long SECONDS_MAX = 60;
   private static final int REASONS_MAX = 5;
 
   private final ReplicatedCounters counters;
   private final Keys keys;
   private final int clients;
-  private final Meter meter;
+
   private final AtomicLongArray incremented;
   private final AtomicLongArray rejected;
   private final AtomicLongArray unknown;
@@ -60,14 +61,9 @@ public final class CounterLoad {
     this.counters = counters;
     this.keys = keys;
     this.clients = clients;
-    this.meter = new Meter(clients);
     this.incremented = new AtomicLongArray(clients);
     this.rejected = new AtomicLongArray(clients);
     this.unknown = new AtomicLongArray(clients);
-  }
-
-  public Meter meter() {
-    return meter;
   }
 
   /** Requests that were not carried out, or of which nobody knows. */
@@ -88,43 +84,24 @@ public final class CounterLoad {
     var unused = reasons.offer(reason); // those that do not fit are not needed
   }
 
-  /** Every client increments its counter again and again, until the meter stops it. */
-  public void increment() {
-    for (int client = 0; client < clients; client++) {
-      new Client(client, false).next();
-    }
-  }
-
   /**
-   * Every client increments its counter once, then reads it again and again: a register that is not
-   * there would be collected after each read.
+   * Starts the clients. A client that reads increments its counter once before: a register that is
+   * not there would be collected after each read.
    */
-  public void read() {
-    for (int client = 0; client < clients; client++) {
-      new Client(client, true).next();
-    }
-  }
-
-  private void readNext(int client) {
-    if (meter.isStopping()) {
-      meter.ended();
-      return;
-    }
-    long begin = System.nanoTime();
-    var unused =
-        counters
-            .read(node(client), key(client))
-            .whenComplete(
-                (count, failed) -> {
-                  if (failed == null) {
-                    meter.acknowledged(client, System.nanoTime() - begin);
-                    readNext(client);
-                  } else {
-                    rejected.incrementAndGet(client);
-                    because(failed.toString());
-                    PAUSE.execute(() -> readNext(client));
-                  }
-                });
+  public ClosedLoop start(Kind kind) {
+    return new ClosedLoop(clients)
+        .start(
+            caller -> {
+              int client = caller.index();
+              Request request = new Request(caller);
+              if (kind == Kind.CHANGE || caller.number() == 0) {
+                counters.increment(node(client), key(client), request);
+              } else {
+                counters
+                    .read(node(client), key(client))
+                    .whenComplete((count, failure) -> request.wasRead(failure));
+              }
+            });
   }
 
   /**
@@ -133,7 +110,7 @@ public final class CounterLoad {
    * @return counted increments
    * @throws IllegalStateException if one was lost or done twice
    */
-  public long verify(ReplicatedCounters on) throws InterruptedException {
+  public long verify(ReplicatedCounters on) {
     long[] acknowledged = new long[keys()];
     long[] perhaps = new long[keys()];
     for (int client = 0; client < clients; client++) {
@@ -147,7 +124,7 @@ public final class CounterLoad {
         reads.add(on.read(node, key).toCompletableFuture());
       }
       for (int key = 0; key < keys(); key++) {
-        long count = await(reads.get(key));
+        long count = reads.get(key).orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
         if (count < acknowledged[key] || count > acknowledged[key] + perhaps[key]) {
           throw new IllegalStateException(
               String.format(
@@ -158,14 +135,6 @@ public final class CounterLoad {
       }
     }
     return sum;
-  }
-
-  private static long await(CompletableFuture<Long> read) throws InterruptedException {
-    try {
-      return read.get(SECONDS_MAX, TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("a counter cannot be read back", e);
-    }
   }
 
   private int keys() {
@@ -180,49 +149,40 @@ public final class CounterLoad {
     return counters.nodeOf(client, keys.everywhere);
   }
 
-  /** Increments, one after another, or until one is done and it begins to read. */
-  private final class Client implements Completion {
-    private final int client;
-    private final boolean reads;
-    private long begin;
+  /** Counts how one request has ended, and lets its client go on. */
+  private final class Request implements Completion {
+    private final ClosedLoop.Caller caller;
 
-    private Client(int client, boolean reads) {
-      this.client = client;
-      this.reads = reads;
+    private Request(ClosedLoop.Caller caller) {
+      this.caller = caller;
     }
 
-    private void next() {
-      if (meter.isStopping()) {
-        meter.ended();
+    private void wasRead(@Nullable Throwable failure) {
+      if (failure == null) {
+        caller.succeeded();
       } else {
-        begin = System.nanoTime();
-        counters.increment(node(client), key(client), this);
+        failed(failure.toString());
       }
     }
 
     @Override
     public void succeeded() {
-      incremented.incrementAndGet(client);
-      if (reads) {
-        readNext(client);
-      } else {
-        meter.acknowledged(client, System.nanoTime() - begin);
-        next();
-      }
+      incremented.incrementAndGet(caller.index());
+      caller.succeeded();
     }
 
     @Override
     public void failed(String reason) {
-      rejected.incrementAndGet(client);
+      rejected.incrementAndGet(caller.index());
       because(reason);
-      PAUSE.execute(this::next);
+      caller.goOnLater();
     }
 
     @Override
     public void unknown(String reason) {
-      unknown.incrementAndGet(client);
+      unknown.incrementAndGet(caller.index());
       because(reason);
-      PAUSE.execute(this::next);
+      caller.goOnLater();
     }
   }
 }

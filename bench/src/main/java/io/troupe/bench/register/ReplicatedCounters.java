@@ -1,6 +1,6 @@
 package io.troupe.bench.register;
 
-import io.troupe.bench.Completion;
+import io.troupe.bench.driver.Completion;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 

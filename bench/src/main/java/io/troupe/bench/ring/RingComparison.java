@@ -1,5 +1,6 @@
 package io.troupe.bench.ring;
 
+import io.troupe.bench.driver.Table;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,57 +56,48 @@ public final class RingComparison {
   }
 
   private void quality() {
-    line("Ten nodes, 200,000 keys, %d clusters:".formatted(clusters));
-    line("");
-    line("| | max/mean, median | max/mean, p95 | moved by a join, x least | by a leave, x least |");
-    line("|---|--:|--:|--:|--:|");
+    Table table =
+        new Table()
+            .text("")
+            .column("max/mean, median", "%.3f")
+            .column("max/mean, p95", "%.3f")
+            .column("moved by a join, x least", "%.2f")
+            .column("by a leave, x least", "%.2f");
     for (Contender contender : Contender.values()) {
       Quality quality = Quality.of(contender, clusters);
-      line(
-          "| %s | %s | %s | %s | %s |"
-              .formatted(
-                  contender.title(),
-                  number(quality.maxToMeanMedian(), 3),
-                  number(quality.maxToMeanP95(), 3),
-                  number(quality.joinToLeast(), 2),
-                  number(quality.leaveToLeast(), 2)));
+      table.row(
+          contender.title(),
+          quality.maxToMeanMedian(),
+          quality.maxToMeanP95(),
+          quality.joinToLeast(),
+          quality.leaveToLeast());
     }
-    line("");
+    add("Ten nodes, 200,000 keys, " + clusters + " clusters", table);
   }
 
   private void lookups() throws RunnerException {
-    line("A lookup, key of 16 bytes:");
-    line("");
-    line("| | nodes | ns | B allocated |");
-    line("|---|--:|--:|--:|");
+    Table table = new Table().text("").column("nodes").column("ns").column("B allocated");
     for (RunResult result : measured(LookupBenchmark.class)) {
-      line(
-          "| %s | %s | %s | %s |"
-              .formatted(
-                  Contender.valueOf(result.getParams().getParam("contender")).title(),
-                  result.getParams().getParam("nodes"),
-                  score(result),
-                  allocated(result)));
+      table.row(
+          Contender.valueOf(result.getParams().getParam("contender")).title(),
+          result.getParams().getParam("nodes"),
+          score(result),
+          allocated(result));
     }
-    line("");
+    add("A lookup, key of 16 bytes", table);
   }
 
   private void plans() throws RunnerException {
-    line("A plan, three replicas:");
-    line("");
-    line("| | shards on nodes | racks | ms |");
-    line("|---|---|--:|--:|");
+    Table table = new Table().text("").text("shards on nodes").column("racks").column("ms");
     for (RunResult result : measured(PlanBenchmark.class)) {
       String benchmark = result.getParams().getBenchmark();
-      line(
-          "| %s | %s | %s | %s |"
-              .formatted(
-                  benchmark.substring(benchmark.lastIndexOf('.') + 1),
-                  result.getParams().getParam("size"),
-                  result.getParams().getParam("racks"),
-                  score(result)));
+      table.row(
+          benchmark.substring(benchmark.lastIndexOf('.') + 1),
+          result.getParams().getParam("size"),
+          result.getParams().getParam("racks"),
+          score(result));
     }
-    line("");
+    add("A plan, three replicas", table);
   }
 
   private Collection<RunResult> measured(Class<?> benchmark) throws RunnerException {
@@ -138,7 +130,7 @@ public final class RingComparison {
     return String.format(Locale.ROOT, "%." + digits + "f", value);
   }
 
-  private void line(String line) {
-    report.append(line).append('\n');
+  private void add(String title, Table table) {
+    report.append(title).append(":\n\n").append(table).append('\n');
   }
 }

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
-import io.troupe.bench.AppliedValues;
+import io.troupe.bench.group.AppliedValues;
 
 /** Applies entries batch by batch; on the leader, completes the write that proposed each. */
 final class CountingStateMachine extends StateMachineAdapter {

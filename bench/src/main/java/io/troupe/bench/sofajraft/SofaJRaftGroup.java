@@ -14,12 +14,12 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import com.google.protobuf.Message;
-import io.troupe.bench.AppliedValues;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.ReplicatedGroups;
-import io.troupe.bench.ReplicatedSystem;
-import io.troupe.bench.RivalGroups;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
+import io.troupe.bench.group.AppliedValues;
+import io.troupe.bench.group.ReplicatedGroups;
+import io.troupe.bench.group.ReplicatedSystem;
+import io.troupe.bench.group.RivalGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -123,11 +123,6 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
 
   private static List<PeerId> peersOf(ClusterSpec spec) {
     return spec.ports().stream().map(port -> new PeerId(ClusterSpec.HOST, port)).toList();
-  }
-
-  @Override
-  public String name() {
-    return NAME;
   }
 
   @Override

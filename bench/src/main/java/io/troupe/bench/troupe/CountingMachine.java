@@ -2,7 +2,7 @@ package io.troupe.bench.troupe;
 
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.Values;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -4,9 +4,10 @@ import io.troupe.actors.Group;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.Values;
 import io.troupe.bench.register.ReplicatedCounters;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -15,14 +16,14 @@ import java.util.concurrent.CompletionStage;
 
 /** All counters in one group of Raft. A command is as large as a register's value. */
 public final class GroupCounters implements ReplicatedCounters {
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
   private final List<Group<ByteBuffer, ByteBuffer, ByteBuffer>> groups;
   private final int leader;
   private final int valueBytes;
 
   private GroupCounters(ClusterSpec spec, int valueBytes) {
     this.valueBytes = valueBytes;
-    this.nodes = new TroupeNodes(spec, TroupeGroup.VOTERS);
+    this.nodes = TroupeNodes.startAll(spec, TroupeGroup.VOTERS);
     this.groups =
         nodes.systems().stream()
             .map(
@@ -45,7 +46,7 @@ public final class GroupCounters implements ReplicatedCounters {
 
   @Override
   public SortedMap<String, String> settings() {
-    return nodes.settings(List.of("troupe.persistence.leveldb.journal.fsync"));
+    return TroupeNodes.settings(nodes, List.of("troupe.persistence.leveldb.journal.fsync"));
   }
 
   @Override

@@ -3,12 +3,13 @@ package io.troupe.bench.troupe;
 import io.troupe.actors.Group;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.Troupe;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.Table;
+import io.troupe.bench.driver.Values;
 import io.troupe.protocols.NodeId;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
-import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -55,12 +56,10 @@ public final class GroupFailover implements AutoCloseable {
     ClusterSpec spec = ClusterSpec.onFreePorts(directory);
     acknowledged = new AtomicLongArray(count);
     leaders = new AtomicReferenceArray<>(count);
-    nodes =
-        JvmGroup.of(
-            IntStream.range(0, ClusterSpec.NODES)
-                .mapToObj(node -> process(spec, node, count))
-                .toList());
-    nodes.startAll();
+    List<String> options = new ArrayList<>(ClusterSpec.NODE_OPTIONS);
+    options.add("-Xmx" + Math.max(512, count / 5) + "m");
+    options.add("-D" + GroupsNode.GROUPS + "=" + count);
+    nodes = Nodes.inJvms(spec, GroupsNode.class, node -> options);
     client = TroupeNodes.startClient(spec, GroupsNode.settings(count));
     for (int i = 0; i < count; i++) {
       int number = i;
@@ -71,20 +70,6 @@ public final class GroupFailover implements AutoCloseable {
     }
   }
 
-  private static JvmSpec process(ClusterSpec spec, int node, int count) {
-    List<String> arguments = new ArrayList<>();
-    arguments.add(String.valueOf(count));
-    arguments.add(String.valueOf(node));
-    arguments.add(spec.directory().toString());
-    spec.ports().forEach(port -> arguments.add(String.valueOf(port)));
-    List<String> options = new ArrayList<>(ClusterSpec.NODE_OPTIONS);
-    options.add("-Xmx" + Math.max(512, count / 5) + "m");
-    String name = "node-" + node;
-    return JvmSpec.of(name, GroupsNode.class, spec.directory().resolve(name + ".log"))
-        .withArguments(arguments.toArray(String[]::new))
-        .withOptions(options.toArray(String[]::new));
-  }
-
   /**
    * Prints what it measures; returns whether no acknowledged write is missing.
    *
@@ -93,18 +78,22 @@ public final class GroupFailover implements AutoCloseable {
   public boolean run(int kills, int asked) {
     awaitSpread();
     for (int writer = 0; writer < WRITERS; writer++) {
-      keepWriting(writer);
+      keepWriting(writer % groups.size());
     }
-    System.out.println(
-        "| kill | groups that the node led | asked | until they answered: median, ms | 99 %, ms |"
-            + " all, ms | most taken by one node |");
-    System.out.println("|--:|--:|--:|--:|--:|--:|--:|");
+    Table table =
+        new Table()
+            .column("kill")
+            .column("groups that the node led", "%,d")
+            .column("asked", "%,d")
+            .column("until they answered: median, ms", "%,d")
+            .column("99 %, ms", "%,d")
+            .column("all, ms", "%,d")
+            .column("most taken by one node", "%,d");
     for (int number = 0; number < kills; number++) {
       JvmProcess victim = nodes.members().get(number % ClusterSpec.NODES);
       int[] led = IntStream.range(0, groups.size()).filter(i -> leads(victim.name(), i)).toArray();
       List<Long> millis = kill(victim, led, Math.min(asked, led.length));
-      System.out.printf(
-          "| %d | %,d | %,d | %,d | %,d | %,d | %,d |%n",
+      table.print(
           number + 1,
           led.length,
           millis.size(),
@@ -207,12 +196,7 @@ public final class GroupFailover implements AutoCloseable {
     long missing = 0;
     for (int i = 0; i < groups.size(); i++) {
       long before = acknowledged.get(i);
-      Outcome<ByteBuffer> read =
-          groups.get(i).read(CountingMachine.number(i)).toCompletableFuture().join();
-      if (!(read instanceof Outcome.Committed<ByteBuffer> counted)) {
-        throw new IllegalStateException("group " + i + " cannot be read: " + read);
-      }
-      missing += Math.max(0, before - counted.reply().getLong(0));
+      missing += Math.max(0, before - ManyGroups.count(groups.get(i), i));
     }
     return missing;
   }

@@ -1,24 +1,23 @@
 package io.troupe.bench.troupe;
 
 import io.troupe.actors.Troupe;
-import io.troupe.bench.ClusterSpec;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Nodes;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A process with replicas of many groups, which runs until it is killed. */
 final class GroupsNode {
+  /** The system property with the number of groups. */
+  static final String GROUPS = "bench.groups";
+
   private GroupsNode() {}
 
-  /** Arguments: the number of groups, this node's number, the directory, the ports of all nodes. */
-  public static void main(String[] args) {
-    int groups = Integer.parseInt(args[0]);
-    List<Integer> ports = Arrays.stream(args).skip(3).map(Integer::valueOf).toList();
-    ClusterSpec spec = new ClusterSpec(Path.of(args[2]), ports);
-    ActorSystem<Void> system = TroupeNodes.start(spec, Integer.parseInt(args[1]), settings(groups));
+  public static void main(String[] arguments) {
+    int groups = Integer.parseInt(System.getProperty(GROUPS));
+    Nodes.Place place = Nodes.Place.of(arguments);
+    ActorSystem<Void> system = TroupeNodes.start(place.spec(), place.node(), settings(groups));
     for (int i = 0; i < groups; i++) {
       Troupe.get(system).start(ManyGroups.group(i));
     }

@@ -1,17 +1,16 @@
 package io.troupe.bench.troupe;
 
 import io.troupe.actors.Group;
-import io.troupe.actors.GroupStatus;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.ReplicatedGroups;
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.Values;
+import io.troupe.bench.group.ReplicatedGroups;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.raft.RoleKind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
@@ -34,7 +32,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class ManyGroups implements ReplicatedGroups {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
   private final List<List<Group<ByteBuffer, ByteBuffer, ByteBuffer>>> groups = new ArrayList<>();
   private final AtomicLongArray acknowledged;
   private final int[] leaders;
@@ -43,7 +41,7 @@ public final class ManyGroups implements ReplicatedGroups {
   public ManyGroups(ClusterSpec spec, int count) {
     this.acknowledged = new AtomicLongArray(count);
     this.leaders = new int[count];
-    this.nodes = new TroupeNodes(spec, sections(count));
+    this.nodes = TroupeNodes.startAll(spec, sections(count));
     for (int i = 0; i < count; i++) {
       List<Group<ByteBuffer, ByteBuffer, ByteBuffer>> replicas = new ArrayList<>();
       for (ActorSystem<Void> system : nodes.systems()) {
@@ -85,22 +83,8 @@ public final class ManyGroups implements ReplicatedGroups {
   private void findLeaders(Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
     for (int i = 0; i < groups.size(); i++) {
-      leaders[i] = awaitLeader(i, deadline);
+      leaders[i] = TroupeGroup.awaitLeader(groups.get(i), deadline);
     }
-  }
-
-  private int awaitLeader(int group, long deadline) {
-    while (System.nanoTime() - deadline < 0) {
-      List<CompletableFuture<GroupStatus>> replicas =
-          groups.get(group).stream().map(it -> it.status().toCompletableFuture()).toList();
-      for (int node = 0; node < replicas.size(); node++) {
-        GroupStatus status = replicas.get(node).join();
-        if (status.role() == RoleKind.LEADER && status.commitIndex() == status.lastIndex()) {
-          return node;
-        }
-      }
-    }
-    throw new IllegalStateException("group " + group + " has no leader in time");
   }
 
   /** Returns how many groups the node leads that leads most. */
@@ -115,13 +99,8 @@ public final class ManyGroups implements ReplicatedGroups {
   }
 
   @Override
-  public String name() {
-    return TroupeGroup.NAME;
-  }
-
-  @Override
   public SortedMap<String, String> settings() {
-    return nodes.settings(List.of("troupe.persistence.leveldb.journal.fsync"));
+    return TroupeNodes.settings(nodes, List.of("troupe.persistence.leveldb.journal.fsync"));
   }
 
   @Override
@@ -146,19 +125,19 @@ public final class ManyGroups implements ReplicatedGroups {
     findLeaders(patience);
     long missing = 0;
     for (int i = 0; i < groups.size(); i++) {
-      Outcome<ByteBuffer> read =
-          groups
-              .get(i)
-              .get(leaders[i])
-              .read(CountingMachine.number(i))
-              .toCompletableFuture()
-              .join();
-      if (!(read instanceof Outcome.Committed<ByteBuffer> counted)) {
-        throw new IllegalStateException("group " + i + " cannot be read: " + read);
-      }
-      missing += Math.max(0, acknowledged.get(i) - counted.reply().getLong(0));
+      missing += Math.max(0, acknowledged.get(i) - count(groups.get(i).get(leaders[i]), i));
     }
     return missing;
+  }
+
+  /** Returns how many writes the group with this number has counted. */
+  static long count(Group<ByteBuffer, ByteBuffer, ByteBuffer> group, int number) {
+    Outcome<ByteBuffer> read =
+        group.read(CountingMachine.number(number)).toCompletableFuture().join();
+    if (read instanceof Outcome.Committed<ByteBuffer> counted) {
+      return counted.reply().getLong(0);
+    }
+    throw new IllegalStateException("group " + number + " cannot be read: " + read);
   }
 
   /** Stops one node in order. Returns how many of its groups it saw no other node take over. */

@@ -5,9 +5,10 @@ import io.troupe.actors.RegisterOutcome;
 import io.troupe.actors.RegisterSpec;
 import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Troupe;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.Values;
 import io.troupe.bench.register.ReplicatedCounters;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -17,12 +18,12 @@ import java.util.concurrent.CompletionStage;
 
 /** A replicated register for each counter. */
 public final class RegisterCounters implements ReplicatedCounters {
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
   private final List<ReplicatedRegister<Long>> registers;
 
   private RegisterCounters(ClusterSpec spec, int valueBytes, String settings) {
     this.nodes =
-        new TroupeNodes(
+        TroupeNodes.startAll(
             spec, "troupe.registers.bench.members = [node-0, node-1, node-2]\n" + settings);
     this.registers =
         nodes.systems().stream()
@@ -42,8 +43,8 @@ public final class RegisterCounters implements ReplicatedCounters {
 
   @Override
   public SortedMap<String, String> settings() {
-    return nodes.settings(
-        List.of("troupe.persistence.leveldb.journal.fsync", "troupe.paxos.sticky-keys"));
+    return TroupeNodes.settings(
+        nodes, List.of("troupe.persistence.leveldb.journal.fsync", "troupe.paxos.sticky-keys"));
   }
 
   @Override

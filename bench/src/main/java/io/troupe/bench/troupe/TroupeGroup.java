@@ -4,15 +4,18 @@ import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.Troupe;
-import io.troupe.bench.AppliedValues;
-import io.troupe.bench.ClusterSpec;
-import io.troupe.bench.Completion;
-import io.troupe.bench.ReplicatedSystem;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Completion;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.group.AppliedValues;
+import io.troupe.bench.group.ReplicatedSystem;
 import io.troupe.protocols.raft.RoleKind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -28,10 +31,10 @@ public final class TroupeGroup implements ReplicatedSystem {
   private final List<AppliedValues> applied = new ArrayList<>();
   private final List<Group<ByteBuffer, ByteBuffer, ByteBuffer>> groups = new ArrayList<>();
   private final Group<ByteBuffer, ByteBuffer, ByteBuffer> leader;
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
 
   private TroupeGroup(ClusterSpec spec) {
-    this.nodes = new TroupeNodes(spec, VOTERS);
+    this.nodes = TroupeNodes.startAll(spec, VOTERS);
     for (ActorSystem<Void> system : nodes.systems()) {
       AppliedValues values = new AppliedValues();
       applied.add(values);
@@ -45,13 +48,9 @@ public final class TroupeGroup implements ReplicatedSystem {
   }
 
   @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
   public SortedMap<String, String> settings() {
-    return nodes.settings(
+    return TroupeNodes.settings(
+        nodes,
         List.of(
             "troupe.persistence.leveldb.journal.fsync",
             "troupe.client.max-frame-bytes",
@@ -85,17 +84,21 @@ public final class TroupeGroup implements ReplicatedSystem {
   }
 
   /** Returns which of these replicas leads, and has committed all it has. */
-  static int awaitLeader(List<? extends Group<?, ?, ?>> groups) {
-    long deadline = System.nanoTime() + TroupeNodes.PATIENCE.toNanos();
-    while (System.nanoTime() - deadline < 0) {
-      for (int node = 0; node < groups.size(); node++) {
-        GroupStatus status = groups.get(node).status().toCompletableFuture().join();
+  static int awaitLeader(List<? extends Group<?, ?, ?>> replicas) {
+    return awaitLeader(replicas, System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+  }
+
+  static int awaitLeader(List<? extends Group<?, ?, ?>> replicas, long deadlineNanos) {
+    while (System.nanoTime() - deadlineNanos < 0) {
+      List<CompletableFuture<GroupStatus>> asked =
+          replicas.stream().map(it -> it.status().toCompletableFuture()).toList();
+      for (int node = 0; node < asked.size(); node++) {
+        GroupStatus status = asked.get(node).join();
         if (status.role() == RoleKind.LEADER && status.commitIndex() == status.lastIndex()) {
           return node;
         }
       }
-      Thread.onSpinWait();
     }
-    throw new IllegalStateException("no leader within " + TroupeNodes.PATIENCE);
+    throw new IllegalStateException("group " + replicas.get(0).id() + " has no leader in time");
   }
 }

@@ -1,39 +1,22 @@
 package io.troupe.bench.troupe;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import io.troupe.bench.ClusterSpec;
-import java.time.Duration;
-import java.util.ArrayList;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Nodes;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/**
- * Three ActorSystems over Artery TCP, with the embedded journal and fsync on: node-0, node-1 and
- * node-2.
- */
-public final class TroupeNodes implements AutoCloseable {
-  /** The time that anything may take to start or to stop. */
-  public static final Duration PATIENCE = Duration.ofSeconds(30);
+/** Nodes of Troupe's groups over Artery TCP, with the embedded journal and fsync on. */
+final class TroupeNodes {
+  private static final String SYSTEM = "bench";
 
-  private final List<ActorSystem<Void>> systems = new ArrayList<>();
+  private TroupeNodes() {}
 
-  /**
-   * Starts them.
-   *
-   * @param settings of Troupe, beside the defaults
-   */
-  public TroupeNodes(ClusterSpec spec, String settings) {
-    for (int node = 0; node < ClusterSpec.NODES; node++) {
-      systems.add(start(spec, node, settings));
-    }
+  /** Starts node-0, node-1 and node-2 in this JVM, with settings on top of the defaults. */
+  static Nodes startAll(ClusterSpec spec, String settings) {
+    return new Nodes(ClusterSpec.NODES, node -> start(spec, node, settings));
   }
 
   /** Starts one of the nodes in this JVM. */
@@ -47,67 +30,30 @@ public final class TroupeNodes implements AutoCloseable {
   }
 
   private static ActorSystem<Void> start(ClusterSpec spec, String id, int port, String settings) {
-    return ActorSystem.create(Behaviors.empty(), "bench", config(spec, id, port, settings));
-  }
-
-  public List<ActorSystem<Void>> systems() {
-    return List.copyOf(systems);
+    String own =
+        """
+        pekko {
+          actor { provider = remote, allow-java-serialization = off }
+          remote.warn-about-direct-use = off
+          remote.artery {
+            transport = tcp
+            advanced { outbound-restart-backoff = 100ms, outbound-max-restarts = 1000000 }
+          }
+          coordinated-shutdown.exit-jvm = off
+          stdout-loglevel = WARNING
+        }
+        troupe { node-id = %s, data-dir = "%s", gateway.contact-points = %s }
+        """
+            .formatted(id, spec.directory().resolve(id), spec.addresses(SYSTEM));
+    return Nodes.start(SYSTEM, port, own + settings);
   }
 
   /** Returns the values of these keys, for the report. */
-  public SortedMap<String, String> settings(List<String> keys) {
-    Config config = systems.get(0).settings().config();
+  static SortedMap<String, String> settings(Nodes nodes, List<String> keys) {
+    Config config = nodes.system(0).settings().config();
     SortedMap<String, String> settings = new TreeMap<>();
     keys.forEach(key -> settings.put(key, config.getString(key)));
     settings.put("transport", "Artery TCP");
     return settings;
-  }
-
-  @Override
-  public void close() {
-    systems.forEach(ActorSystem::terminate);
-    for (ActorSystem<Void> system : systems) {
-      try {
-        system
-            .getWhenTerminated()
-            .toCompletableFuture()
-            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      } catch (ExecutionException | TimeoutException e) {
-        throw new IllegalStateException("a node did not stop", e);
-      }
-    }
-  }
-
-  private static Config config(ClusterSpec spec, String id, int port, String settings) {
-    String contacts =
-        spec.ports().stream()
-            .map(peer -> "\"pekko://bench@" + ClusterSpec.HOST + ":" + peer + "\"")
-            .collect(Collectors.joining(","));
-    return ConfigFactory.parseString(
-            """
-            pekko {
-              actor { provider = remote, allow-java-serialization = off }
-              remote.warn-about-direct-use = off
-              remote.artery {
-                transport = tcp
-                canonical { hostname = "%s", port = %d }
-                advanced { outbound-restart-backoff = 100ms, outbound-max-restarts = 1000000 }
-              }
-              coordinated-shutdown.exit-jvm = off
-              loglevel = WARNING
-              stdout-loglevel = WARNING
-            }
-            troupe {
-              node-id = %s
-              data-dir = "%s"
-              gateway.contact-points = [%s]
-            }
-            """
-                .formatted(ClusterSpec.HOST, port, id, spec.directory().resolve(id), contacts))
-        .withFallback(ConfigFactory.parseString(settings))
-        .withFallback(ConfigFactory.load());
   }
 }

@@ -4,7 +4,7 @@ import io.troupe.actors.Codec;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
-import io.troupe.bench.AppliedValues;
+import io.troupe.bench.group.AppliedValues;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.troupe.bench.Values;
+import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.Values;
 import io.troupe.bench.journal.JournalContestant.Store;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -27,20 +28,20 @@ class ContestantsTest {
   void what_a_contestant_acknowledged_is_there_after_it_is_opened_again(
       String name, @TempDir Path directory) throws Exception {
     JournalContestant contestant = Contestants.named(name);
-    Meter meter = new Meter(3);
+    ClosedLoop loop = new ClosedLoop(3);
     try (Store store = contestant.open(directory)) {
-      store.write(3, 2, 24, meter);
-      while (LongStream.of(meter.acknowledged()).min().orElseThrow() < 5) {
-        assertThat(meter.problems()).isEmpty();
+      store.write(3, 2, 24, loop);
+      while (LongStream.of(loop.acknowledged()).min().orElseThrow() < 5) {
+        assertThat(loop.failures()).isEmpty();
         Thread.onSpinWait();
       }
-      assertThat(meter.stop(20)).isTrue();
+      loop.stop();
     }
 
-    assertThat(meter.restart().getTotalCount())
-        .isEqualTo(LongStream.of(meter.acknowledged()).sum());
+    assertThat(loop.takeLatencies().getTotalCount())
+        .isEqualTo(LongStream.of(loop.acknowledged()).sum());
     try (Store store = contestant.open(directory)) {
-      assertThat(store.readAll(3, 24)).isEqualTo(meter.acknowledged());
+      assertThat(store.readAll(3, 24)).isEqualTo(loop.acknowledged());
     }
   }
 

@@ -1,0 +1,66 @@
+package io.troupe.bench.driver;
+
+import java.util.Locale;
+
+/** A figure that a run measures. */
+public enum Figure {
+  /** Events a second. */
+  RATE("per second", "%,.0f"),
+  /** Latencies until an event was acknowledged; of a replay, until all events were read. */
+  P50_MILLIS("p50 ms", "%.2f"),
+  P90_MILLIS("p90 ms", "%.2f"),
+  P99_MILLIS("p99 ms", "%.2f"),
+  P999_MILLIS("p99.9 ms", "%.2f"),
+  MAX_MILLIS("max ms", "%.1f"),
+  /** CPU time of the whole process, three nodes and the load, for each event. */
+  CPU_MICROS("us CPU each", "%.1f"),
+  /** Allocated on the Java heap by the whole process, for each event. */
+  HEAP_BYTES("heap B each", "%,.0f"),
+  /** Alive at the end of the measured time. */
+  THREADS("threads", "%.0f"),
+  /** Entries that one sync of Troupe's journal made durable, in the mean; 0 for other journals. */
+  BATCH("entries per sync", "%.1f"),
+  /** CPU time that other processes took meanwhile: 0 means that the machine was quiet. */
+  OTHERS_PERCENT("% CPU of others", "%.0f"),
+  /** The time in which the JVM compiled: much of it means that the code was not warm. */
+  COMPILING_PERCENT("% compiling", "%.0f"),
+  /** Requests that were refused, or of which nobody knows. */
+  TROUBLED("refused or unknown", "%,.0f"),
+  /** The time until all groups had a leader. */
+  START_SECONDS("start s", "%.1f"),
+  /** CPU time of the whole process while nobody writes, in hundredths of a core. */
+  IDLE_PERCENT("% of a core idle", "%.1f"),
+  /** Live objects on the Java heap of all nodes. */
+  USED_MEBIBYTES("heap MiB", "%,.0f"),
+  /** The same after the load. */
+  LOADED_MEBIBYTES("heap MiB after load", "%,.0f"),
+  /** The time that one node took to stop under load. */
+  STOP_SECONDS("stop s", "%.1f"),
+  /** Groups that it led, and saw no other node take over. */
+  NOT_HANDED_OVER("not handed over", "%,.0f"),
+  /** Groups led by the node that leads most. */
+  MOST_LED("most led", "%,.0f"),
+  /** Events in the store in the middle of the measured time. */
+  STORED_EVENTS("events in the store", "%,.0f"),
+  /** Entities that have stored an event and have left memory. */
+  SLEEPING_ENTITIES("sleeping entities", "%,.0f"),
+  /** Events that were acknowledged, read back, and compared. */
+  VERIFIED("read back", "%,.0f");
+
+  private final String title;
+  private final String format;
+
+  Figure(String title, String format) {
+    this.title = title;
+    this.format = format;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  /** Returns a value as text; nothing for a journal that does not tell its batches. */
+  public String show(double value) {
+    return this == BATCH && value == 0 ? "" : String.format(Locale.ROOT, format, value);
+  }
+}

@@ -1,0 +1,106 @@
+package io.troupe.bench.driver;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.testkit.multijvm.JvmGroup;
+import io.troupe.testkit.multijvm.JvmSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * The ActorSystems of a cluster in this JVM; {@link #inJvms} gives each node a JVM of its own.
+ *
+ * <p>The benchmarks also run on the classes of earlier releases, so they cannot use the cluster of
+ * the testkit.
+ */
+public final class Nodes implements AutoCloseable {
+  private static final long MAX_STOP_SECONDS = 60;
+  private final List<ActorSystem<Void>> systems = new ArrayList<>();
+
+  /** Starts the nodes from 0 to {@code count - 1}, one after the other. */
+  public Nodes(int count, IntFunction<ActorSystem<Void>> start) {
+    try {
+      IntStream.range(0, count).mapToObj(start).forEach(systems::add);
+    } catch (RuntimeException failed) {
+      close();
+      throw failed;
+    }
+  }
+
+  /**
+   * Starts one ActorSystem on loopback.
+   *
+   * @param port 0 for any
+   * @param settings HOCON, on top of the defaults
+   */
+  public static ActorSystem<Void> start(String systemName, int port, String settings) {
+    String common =
+        """
+        pekko.loglevel = WARNING
+        pekko.cluster.jmx.multi-mbeans-in-same-jvm = on
+        pekko.remote.artery.canonical { hostname = "%s", port = %d }
+        """
+            .formatted(ClusterSpec.HOST, port);
+    return ActorSystem.create(
+        Behaviors.empty(),
+        systemName,
+        ConfigFactory.load(ConfigFactory.parseString(common + settings)));
+  }
+
+  /**
+   * Starts a JVM for each node, with the names node-0, node-1 and so on.
+   *
+   * @param main reads its arguments with {@link Place#of}
+   * @param options of each node's JVM
+   */
+  public static JvmGroup inJvms(
+      ClusterSpec spec, Class<?> main, IntFunction<List<String>> options) {
+    List<JvmSpec> specs = new ArrayList<>();
+    for (int node = 0; node < spec.ports().size(); node++) {
+      Stream<?> arguments = Stream.concat(Stream.of(node, spec.directory()), spec.ports().stream());
+      specs.add(
+          JvmSpec.of("node-" + node, main, spec.directory().resolve("node-" + node + ".log"))
+              .withArguments(arguments.map(String::valueOf).toArray(String[]::new))
+              .withOptions(options.apply(node).toArray(String[]::new)));
+    }
+    JvmGroup jvms = JvmGroup.of(specs);
+    jvms.startAll();
+    return jvms;
+  }
+
+  /** The number and the cluster of a node that {@link #inJvms} has started. */
+  public record Place(int node, ClusterSpec spec) {
+    public static Place of(String[] arguments) {
+      List<Integer> ports = Arrays.stream(arguments).skip(2).map(Integer::valueOf).toList();
+      return new Place(
+          Integer.parseInt(arguments[0]), new ClusterSpec(Path.of(arguments[1]), ports));
+    }
+  }
+
+  public List<ActorSystem<Void>> systems() {
+    return List.copyOf(systems);
+  }
+
+  public ActorSystem<Void> system(int node) {
+    return systems.get(node);
+  }
+
+  @Override
+  public void close() {
+    systems.forEach(ActorSystem::terminate);
+    for (ActorSystem<Void> system : systems) {
+      system
+          .getWhenTerminated()
+          .toCompletableFuture()
+          .orTimeout(MAX_STOP_SECONDS, TimeUnit.SECONDS)
+          .join();
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.troupe.bench.driver;
+
+import io.troupe.persistence.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Directories for the data of a benchmark, which are gone after it. */
+final class Scratch {
+  private Scratch() {}
+
+  /**
+   * Creates a directory. When this JVM ends, also by Ctrl-C, its child processes are ended and the
+   * directory is deleted.
+   */
+  static Path below(Path parent) throws IOException {
+    Path scratch = Files.createTempDirectory(parent.toAbsolutePath(), "troupe-bench-");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(scratch), "clean-up"));
+    return scratch;
+  }
+
+  private static void cleanUp(Path scratch) {
+    ProcessHandle.current().children().forEach(ForkedJvm::end);
+    try {
+      Directories.deleteAll(scratch);
+    } catch (IOException e) {
+      System.err.println("could not delete " + scratch + ": " + e);
+    }
+  }
+}

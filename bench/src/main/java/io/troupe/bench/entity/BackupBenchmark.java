@@ -1,0 +1,44 @@
+package io.troupe.bench.entity;
+
+import io.troupe.bench.driver.Benchmark;
+import io.troupe.bench.driver.Table;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures a backup and a restore, and what the backup costs the writers. */
+@Command(
+    name = "backup",
+    description = {
+      "Fills three nodes, each in a JVM with 512 MB of heap, with entities of 1 KB. Backs them up",
+      "beside writers, and restores that backup into three new nodes."
+    })
+public final class BackupBenchmark extends Benchmark {
+  @Option(names = "--entities", split = ",", description = "One run for each number.")
+  private List<Integer> entities = List.of(100_000, 1_000_000);
+
+  @Option(names = "--writers", description = "Asks that each node keeps under way.")
+  private int writers = 16;
+
+  @Option(names = "--max-rate", description = "troupe.sharding.backup.max-rate, such as 32MiB.")
+  private String maxRate = "";
+
+  @Option(names = "--seconds", description = "Of each turn without a backup, before and after it.")
+  private int seconds = 8;
+
+  @Option(names = "--warm-up", description = "Seconds of full load before anything is measured.")
+  private int warmUp = 30;
+
+  @Override
+  protected boolean run() throws Exception {
+    Path scratch = scratch();
+    Table table = BackupRun.table();
+    for (int count : entities) {
+      BackupRun run = new BackupRun(scratch.resolve(String.valueOf(count)), count, maxRate);
+      run.run(writers, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), table);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,127 @@
+package io.troupe.bench.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.troupe.bench.driver.Nodes;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.ShardingAdmin;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+
+/** A process that runs tallies until it is killed, and does what {@link TallyJvms} asks for. */
+final class TallyNode {
+  /** The system property that names the {@link ShardingContestant}. */
+  static final String CONTESTANT = "tally.contestant";
+
+  /** The system property with the node's HTTP port. */
+  static final String HTTP_PORT = "tally.http-port";
+
+  private static final int BUSY_ENTITIES = 1_000;
+  private static final int BUSY_EVENT_BYTES = 100;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final ActorSystem<?> system;
+  private final ClusterSharding sharding;
+  private final AtomicLong written = new AtomicLong();
+  private final AtomicLong longestNanos = new AtomicLong();
+
+  private TallyNode(ShardingContestant contestant, Nodes.Place place) {
+    this.system = contestant.start(place.spec(), place.node());
+    this.sharding = contestant.sharding(system);
+  }
+
+  public static void main(String[] arguments) throws IOException {
+    TallyNode node =
+        new TallyNode(
+            ShardingContestant.valueOf(System.getProperty(CONTESTANT)), Nodes.Place.of(arguments));
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+    int port = Integer.parseInt(System.getProperty(HTTP_PORT));
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server.setExecutor(Executors.newCachedThreadPool());
+    server.createContext("/", node::handle);
+    server.start();
+  }
+
+  /** Serves {@code /COMMAND?ARGUMENT}. */
+  private void handle(HttpExchange exchange) throws IOException {
+    int status = 200;
+    String text;
+    try {
+      text = answer(exchange.getRequestURI().getPath(), exchange.getRequestURI().getQuery());
+    } catch (RuntimeException failed) {
+      status = 500;
+      text = failed.toString();
+    }
+    try (exchange) {
+      exchange.sendResponseHeaders(status, text.isEmpty() ? -1 : 0);
+      exchange.getResponseBody().write(text.getBytes(UTF_8));
+    }
+  }
+
+  private String answer(String command, String argument) {
+    return switch (command) {
+      case "/placed" -> join(admin().status().thenApply(status -> ""));
+      case "/restore" -> sizeOf(admin().restore(Path.of(argument).toUri(), progress -> {}));
+      case "/backup" -> sizeOf(admin().backup(Path.of(argument).toUri(), false, progress -> {}));
+      case "/count" -> String.valueOf(count(argument, TIMEOUT));
+      case "/answers" -> {
+        String[] words = argument.split(",", 2); // the entity, and the timeout
+        count(words[0], Duration.parse(words[1]));
+        yield "";
+      }
+      case "/write" -> {
+        IntStream.range(0, Integer.parseInt(argument)).forEach(writer -> keepWriting());
+        yield "";
+      }
+      case "/written" -> written.getAndSet(0) + " " + longestNanos.getAndSet(0);
+      default -> throw new IllegalArgumentException(command);
+    };
+  }
+
+  private static String sizeOf(CompletionStage<AdminResult<Backup>> work) {
+    AdminResult<Backup> result = join(work);
+    if (result instanceof AdminResult.Done<Backup> done) {
+      return done.value().records() + " " + done.value().bytes();
+    }
+    throw new IllegalStateException(result.toString());
+  }
+
+  private void keepWriting() {
+    long askedNanos = System.nanoTime();
+    String entity = "busy-" + ThreadLocalRandom.current().nextInt(BUSY_ENTITIES);
+    Tally.ask(sharding, entity, true, BUSY_EVENT_BYTES, TIMEOUT)
+        .whenCompleteAsync(
+            (answer, failure) -> {
+              written.addAndGet(failure == null ? 1 : 0);
+              longestNanos.accumulateAndGet(System.nanoTime() - askedNanos, Math::max);
+              keepWriting();
+            },
+            system.executionContext());
+  }
+
+  private int count(String entity, Duration timeout) {
+    return join(Tally.ask(sharding, entity, false, 0, timeout)).count();
+  }
+
+  private ShardingAdmin admin() {
+    return ShardingAdmin.get(system);
+  }
+
+  private static <T> T join(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+}
