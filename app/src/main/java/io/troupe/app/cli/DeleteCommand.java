@@ -41,7 +41,7 @@ final class DeleteCommand implements Callable<Integer> {
     if (!ifMatch.isEmpty()) {
       request.header("If-Match", ETagArgument.quoted(ifMatch));
     }
-    client.send(request.build());
+    client.send(request);
     spec.commandLine().getOut().println("removed " + key);
     return ExitCode.OK;
   }

@@ -46,7 +46,7 @@ final class GetCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure, IOException {
     KvClient client = node.client();
-    HttpResponse<byte[]> response = client.send(client.key(key).GET().build());
+    HttpResponse<byte[]> response = client.send(client.key(key).GET());
     if (etag) {
       spec.commandLine()
           .getErr()

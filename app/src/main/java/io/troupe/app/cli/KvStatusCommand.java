@@ -77,9 +77,9 @@ final class KvStatusCommand extends StatusCommand {
   private int show(String url, PrintWriter out) throws CommandFailure {
     KvClient client = new KvClient(url, Optional.empty());
     try {
-      JsonNode status = client.json("status");
+      JsonNode status = client.status();
       if (isJson()) {
-        out.println(KvClient.pretty(status));
+        out.println(status.toPrettyString());
       } else {
         out.printf(
             ROW,

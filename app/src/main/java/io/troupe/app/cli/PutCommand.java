@@ -4,6 +4,7 @@ import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
@@ -64,13 +65,13 @@ final class PutCommand implements Callable<Integer> {
             ? troupe.valuesIn().readAllBytes()
             : value.getBytes(StandardCharsets.UTF_8);
     KvClient client = node.client();
-    HttpRequest.Builder request = client.key(key).PUT(KvClient.body(bytes));
+    HttpRequest.Builder request = client.key(key).PUT(BodyPublishers.ofByteArray(bytes));
     if (condition.ifAbsent) {
       request.header("If-None-Match", "*");
     } else if (!condition.ifMatch.isEmpty()) {
       request.header("If-Match", ETagArgument.quoted(condition.ifMatch));
     }
-    HttpResponse<byte[]> response = client.send(request.build());
+    HttpResponse<byte[]> response = client.send(request);
     spec.commandLine()
         .getOut()
         .printf(

@@ -54,8 +54,8 @@ public final class ApiServer {
               .formatted(HttpSettings.PATH, settings.host()));
     }
     ApplicationServer server = new ApplicationServer(system);
-    HttpRouter router =
-        new HttpRouter(
+    ApiRoutes routes =
+        new ApiRoutes(
             new KeyResource(group),
             new NodeResource(group, members),
             new AccountResource(bank),
@@ -73,7 +73,7 @@ public final class ApiServer {
             });
     Function<HttpRequest, CompletionStage<HttpResponse>> answer =
         request ->
-            router
+            routes
                 .handle(request)
                 .thenApply(response -> isStopping.get() ? last(response) : response);
     HttpLimits limits =
@@ -84,7 +84,7 @@ public final class ApiServer {
             settings.maxBodyBytes(),
             settings.bodyTimeout(),
             server.managementLimits().requestTimeout());
-    return server.bind(address, limits, settings.shutdownTimeout(), HttpRouter::accessOf, answer);
+    return server.bind(address, limits, settings.shutdownTimeout(), ApiRoutes::accessOf, answer);
   }
 
   /**

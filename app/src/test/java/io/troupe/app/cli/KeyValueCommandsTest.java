@@ -16,7 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,10 +129,11 @@ class KeyValueCommandsTest {
   @Test
   void a_token_is_sent_with_the_request(@TempDir Path directory) throws Exception {
     Path token = Files.writeString(directory.resolve("token"), "the-token\n");
-    HttpRequest request =
-        new KvClient(url, Credentials.token(token.toString(), Map.of())).key("key").build();
+    KvClient client = new KvClient(url, Credentials.token(token.toString(), Map.of()));
+    HttpResponse<byte[]> response = client.send(client.key("first"));
 
-    assertThat(request.headers().firstValue("Authorization")).contains("Bearer the-token");
+    assertThat(response.request().headers().firstValue("Authorization"))
+        .contains("Bearer the-token");
     assertThat(run("get", "key", "--token-file", "no-such-file").exitCode()).isEqualTo(2);
   }
 

@@ -30,7 +30,7 @@ public record Answer(NodeAddress from, int status, JsonNode body) {
       throw new CommandFailure(
           ExitCode.UNKNOWN,
           detail.isEmpty()
-              ? from + " answered with status " + status + ". " + Exchange.MAY_HAVE_HAPPENED
+              ? from + " answered with status " + status + ". " + Request.MAY_HAVE_HAPPENED
               : detail);
     } else if (detail.isEmpty() || (status == 404 && isUnknownPath())) {
       throw new CommandFailure(

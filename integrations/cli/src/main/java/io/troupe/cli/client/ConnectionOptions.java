@@ -2,7 +2,6 @@ package io.troupe.cli.client;
 
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
-import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -83,18 +82,12 @@ public final class ConnectionOptions {
     if (key != null && shown.isEmpty()) {
       throw CommandFailure.usage("--key needs the certificate that belongs to it: add --cert");
     }
-    HttpClient.Builder http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT);
     boolean hasTls = trusted.isPresent() || shown.isPresent();
     List<NodeAddress> addresses = addresses(hasTls ? "https" : "http");
-    if (hasTls) {
-      http.sslContext(tls(trusted, shown));
-    }
+    Optional<SSLContext> tls = hasTls ? Optional.of(tls(trusted, shown)) : Optional.empty();
     String command = topLevelCommand();
     return new NodeClient(
-        new Exchange(http.build(), Credentials.token(tokenFile, program().environment())),
+        new Exchange(CONNECT_TIMEOUT, Credentials.token(tokenFile, program().environment()), tls),
         addresses,
         request -> program().substitute(command, request),
         Duration.ofSeconds(retrySeconds));

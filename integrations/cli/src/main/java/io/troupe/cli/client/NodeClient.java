@@ -149,11 +149,11 @@ public final class NodeClient {
   private Answer ask(NodeAddress node, Request request) throws CommandFailure {
     Optional<Request> first = substitute.apply(request);
     if (first.isPresent()) {
-      Answer answer = exchange.send(node, first.get());
+      Answer answer = first.get().sendTo(node, exchange);
       if (!answer.isForeign()) {
         return answer;
       }
     }
-    return exchange.send(node, request);
+    return request.sendTo(node, exchange);
   }
 }

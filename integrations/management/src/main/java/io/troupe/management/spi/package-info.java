@@ -1,4 +1,4 @@
-/** The server, guard and answers that the demo node shares with the management port. Not API. */
+/** The server, router and answers that the demo node shares with the management port. Not API. */
 @NullMarked
 package io.troupe.management.spi;
 

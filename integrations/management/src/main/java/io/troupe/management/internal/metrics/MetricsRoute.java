@@ -3,8 +3,8 @@ package io.troupe.management.internal.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.troupe.management.internal.routes.Router;
 import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Router;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;

@@ -11,9 +11,9 @@ import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
 import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
-import io.troupe.management.internal.routes.Router;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.security.Locations;
+import io.troupe.management.spi.Router;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Lists the routes of a node. */

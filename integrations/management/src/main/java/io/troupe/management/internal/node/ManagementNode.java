@@ -2,13 +2,13 @@ package io.troupe.management.internal.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.management.internal.routes.Router;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.security.Guard;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.HttpLimits;
 import io.troupe.management.spi.Problem;
+import io.troupe.management.spi.Router;
 import java.net.URLDecoder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

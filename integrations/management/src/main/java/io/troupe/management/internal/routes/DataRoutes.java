@@ -2,7 +2,9 @@ package io.troupe.management.internal.routes;
 
 import io.troupe.management.internal.jobs.Jobs;
 import io.troupe.management.internal.security.Locations;
+import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Problem;
+import io.troupe.management.spi.Router;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.EventCopy.Copied;

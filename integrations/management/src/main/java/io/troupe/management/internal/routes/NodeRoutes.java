@@ -2,8 +2,10 @@ package io.troupe.management.internal.routes;
 
 import io.troupe.actors.Troupe;
 import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Problem;
+import io.troupe.management.spi.Router;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;

@@ -1,7 +1,5 @@
-package io.troupe.management.internal.routes;
+package io.troupe.management.spi;
 
-import io.troupe.management.spi.Access;
-import io.troupe.management.spi.Problem;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +16,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * The table of routes. Thread-safe.
  *
  * <p>A pattern is a path such as {@code /troupe/nodes/{node}/drain}; a name in braces matches one
- * segment, and a final slash counts. The first route that matches answers. Its handler runs after
- * the guard has let the request in, and must not block.
+ * segment, and a final slash counts. A name that ends with a question mark, such as {@code {key?}},
+ * also matches an empty segment. The first route that matches answers. Its handler runs after the
+ * guard has let the request in, and must not block.
  */
 public final class Router {
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
@@ -48,6 +47,11 @@ public final class Router {
   /** Adds a route for PUT, which counts as a change. */
   public void put(String pattern, Function<Call, CompletionStage<HttpResponse>> handler) {
     entries.add(new Entry("PUT", segments(pattern), Access.CHANGE, handler));
+  }
+
+  /** Adds a route for DELETE, which counts as a change. */
+  public void delete(String pattern, Function<Call, CompletionStage<HttpResponse>> handler) {
+    entries.add(new Entry("DELETE", segments(pattern), Access.CHANGE, handler));
   }
 
   /**
@@ -87,7 +91,8 @@ public final class Router {
     }
     for (int i = 0; i < path.size(); i++) {
       String expected = entry.pattern().get(i);
-      if (expected.startsWith("{") ? path.get(i).isEmpty() : !expected.equals(path.get(i))) {
+      boolean fitsName = !path.get(i).isEmpty() || expected.endsWith("?}");
+      if (!(expected.startsWith("{") ? fitsName : expected.equals(path.get(i)))) {
         return false;
       }
     }
@@ -99,7 +104,9 @@ public final class Router {
     for (int i = 0; i < path.size(); i++) {
       String expected = entry.pattern().get(i);
       if (expected.startsWith("{")) {
-        named.put(expected.substring(1, expected.length() - 1), path.get(i));
+        named.put(
+            expected.substring(1, expected.length() - (expected.endsWith("?}") ? 2 : 1)),
+            path.get(i));
       }
     }
     return named;

@@ -1,6 +1,5 @@
-package io.troupe.management.internal.routes;
+package io.troupe.management.spi;
 
-import io.troupe.management.spi.Problem;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +49,7 @@ public record Call(HttpRequest request, Map<String, String> segments) {
     }
   }
 
-  static NodeId nodeId(String name) {
+  public static NodeId nodeId(String name) {
     try {
       return new NodeId(name);
     } catch (IllegalArgumentException e) {
