@@ -8,8 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
 
 /** The accounts account-1, account-2, ..., as a client sees them. */
@@ -50,7 +49,7 @@ final class Accounts {
         "the first deposit of " + account,
         TIMEOUT,
         () ->
-            Optional.of(cluster.api().put(deposit, ANSWER_TIMEOUT).join())
+            Optional.of(cluster.api().put(deposit, ANSWER_TIMEOUT))
                 .filter(result -> result == Result.DONE));
   }
 
@@ -85,36 +84,29 @@ final class Accounts {
   Duration silence(List<String> silenced, Runnable kill) {
     long killNanos = System.nanoTime();
     kill.run();
-    List<CompletableFuture<Long>> answers =
-        silenced.stream()
-            .map(account -> answeredNanos(account, 0, FIRST_PROBE).toCompletableFuture())
-            .toList();
-    return Duration.ofNanos(
-        answers.stream().mapToLong(answer -> answer.join() - killNanos).max().orElse(0));
+    LongAccumulator longestNanos = new LongAccumulator(Math::max, 0);
+    Workers probes = new Workers("probe");
+    probes.start(
+        silenced.size(), i -> longestNanos.accumulate(answeredNanos(silenced.get(i)) - killNanos));
+    probes.awaitEnd();
+    return Duration.ofNanos(longestNanos.get());
   }
 
   /**
    * Returns when the account answers. Requests on their way to the killed node are lost, so the
    * first ones are given up early. Later ones wait longer, to be no burden to busy nodes.
    */
-  private CompletionStage<Long> answeredNanos(String account, int turn, Duration timeout) {
-    if (turn >= PROBES_MAX) {
-      throw new TrialFailure(account + " did not answer any of " + PROBES_MAX + " probes");
+  private long answeredNanos(String account) {
+    Duration timeout = FIRST_PROBE;
+    for (int turn = 0; turn < PROBES_MAX; turn++) {
+      List<NodeProcess> alive = cluster.alive();
+      URI uri = at(alive.get(turn % alive.size()), account);
+      if (cluster.api().get(uri, timeout, 200).isPresent()) {
+        return System.nanoTime();
+      }
+      timeout = timeout.compareTo(ANSWER_TIMEOUT) < 0 ? timeout.multipliedBy(2) : ANSWER_TIMEOUT;
     }
-    List<NodeProcess> alive = cluster.alive();
-    return cluster
-        .api()
-        .answers(at(alive.get(turn % alive.size()), account), timeout)
-        .thenCompose(
-            answers ->
-                answers
-                    ? CompletableFuture.completedStage(System.nanoTime())
-                    : answeredNanos(
-                        account,
-                        turn + 1,
-                        timeout.compareTo(ANSWER_TIMEOUT) < 0
-                            ? timeout.multipliedBy(2)
-                            : ANSWER_TIMEOUT));
+    throw new TrialFailure(account + " did not answer any of " + PROBES_MAX + " probes");
   }
 
   private static URI at(NodeProcess node, String account) {

@@ -4,7 +4,6 @@ import io.troupe.demo.trial.NodeApi.Result;
 import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -12,12 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Customers, one connection each, that make one transfer after another between random accounts. Who
- * gets no answer asks the next node for the same transfer, until there is one.
+ * Customers, one connection each, that make one transfer after another between random accounts. A
+ * customer that gets no answer asks the next node for the same transfer, until a node answers.
  */
 final class Customers implements AutoCloseable {
   private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(500);
@@ -28,13 +25,11 @@ final class Customers implements AutoCloseable {
   private final LocalCluster cluster;
   private final List<String> accounts;
   private final Duration pause;
-  private final List<Thread> threads = new ArrayList<>();
+  private final Workers workers = new Workers("customer");
   private final Queue<MoneyTransfer> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicInteger started = new AtomicInteger();
   private final AtomicInteger finished = new AtomicInteger();
   private final AtomicLong longestWaitNanos = new AtomicLong();
-  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-  private volatile boolean isOpen = true;
   private volatile boolean isAbandoned;
 
   private Customers(LocalCluster cluster, List<String> accounts, Duration pause) {
@@ -46,25 +41,15 @@ final class Customers implements AutoCloseable {
   /** Lets that many customers begin, who pause after each transfer. */
   static Customers start(LocalCluster cluster, List<String> accounts, int count, Duration pause) {
     Customers customers = new Customers(cluster, accounts, pause);
-    for (int i = 0; i < count; i++) {
-      int first = i;
-      Thread thread = new Thread(() -> customers.run(first), "customer-" + i);
-      thread.setDaemon(true);
-      customers.threads.add(thread);
-      thread.start();
-    }
+    customers.workers.start(count, customers::run);
     return customers;
   }
 
   private void run(int first) {
     int turn = first;
-    try {
-      while (isOpen) {
-        turn = make(next(), turn);
-        Waiting.pause(pause.toNanos());
-      }
-    } catch (RuntimeException e) {
-      failure.compareAndSet(null, e);
+    while (workers.goOn()) {
+      turn = make(next(), turn);
+      Waiting.pause(pause.toNanos());
     }
   }
 
@@ -84,7 +69,7 @@ final class Customers implements AutoCloseable {
     long beganNanos = System.nanoTime();
     for (int turn = first; !isAbandoned; turn++) {
       NodeProcess node = cluster.node(turn);
-      Result result = cluster.api().put(transfer.at(node.url()), ANSWER_TIMEOUT).join();
+      Result result = cluster.api().put(transfer.at(node.url()), ANSWER_TIMEOUT);
       long waitedNanos = System.nanoTime() - beganNanos;
       longestWaitNanos.accumulateAndGet(waitedNanos, Math::max);
       if (result != Result.UNKNOWN) {
@@ -132,25 +117,15 @@ final class Customers implements AutoCloseable {
    * @throws TrialFailure if one got none, or one that makes no sense
    */
   List<MoneyTransfer> finish() {
-    isOpen = false;
-    for (Thread thread : threads) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-    @Nullable Throwable failed = failure.get();
-    if (failed != null) {
-      throw new TrialFailure("a transfer failed: " + failed.getMessage(), failed);
-    }
+    workers.stop();
+    workers.awaitEnd();
     return List.copyOf(acknowledged);
   }
 
   /** Sends the customers away, whatever they wait for. */
   @Override
   public void close() {
-    isOpen = false;
+    workers.stop();
     isAbandoned = true;
   }
 }

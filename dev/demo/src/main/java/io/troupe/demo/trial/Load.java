@@ -4,12 +4,10 @@ import io.troupe.demo.trial.Ledger.Write;
 import io.troupe.demo.trial.NodeApi.Result;
 import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
+import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +24,9 @@ final class Load implements AutoCloseable {
 
   private final LocalCluster cluster;
   private final Ledger ledger;
-  private final List<Thread> writers = new ArrayList<>();
+  private final Workers writers = new Workers("writer");
+  private final Workers probes = new Workers("probe");
   private final AtomicReference<@Nullable Outage> outage = new AtomicReference<>();
-  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-  private volatile boolean running = true;
 
   private Load(LocalCluster cluster, Ledger ledger) {
     this.cluster = cluster;
@@ -39,44 +36,25 @@ final class Load implements AutoCloseable {
   /** Starts writers that write as fast as they are answered. */
   static Load start(LocalCluster cluster, Ledger ledger, int writers) {
     Load load = new Load(cluster, ledger);
-    for (int i = 0; i < writers; i++) {
-      int first = i;
-      Thread writer = new Thread(() -> load.write(first), "writer-" + i);
-      writer.setDaemon(true);
-      load.writers.add(writer);
-      writer.start();
-    }
+    load.writers.start(writers, load::write);
     return load;
   }
 
   private void write(int first) {
     int turn = first;
-    try {
-      while (running) {
-        Result result =
-            put(cluster.nodes().get(turn % cluster.nodes().size()), WRITE_TIMEOUT)
-                .toCompletableFuture()
-                .join();
-        if (result != Result.DONE) {
-          turn++;
-          Waiting.pause(RETRY_PAUSE.toNanos());
-        }
+    while (writers.goOn()) {
+      if (put(cluster.node(turn), WRITE_TIMEOUT) != Result.DONE) {
+        turn++;
+        Waiting.pause(RETRY_PAUSE.toNanos());
       }
-    } catch (RuntimeException e) {
-      failure.compareAndSet(null, e);
     }
   }
 
-  private CompletionStage<Result> put(NodeProcess node, Duration timeout) {
+  private Result put(NodeProcess node, Duration timeout) {
     Write write = ledger.next();
     long beganNanos = System.nanoTime();
-    return cluster
-        .api()
-        .put(node.url().resolve("kv/" + write.key()), write.value().sharedArray(), timeout)
-        .thenApply(result -> note(write, result, beganNanos));
-  }
-
-  private Result note(Write write, Result result, long beganNanos) {
+    URI key = node.url().resolve("kv/" + write.key());
+    Result result = cluster.api().put(key, write.value().sharedArray(), timeout);
     long nowNanos = System.nanoTime();
     ledger.record(write, result);
     @Nullable Outage measured = outage.get();
@@ -95,10 +73,9 @@ final class Load implements AutoCloseable {
   Duration outage(Runnable kill) {
     Outage measured = Outage.begin(kill);
     outage.set(measured);
-    Semaphore probes = new Semaphore(PROBES_MAX);
     long untilNanos = System.nanoTime() + OUTAGE_MAX.toNanos();
     for (int turn = 0; System.nanoTime() - untilNanos < 0; turn++) {
-      probe(turn, probes);
+      probe(turn);
       Optional<Duration> length = measured.await(RETRY_PAUSE);
       if (length.isPresent()) {
         return length.get();
@@ -107,17 +84,10 @@ final class Load implements AutoCloseable {
     throw new TrialFailure("no write was acknowledged for " + OUTAGE_MAX.toSeconds() + " s");
   }
 
-  private void probe(int turn, Semaphore probes) {
+  private void probe(int turn) {
     List<NodeProcess> alive = cluster.alive();
-    if (!alive.isEmpty() && probes.tryAcquire()) {
-      put(alive.get(turn % alive.size()), PROBE_TIMEOUT)
-          .whenComplete(
-              (result, failed) -> {
-                probes.release();
-                if (failed != null) {
-                  failure.compareAndSet(null, failed);
-                }
-              });
+    if (!alive.isEmpty()) {
+      probes.startIfFewerThan(PROBES_MAX, () -> put(alive.get(turn % alive.size()), PROBE_TIMEOUT));
     }
   }
 
@@ -137,17 +107,8 @@ final class Load implements AutoCloseable {
    */
   @Override
   public void close() {
-    running = false;
-    for (Thread writer : writers) {
-      try {
-        writer.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-    @Nullable Throwable failed = failure.get();
-    if (failed != null) {
-      throw new TrialFailure("a writer failed: " + failed.getMessage(), failed);
-    }
+    writers.stop();
+    writers.awaitEnd();
+    probes.awaitEnd();
   }
 }

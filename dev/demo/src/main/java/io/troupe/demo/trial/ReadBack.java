@@ -4,17 +4,13 @@ import io.troupe.demo.trial.Ledger.Write;
 import io.troupe.protocols.Bytes;
 import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
-import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 
 /** Reads back, through all nodes, what the ledger says must be there and what must not. */
 final class ReadBack {
@@ -46,24 +42,9 @@ final class ReadBack {
   Verdict run() {
     int[] acknowledged = ledger.acknowledged().stream().toArray();
     int[] refused = ledger.refused().stream().toArray();
-    ExecutorService readers = Executors.newFixedThreadPool(READERS);
-    try {
-      List<Future<?>> parts =
-          IntStream.range(0, READERS)
-              .<Future<?>>mapToObj(
-                  reader -> readers.submit(() -> read(reader, acknowledged, refused)))
-              .toList();
-      for (Future<?> part : parts) {
-        part.get();
-      }
-    } catch (ExecutionException e) {
-      throw new TrialFailure("reading back failed: " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TrialFailure("interrupted");
-    } finally {
-      readers.shutdownNow();
-    }
+    Workers readers = new Workers("reader");
+    readers.start(READERS, reader -> read(reader, acknowledged, refused));
+    readers.awaitEnd();
     return new Verdict(acknowledged.length, List.copyOf(lost), List.copyOf(resurrected));
   }
 
@@ -84,18 +65,16 @@ final class ReadBack {
   }
 
   private Optional<Bytes> read(Write write, int turn) {
-    NodeProcess node = cluster.nodes().get(turn % cluster.nodes().size());
-    return Waiting.until(
-        node.name() + " answers GET /kv/" + write.key(),
-        ANSWER_TIMEOUT,
-        () -> {
-          try {
-            return Optional.of(
-                cluster.api().value(node.url().resolve("kv/" + write.key()), READ_TIMEOUT));
-          } catch (IOException e) {
-            return Optional.empty();
-          }
-        });
+    NodeProcess node = cluster.node(turn);
+    URI key = node.url().resolve("kv/" + write.key());
+    HttpResponse<byte[]> response =
+        Waiting.until(
+            node.name() + " answers GET /kv/" + write.key(),
+            ANSWER_TIMEOUT,
+            () -> cluster.api().get(key, READ_TIMEOUT, 200, 404));
+    return response.statusCode() == 200
+        ? Optional.of(Bytes.wrap(response.body()))
+        : Optional.empty();
   }
 
   /**

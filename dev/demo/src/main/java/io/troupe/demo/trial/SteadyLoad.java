@@ -4,8 +4,6 @@ import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -21,8 +19,8 @@ final class SteadyLoad implements AutoCloseable {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
 
   private final LocalCluster cluster;
-  private final Semaphore free = new Semaphore(MAX_UNDER_WAY);
-  private volatile boolean isClosed;
+  private final Workers pacer = new Workers("pacer");
+  private final Workers customers = new Workers("customer");
 
   private SteadyLoad(LocalCluster cluster) {
     this.cluster = cluster;
@@ -30,22 +28,19 @@ final class SteadyLoad implements AutoCloseable {
 
   static SteadyLoad start(LocalCluster cluster) {
     SteadyLoad load = new SteadyLoad(cluster);
-    Thread thread = new Thread(load::run, "steady-load");
-    thread.setDaemon(true);
-    thread.start();
+    load.pacer.start(1, number -> load.run());
     return load;
   }
 
   private void run() {
     long startNanos = System.nanoTime();
-    for (long number = 0; !isClosed; number++) {
+    for (long number = 0; pacer.goOn(); number++) {
       double seconds = (System.nanoTime() - startNanos) / 1e9;
       List<NodeProcess> alive = cluster.alive();
-      if (!alive.isEmpty() && free.tryAcquire()) {
+      if (!alive.isEmpty()) {
         URI node = alive.get((int) (number % alive.size())).url();
-        CompletionStage<?> answer =
-            cluster.api().put(request(node, number, seconds), ANSWER_TIMEOUT);
-        answer.whenComplete((result, failure) -> free.release());
+        URI request = request(node, number, seconds);
+        customers.startIfFewerThan(MAX_UNDER_WAY, () -> cluster.api().put(request, ANSWER_TIMEOUT));
       }
       double rate = MEAN_PER_SECOND * (1 + Math.sin(2 * Math.PI * seconds / PERIOD_SECONDS) / 2);
       Waiting.pause((long) (1e9 / rate));
@@ -66,6 +61,6 @@ final class SteadyLoad implements AutoCloseable {
 
   @Override
   public void close() {
-    isClosed = true;
+    pacer.stop();
   }
 }

@@ -12,7 +12,6 @@ import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,6 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Clients that put, get, delete and compare-and-set a handful of keys, one request after another
@@ -48,9 +45,7 @@ final class Clients implements AutoCloseable {
   private final AtomicLong processes = new AtomicLong();
   private final AtomicLong values = new AtomicLong();
   private final ConcurrentSkipListSet<String> keys = new ConcurrentSkipListSet<>();
-  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-  private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean running = true;
+  private final Workers workers = new Workers("client");
 
   private Clients(List<URI> nodes, Tally tally) {
     this.nodes = nodes;
@@ -59,13 +54,7 @@ final class Clients implements AutoCloseable {
 
   static Clients start(List<NodeProcess> nodes, Tally tally, long seed) {
     Clients clients = new Clients(nodes.stream().map(NodeProcess::url).toList(), tally);
-    for (int i = 0; i < COUNT; i++) {
-      Random random = new Random(seed + i);
-      Thread thread = new Thread(() -> clients.work(random), "client-" + i);
-      thread.setDaemon(true);
-      clients.threads.add(thread);
-      thread.start();
-    }
+    clients.workers.start(COUNT, number -> clients.work(new Random(seed + number)));
     return clients;
   }
 
@@ -74,28 +63,24 @@ final class Clients implements AutoCloseable {
   }
 
   private void work(Random random) {
-    try {
-      long process = processes.incrementAndGet();
-      URI node = nodes.get(random.nextInt(nodes.size()));
-      Map<String, Optional<String>> seen = new HashMap<>();
-      while (running) {
-        Request request = draw(random, seen);
-        Answer answer = ask(process, node, request);
-        if (answer instanceof Answered answered) {
-          remember(request, answered.reply(), seen);
-        } else {
-          seen.remove(request.key());
-        }
-        if (answer instanceof Unknown) {
-          process = processes.incrementAndGet();
-        }
-        if (!(answer instanceof Answered) || random.nextDouble() < ANOTHER_NODE) {
-          node = nodes.get(random.nextInt(nodes.size()));
-        }
-        Waiting.pause(Duration.ofMillis(random.nextInt(PACE_MILLIS_MAX)).toNanos());
+    long process = processes.incrementAndGet();
+    URI node = nodes.get(random.nextInt(nodes.size()));
+    Map<String, Optional<String>> seen = new HashMap<>();
+    while (workers.goOn()) {
+      Request request = draw(random, seen);
+      Answer answer = ask(process, node, request);
+      if (answer instanceof Answered answered) {
+        remember(request, answered.reply(), seen);
+      } else {
+        seen.remove(request.key());
       }
-    } catch (RuntimeException e) {
-      failure.compareAndSet(null, e);
+      if (answer instanceof Unknown) {
+        process = processes.incrementAndGet();
+      }
+      if (!(answer instanceof Answered) || random.nextDouble() < ANOTHER_NODE) {
+        node = nodes.get(random.nextInt(nodes.size()));
+      }
+      Waiting.pause(Duration.ofMillis(random.nextInt(PACE_MILLIS_MAX)).toNanos());
     }
   }
 
@@ -197,18 +182,7 @@ final class Clients implements AutoCloseable {
    */
   @Override
   public void close() {
-    running = false;
-    for (Thread thread : threads) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new TrialFailure("interrupted");
-      }
-    }
-    @Nullable Throwable failed = failure.get();
-    if (failed != null) {
-      throw new TrialFailure("a client failed: " + failed.getMessage(), failed);
-    }
+    workers.stop();
+    workers.awaitEnd();
   }
 }

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +45,7 @@ class RollingRestartTest {
   /** The numbers of nodes that have asked their clients to go elsewhere. */
   private final Set<Integer> leaving = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean isOver;
+  private final Workers clients = new Workers("client");
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
@@ -69,24 +68,22 @@ class RollingRestartTest {
       cluster.startAll();
       StoreReplicas replicas = new StoreReplicas(cluster);
       replicas.awaitLeader();
-      List<CompletableFuture<Integer>> clients =
-          IntStream.range(0, CLIENTS)
-              .mapToObj(client -> CompletableFuture.supplyAsync(() -> write(cluster, client)))
-              .toList();
+      String[] written = new String[CLIENTS];
+      clients.start(CLIENTS, client -> written[client] = String.valueOf(write(cluster, client)));
       Waiting.pause(WARM_UP_NANOS);
 
       List<Long> steady = IntStream.range(0, stops).mapToObj(i -> longest(() -> {})).toList();
       List<Long> around = IntStream.range(0, stops).mapToObj(i -> restartLeader(replicas)).toList();
 
-      isOver = true;
-      List<Integer> written = clients.stream().map(CompletableFuture::join).toList();
+      clients.stop();
+      clients.awaitEnd();
       System.out.printf(
           "%d writes, %d without an outcome; longest wait in 3 s around a stop: median %d ms, all"
               + " %s; without a stop: median %d ms, all %s%n",
           waits.size(), failed.get(), median(around), around, median(steady), steady);
       assertThat(failed).hasValue(0);
       assertThat(IntStream.range(0, CLIENTS).mapToObj(client -> read(cluster, client)).toList())
-          .isEqualTo(written.stream().map(String::valueOf).toList());
+          .containsExactly(written);
     }
   }
 
@@ -124,7 +121,7 @@ class RollingRestartTest {
   private int write(LocalCluster cluster, int client) {
     int number = 0;
     int node = client;
-    while (!isOver) {
+    while (clients.goOn()) {
       number++;
       node = nextAfter(node);
       Put put = new Put("client-" + client, String.valueOf(number));

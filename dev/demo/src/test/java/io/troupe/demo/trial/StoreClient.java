@@ -1,5 +1,6 @@
 package io.troupe.demo.trial;
 
+import io.troupe.cli.client.NoAnswer;
 import io.troupe.demo.trial.Answer.Answered;
 import io.troupe.demo.trial.Answer.Unknown;
 import io.troupe.demo.trial.Answer.WithoutEffect;
@@ -12,32 +13,19 @@ import io.troupe.demo.trial.Request.Delete;
 import io.troupe.demo.trial.Request.Get;
 import io.troupe.demo.trial.Request.Put;
 import io.troupe.testkit.multijvm.TrialFailure;
-import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The HTTP API, as outcomes. Thread-safe. {@code HttpClient} repeats only reads by itself, so one
- * request is at most one write.
- */
+/** Translates the requests and answers of a history to and from HTTP. Thread-safe. */
 final class StoreClient {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT_TIMEOUT)
-          .build();
+  private final NodeApi api = new NodeApi();
 
   /**
    * Asks one node, and waits at most two seconds.
@@ -46,32 +34,26 @@ final class StoreClient {
    * @throws TrialFailure if the answer is none that this request can have
    */
   Answer ask(URI node, Request request, long version) {
-    HttpRequest.Builder builder =
-        HttpRequest.newBuilder(node.resolve("kv/" + request.key())).timeout(REQUEST_TIMEOUT);
+    HttpRequest.Builder builder = HttpRequest.newBuilder(node.resolve("kv/" + request.key()));
     try {
-      return answer(
-          request, http.send(build(builder, request, version), BodyHandlers.ofByteArray()));
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      return new WithoutEffect();
-    } catch (IOException e) {
-      return undecided(request);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TrialFailure("interrupted");
+      return answer(request, api.send(build(builder, request, version), REQUEST_TIMEOUT));
+    } catch (NoAnswer e) {
+      return e.isUnconnected() ? new WithoutEffect() : undecided(request);
     }
   }
 
-  private static HttpRequest build(HttpRequest.Builder builder, Request request, long version) {
+  private static HttpRequest.Builder build(
+      HttpRequest.Builder builder, Request request, long version) {
     if (request instanceof Put put) {
-      return builder.PUT(BodyPublishers.ofString(put.value())).build();
+      return builder.PUT(BodyPublishers.ofString(put.value()));
     } else if (request instanceof CompareAndSet compare) {
       HttpRequest.Builder conditional =
           compare.expected().isEmpty()
               ? builder.header("If-None-Match", "*")
               : builder.header("If-Match", "\"" + version + "\"");
-      return conditional.PUT(BodyPublishers.ofString(compare.value())).build();
+      return conditional.PUT(BodyPublishers.ofString(compare.value()));
     }
-    return request instanceof Delete ? builder.DELETE().build() : builder.GET().build();
+    return request instanceof Delete ? builder.DELETE() : builder.GET();
   }
 
   private static Answer answer(Request request, HttpResponse<byte[]> response) {
