@@ -47,13 +47,12 @@ class BrokenDisksTest {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitAnswersOf(nodes.jvms());
+      Adversary adversary = new Adversary(nodes);
       for (Outage outage : OUTAGES) {
         Waiting.pause(Duration.ofSeconds(10).toNanos());
         List<Disruption> faults =
             nodes.jvms().stream().map(jvm -> Disruption.disk(outage.kind(), jvm)).toList();
-        faults.forEach(Disruption::begin);
-        Waiting.pause(Duration.ofSeconds(outage.seconds()).toNanos());
-        faults.forEach(Disruption::end);
+        adversary.cause(faults, Duration.ofSeconds(outage.seconds()));
         endsNanos.add(System.nanoTime());
         notebooks.awaitAnswersOf(nodes.jvms());
       }

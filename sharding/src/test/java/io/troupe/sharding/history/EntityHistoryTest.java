@@ -2,21 +2,15 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.linearizability.Bounds;
-import io.troupe.testkit.linearizability.History;
-import io.troupe.testkit.linearizability.HistoryFormat;
-import io.troupe.testkit.linearizability.HistoryPicture;
-import io.troupe.testkit.linearizability.LinearizabilityChecker;
-import io.troupe.testkit.linearizability.Verdict;
-import io.troupe.testkit.linearizability.Verdict.Linearizable;
-import io.troupe.testkit.linearizability.Verdict.NotLinearizable;
-import io.troupe.testkit.linearizability.models.KeyValueMap;
-import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
-import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
+import io.troupe.sharding.history.Adversary.Trouble;
+import io.troupe.testkit.multijvm.Disruption;
+import io.troupe.testkit.multijvm.RandomDisruptions;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,9 +33,12 @@ class EntityHistoryTest {
       troupe.client.request-timeout = 1s
       """;
 
-  private static final HistoryFormat<Input<String, String>, Output<String>> FORMAT =
-      new HistoryFormat<>(Input.class, Output.class);
-  private static final Bounds BOUNDS = new Bounds(Duration.ofMinutes(10), 2_000_000);
+  private static final int FAULT_MILLIS_MIN = 500;
+  private static final int FAULT_MILLIS_MAX = 5_000;
+  private static final int CALM_MILLIS_MAX = 2_000;
+
+  /** The clients write to all entities in this time; the fault comes when some are done. */
+  private static final int WARNING_MILLIS_MAX = 100;
 
   private final long seed =
       Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
@@ -55,15 +52,9 @@ class EntityHistoryTest {
   void what_clients_see_of_entities_is_linearizable_whatever_is_done_to_the_nodes() {
     try {
       Findings findings = run();
-      History<Input<String, String>, Output<String>> history =
-          FORMAT.read(findings.notes().stream().map(Note::line).toList());
-      Verdict<Input<String, String>, Output<String>> verdict =
-          LinearizabilityChecker.check(new KeyValueMap<>(), history, BOUNDS);
-      keep(history, verdict);
-      System.out.println("Entities, seed " + seed + ": " + findings + "; history " + verdict);
+      System.out.println("Entities, seed " + seed);
 
-      assertThat(verdict).isInstanceOf(Linearizable.class);
-      assertThat(findings.valuesWithTwoVersions()).isEmpty();
+      findings.assertLinearizable(directory);
       assertThat(Turns.ofReplacedActors(directory)).isEmpty();
       assertThat(findings.answersByNode()).containsOnlyKeys(HistoryNodes.FOUNDERS);
       assertThat(findings.readsInTrouble()).isPositive();
@@ -76,25 +67,37 @@ class EntityHistoryTest {
     try (HistoryNodes nodes =
         new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, STUBBORN_LEADERS)) {
       Notebooks notebooks = new Notebooks(directory);
-      Adversary adversary = new Adversary(nodes, notebooks, seed);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitWrites(nodes.jvms());
-      adversary.work(System.nanoTime() + Duration.ofSeconds(seconds).toNanos());
+      List<Trouble> troubles = breakAnything(nodes, notebooks);
       nodes.end();
-      return new Findings(notebooks.all(), adversary.troubles());
+      return new Findings(notebooks.all(), troubles);
     }
   }
 
-  /** What a person needs who looks for the error: the picture, if there is one, and the lines. */
-  private void keep(
-      History<Input<String, String>, Output<String>> history,
-      Verdict<Input<String, String>, Output<String>> verdict)
-      throws IOException {
-    Files.write(directory.resolve("history.txt"), FORMAT.write(history));
-    if (verdict instanceof NotLinearizable<Input<String, String>, Output<String>> found) {
-      Files.writeString(
-          directory.resolve("history.html"), HistoryPicture.html(found.contradiction()));
+  /**
+   * Causes one fault after another. After each fault, clients on every node must write again. The
+   * seed decides what happens to which node for how long; the rest is up to the machine.
+   */
+  private List<Trouble> breakAnything(HistoryNodes nodes, Notebooks notebooks) {
+    Adversary adversary = new Adversary(nodes);
+    Random random = new Random(seed);
+    RandomDisruptions faults = nodes.randomFaults(random);
+    long untilNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+    while (System.nanoTime() - untilNanos < 0) {
+      Disruption fault = faults.next();
+      Duration length = Duration.ofMillis(random.nextInt(FAULT_MILLIS_MIN, FAULT_MILLIS_MAX));
+      // Only nodes that lead a shard can do much wrong.
+      notebooks.awaitAnswersOf(
+          nodes.jvms().stream().filter(jvm -> fault.victims().contains(jvm.name())).toList());
+      nodes.say(NodeMain.FAULT_COMES);
+      Waiting.pause(Duration.ofMillis(random.nextInt(WARNING_MILLIS_MAX)).toNanos());
+      adversary.cause(List.of(fault), length);
+      nodes.unsay(NodeMain.FAULT_COMES);
+      notebooks.awaitWrites(nodes.jvms());
+      Waiting.pause(Duration.ofMillis(random.nextInt(CALM_MILLIS_MAX)).toNanos());
     }
+    return adversary.troubles();
   }
 
   private String howToRepeat() {

@@ -1,7 +1,22 @@
 package io.troupe.sharding.history;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.troupe.sharding.history.Adversary.Trouble;
+import io.troupe.testkit.linearizability.Bounds;
+import io.troupe.testkit.linearizability.HistoryFormat;
+import io.troupe.testkit.linearizability.HistoryPicture;
+import io.troupe.testkit.linearizability.LinearizabilityChecker;
+import io.troupe.testkit.linearizability.Verdict;
+import io.troupe.testkit.linearizability.Verdict.Linearizable;
+import io.troupe.testkit.linearizability.Verdict.NotLinearizable;
+import io.troupe.testkit.linearizability.models.KeyValueMap;
+import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
+import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
 import io.troupe.testkit.multijvm.Disruption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What a run has in it besides its history. */
+/** The notes of all clients of a run and its faults, and the checks and figures made of them. */
 record Findings(List<Note> notes, List<Trouble> troubles) {
   /** So long after a fault, an answer comes from a node that may not know yet what it missed. */
   private static final Duration AFTERWARDS = Duration.ofSeconds(1);
@@ -22,15 +37,34 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
   /** The wait for an answer that never came. */
   static final long UNANSWERED = Long.MAX_VALUE;
 
+  private static final HistoryFormat<Input<String, String>, Output<String>> FORMAT =
+      new HistoryFormat<>(Input.class, Output.class);
+  private static final Bounds BOUNDS = new Bounds(Duration.ofMinutes(10), 2_000_000);
+
+  /**
+   * Asserts that the clients' history is linearizable, and that no value has two versions.
+   *
+   * @param directory gets history.txt, and history.html if there is a contradiction
+   */
+  void assertLinearizable(Path directory) throws IOException {
+    var history = FORMAT.read(notes.stream().map(Note::line).toList());
+    Files.write(directory.resolve("history.txt"), FORMAT.write(history));
+    Verdict<Input<String, String>, Output<String>> verdict =
+        LinearizabilityChecker.check(new KeyValueMap<>(), history, BOUNDS);
+    if (verdict instanceof NotLinearizable<Input<String, String>, Output<String>> found) {
+      Files.writeString(
+          directory.resolve("history.html"), HistoryPicture.html(found.contradiction()));
+    }
+    System.out.println(this + "; history " + verdict);
+    assertThat(verdict).isInstanceOf(Linearizable.class);
+    assertThat(valuesWithTwoVersions()).isEmpty();
+  }
+
   /** Returns how many answers came from entities on each node, which led their shards then. */
   Map<String, Long> answersByNode() {
     return notes.stream()
         .filter(note -> !note.isInvocation())
         .collect(Collectors.groupingBy(Note::answeredBy, TreeMap::new, Collectors.counting()));
-  }
-
-  int faults() {
-    return troubles.size();
   }
 
   /**
@@ -100,9 +134,12 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
                 Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
     long asked = count(Note::isInvocation);
     long answered = notes.size() - asked;
-    return "faults (by victims) %s; %,d operations answered, %,d of them writes, %,d unknown; answered by %s;"
-            .formatted(faults, answered, count(Note::isWrite), asked - answered, answersByNode())
-        + " %,d reads by nodes that were cut off or paused then or in the second before"
-            .formatted(readsInTrouble());
+    String operations =
+        "%,d operations answered, %,d of them writes, %,d unknown; answered by %s"
+            .formatted(answered, count(Note::isWrite), asked - answered, answersByNode());
+    return troubles.isEmpty()
+        ? operations
+        : "faults (by victims) %s; %s; %,d reads by nodes in trouble, or in the second after it"
+            .formatted(faults, operations, readsInTrouble());
   }
 }

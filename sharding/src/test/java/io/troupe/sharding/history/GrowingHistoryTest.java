@@ -1,16 +1,7 @@
 package io.troupe.sharding.history;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.history.Probes.Silence;
-import io.troupe.testkit.linearizability.Bounds;
-import io.troupe.testkit.linearizability.HistoryFormat;
-import io.troupe.testkit.linearizability.LinearizabilityChecker;
-import io.troupe.testkit.linearizability.Verdict;
-import io.troupe.testkit.linearizability.Verdict.Linearizable;
-import io.troupe.testkit.linearizability.models.KeyValueMap;
-import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
-import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
@@ -26,10 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes become five, one of them is lost for good, another one leaves; clients go on. */
 class GrowingHistoryTest {
-  private static final HistoryFormat<Input<String, String>, Output<String>> FORMAT =
-      new HistoryFormat<>(Input.class, Output.class);
-  private static final Bounds BOUNDS = new Bounds(Duration.ofMinutes(10), 2_000_000);
-
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
 
@@ -80,15 +67,8 @@ class GrowingHistoryTest {
       nodes.end();
 
       Findings findings = new Findings(notebooks.all(), List.of());
-      Verdict<Input<String, String>, Output<String>> verdict =
-          LinearizabilityChecker.check(
-              new KeyValueMap<>(),
-              FORMAT.read(findings.notes().stream().map(Note::line).toList()),
-              BOUNDS);
-      System.out.println(findings + "; history " + verdict);
       report(findings, Probes.read(directory));
-      assertThat(verdict).isInstanceOf(Linearizable.class);
-      assertThat(findings.valuesWithTwoVersions()).isEmpty();
+      findings.assertLinearizable(directory);
     }
   }
 

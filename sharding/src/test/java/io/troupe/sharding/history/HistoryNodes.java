@@ -247,7 +247,7 @@ final class HistoryNodes implements AutoCloseable {
     }
   }
 
-  /** What was said is not true any more. */
+  /** Removes the file that {@link #say} has created. */
   void unsay(String sign) {
     try {
       Files.delete(directory.resolve(sign));

@@ -27,6 +27,7 @@ final class ShortFaults {
   private static final Duration MEND_TIMEOUT = Duration.ofMinutes(3);
 
   private final HistoryNodes nodes;
+  private final Adversary adversary;
   private final Notebooks notebooks;
   private final Path directory;
   private final Random random;
@@ -36,6 +37,7 @@ final class ShortFaults {
 
   ShortFaults(HistoryNodes nodes, Notebooks notebooks, Path directory, long seed) {
     this.nodes = nodes;
+    this.adversary = new Adversary(nodes);
     this.notebooks = notebooks;
     this.directory = directory;
     this.random = new Random(seed);
@@ -129,12 +131,8 @@ final class ShortFaults {
   }
 
   private void suffer(List<Disruption> together) {
-    together.forEach(Disruption::begin);
-    nodes.remember(together.toString());
     counts.merge(together.get(0).kind().name(), 1, Integer::sum);
-    pause();
-    together.forEach(Disruption::end);
-    nodes.remember("mended");
+    adversary.cause(together, anyLength());
     notebooks.awaitWrites(nodes.jvms());
   }
 
@@ -143,7 +141,11 @@ final class ShortFaults {
   }
 
   private void pause() {
-    Waiting.pause(Duration.ofMillis(random.nextInt(MIN_MILLIS, MAX_MILLIS)).toNanos());
+    Waiting.pause(anyLength().toNanos());
+  }
+
+  private Duration anyLength() {
+    return Duration.ofMillis(random.nextInt(MIN_MILLIS, MAX_MILLIS));
   }
 
   @Override

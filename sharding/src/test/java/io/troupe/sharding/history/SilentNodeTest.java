@@ -10,7 +10,6 @@ import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,20 +29,22 @@ class SilentNodeTest {
   @Test
   @Tag("soak")
   void its_entities_answer_elsewhere_before_it_is_back() throws IOException {
-    List<Trouble> troubles = new ArrayList<>();
+    List<Trouble> troubles;
     try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, 1, SETTINGS)) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
+      Adversary adversary = new Adversary(nodes);
       JvmProcess victim = nodes.jvms().get(0);
       for (int i = 0; i < TIMES; i++) {
         notebooks.awaitAnswersOf(nodes.jvms());
         Waiting.pause(Duration.ofSeconds(3).toNanos()); // leaders are spread again
-        troubles.add(
-            suffer(
-                i % 2 == 0
-                    ? Disruption.pause(List.of(victim))
-                    : Disruption.cut(victim.name(), nodes.network().linksOf(victim.name()))));
+        Disruption fault =
+            i % 2 == 0
+                ? Disruption.pause(List.of(victim))
+                : Disruption.cut(victim.name(), nodes.network().linksOf(victim.name()));
+        adversary.cause(List.of(fault), AWAY);
       }
+      troubles = adversary.troubles();
       nodes.end();
     }
 
@@ -54,13 +55,5 @@ class SilentNodeTest {
       assertThat(millis).isLessThan(AWAY.toMillis());
     }
     assertThat(Turns.ofReplacedActors(directory)).isEmpty();
-  }
-
-  private static Trouble suffer(Disruption fault) {
-    long fromNanos = System.nanoTime();
-    fault.begin();
-    Waiting.pause(AWAY.toNanos());
-    fault.end();
-    return new Trouble(fault, fromNanos, System.nanoTime());
   }
 }

@@ -3,15 +3,9 @@ package io.troupe.sharding.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.history.Projector.Projected;
-import io.troupe.testkit.linearizability.Bounds;
-import io.troupe.testkit.linearizability.HistoryFormat;
-import io.troupe.testkit.linearizability.LinearizabilityChecker;
-import io.troupe.testkit.linearizability.Verdict.Linearizable;
-import io.troupe.testkit.linearizability.models.KeyValueMap;
-import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
-import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,9 +35,6 @@ class StoreSoakTest {
       troupe.sharding.raft { snapshot-after-bytes = 16 KiB, retained-bytes = 16 KiB }
       """;
 
-  private static final HistoryFormat<Input<String, String>, Output<String>> FORMAT =
-      new HistoryFormat<>(Input.class, Output.class);
-  private static final Bounds BOUNDS = new Bounds(Duration.ofMinutes(10), 2_000_000);
   private static final Duration PROJECTION_TIMEOUT = Duration.ofMinutes(3);
 
   private final long seed =
@@ -75,9 +66,9 @@ class StoreSoakTest {
       nodes.end();
 
       List<Note> notes = notebooks.all();
-      assertLinearizable(notes);
+      new Findings(notes, List.of()).assertLinearizable(directory);
       assertProjected(notes, nodes);
-    } catch (RuntimeException | AssertionError e) {
+    } catch (IOException | RuntimeException | AssertionError e) {
       throw new AssertionError(run + "; logs and faults.txt are kept in " + directory, e);
     }
   }
@@ -91,18 +82,6 @@ class StoreSoakTest {
     }
     adversary.killAll();
     adversary.awaitMended();
-  }
-
-  private void assertLinearizable(List<Note> notes) {
-    assertThat(new Findings(notes, List.of()).valuesWithTwoVersions()).isEmpty();
-    assertThat(
-            LinearizabilityChecker.check(
-                new KeyValueMap<>(), FORMAT.read(notes.stream().map(Note::line).toList()), BOUNDS))
-        .isInstanceOf(Linearizable.class);
-    System.out.printf(
-        "%,d answers are linearizable, %,d of them of writes%n",
-        notes.stream().filter(note -> !note.isInvocation()).count(),
-        notes.stream().filter(Note::isWrite).count());
   }
 
   private void assertProjected(List<Note> notes, HistoryNodes nodes) {
