@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * out. Each stands with the seed that found it last, where the search begins.
  */
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class PlantedBugsTest {
   static Stream<Arguments> inActors() {
     return Stream.of(
@@ -28,14 +31,14 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Forwarding", "forwardHeld", "forEach"), 1),
         arguments(new OmittedCall("ReplicaOutputs", "onRestoreSnapshot", "restore"), 4),
         arguments(new OmittedCall("Replica", "retryHeld", "take"), 1),
-        arguments(new OmittedCall("LeaderReads", "giveBack", "giveBack"), 101),
+        arguments(new OmittedCall("LeaderReads", "giveBack", "giveBack"), 103),
         arguments(new OmittedCall("LeaderReads", "onRefused", "forEach"), 5),
-        arguments(new OmittedCall("LeaderReads", "onReady", "index"), 1),
+        arguments(new OmittedCall("LeaderReads", "onReady", "index"), 2),
         arguments(new OmittedCall("Forwarding", "forward", "put"), 1),
         arguments(new OmittedCall("Forwarding", "onReply", "remove"), 1),
         arguments(new OmittedCall("WaitingCallers", "remove", "makeRoom"), 5),
-        arguments(new OmittedCall("LogActor$Persistent", "postStop", "leave"), 1),
-        arguments(new OmittedCall("JournalQueue$Writer", "end", "run"), 1),
+        arguments(new OmittedCall("LogActor$Persistent", "postStop", "leave"), 3),
+        arguments(new OmittedCall("JournalQueue$Writer", "end", "run"), 7),
         arguments(new OmittedCall("RemoteReply", "committed", "committedEncoded"), 1),
         arguments(new OmittedCall("SnapshotActor", "onSave", "write"), 4),
         arguments(new OmittedCall("SnapshotActor", "onRestore", "restore"), 4));
@@ -51,10 +54,10 @@ class PlantedBugsTest {
   static Stream<Arguments> inTheStore() {
     return Stream.of(
         arguments(new OmittedCall("PlacementActor", "onShardStatus", "finished"), 3),
-        arguments(new OmittedCall("PlacementActor", "onChanged", "place"), 3),
+        arguments(new OmittedCall("PlacementActor", "onChanged", "place"), 9),
         arguments(new OmittedCall("LocalReplica", "leads", "equals"), 3),
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
-        arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 1),
+        arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 5),
         arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 34),
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 23),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 23),
@@ -65,10 +68,10 @@ class PlantedBugsTest {
         arguments(new OmittedCall("Hosts", "onLeader", "leave"), 7),
         arguments(new OmittedCall("ShardHost", "onUndelivered", "forEach"), 29),
         arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
-        arguments(new OmittedCall("Route", "onNoHost", "follow"), 92),
+        arguments(new OmittedCall("Route", "onNoHost", "follow"), 107),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
         arguments(new OmittedCall("PlacementActor", "placeRing", "update"), 3),
-        arguments(new OmittedCall("PlacementActor", "onRingStatus", "moveTo"), 3),
+        arguments(new OmittedCall("PlacementActor", "onRingStatus", "moveTo"), 16),
         arguments(new OmittedCall("RingMachine", "finish", "setEpoch"), 3),
         arguments(new OmittedCall("EventWrite", "end", "end"), 1));
   }
@@ -94,7 +97,7 @@ class PlantedBugsTest {
   @Test
   void two_histories_of_a_shard_of_the_store_are_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Replication", "durableOnQuorum", "equals", "true");
-    requireFound(bug, "violationOfEntities", 1, 60, "I28");
+    requireFound(bug, "violationOfEntities", 11, 60, "I28");
   }
 
   @Test
@@ -134,9 +137,9 @@ class PlantedBugsTest {
   static Stream<Arguments> inHealth() {
     return Stream.of(
         // A node whose disk was lost says that it counts.
-        arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 1),
+        arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 4),
         // Two operators do not see each other.
-        arguments(new OmittedCall("StopCheck", "doubt", "isReserved"), 1));
+        arguments(new OmittedCall("StopCheck", "doubt", "isReserved"), 3));
   }
 
   @ParameterizedTest
@@ -149,10 +152,10 @@ class PlantedBugsTest {
   static Stream<Arguments> inDowning() {
     return Stream.of(
         // The time without a majority counts.
-        arguments(new OmittedCall("Downing", "decideWith", "countAnew"), 1, "E2"),
+        arguments(new OmittedCall("Downing", "decideWith", "countAnew"), 3, "E2"),
         // A node in quarantine ends although the store needs it; a removed singleton runs on.
         arguments(
-            new OmittedCall("Quarantines", "reasonToEnd", "hearsQuorumOfOthers", "true"), 1, "E1"),
+            new OmittedCall("Quarantines", "reasonToEnd", "hearsQuorumOfOthers", "true"), 83, "E1"),
         arguments(new OmittedCall("Quarantines", "reasonToEnd", "mayBeRemoved"), 733, "E3"));
   }
 
@@ -168,7 +171,7 @@ class PlantedBugsTest {
         // Any answer, or none, is taken for a whole copy on another node.
         arguments(new OmittedCall("StateEvidence", "isConfirmed", "anyMatch", "true"), 1, "I37"),
         // Health advises a recovery although the running nodes are a majority.
-        arguments(new OmittedCall("Remedy", "of", "hasMajorities"), 2, "I38"),
+        arguments(new OmittedCall("Remedy", "of", "hasMajorities"), 18, "I38"),
         // No damaged database is ever replaced.
         arguments(new OmittedCall("RepairActor", "onConfirmed", "proceed"), 2, "L10"));
   }
@@ -183,7 +186,7 @@ class PlantedBugsTest {
   static Stream<Arguments> inBackups() {
     return Stream.of(
         // No write is held; a deletion does not reach the increment.
-        arguments(new OmittedCall("Holds", "defers", "isWrite"), 1),
+        arguments(new OmittedCall("Holds", "defers", "isWrite"), 2),
         arguments(new OmittedCall("Snapshots", "delete", "snapshotsChanged"), 1));
   }
 
@@ -210,14 +213,14 @@ class PlantedBugsTest {
   static Stream<Arguments> inChangesOfMembers() {
     return Stream.of(
         // R7: a node is believed that has another log than it had.
-        arguments(new OmittedCall("RaftReplica$Inputs", "isHeard", "logOf"), 1_094),
-        arguments(new OmittedCall("Leader$Messages", "hear", "logOf"), 50),
+        arguments(new OmittedCall("RaftReplica$Inputs", "isHeard", "logOf"), 2_327),
+        arguments(new OmittedCall("Leader$Messages", "hear", "logOf"), 530),
         // R9: the next stage begins before the last is committed, or new members have the log.
-        arguments(new OmittedCall("Reconfiguration", "next", "isCommitted", "true"), 5_810),
+        arguments(new OmittedCall("Reconfiguration", "next", "isCommitted", "true"), 8_075),
         arguments(new OmittedCall("Reconfiguration", "next", "haveLearnt", "true"), 133),
         // R19: a log without its beginning has the latest members instead of those of then.
-        arguments(new OmittedCall("LogCompaction", "compact", "at", "members"), 13),
-        arguments(new OmittedCall("Replication", "startSnapshot", "at", "members"), 59));
+        arguments(new OmittedCall("LogCompaction", "compact", "at", "members"), 24),
+        arguments(new OmittedCall("Replication", "startSnapshot", "at", "members"), 130));
   }
 
   @ParameterizedTest
@@ -229,8 +232,8 @@ class PlantedBugsTest {
 
   static Stream<Arguments> inReplicasWithoutAState() {
     return Stream.of(
-        arguments(new OmittedCall("Follower", "askForSnapshot", "tryAcquire"), 1),
-        arguments(new OmittedCall("Replication", "onRejectedAll", "startSnapshot"), 1));
+        arguments(new OmittedCall("Follower", "askForSnapshot", "tryAcquire"), 37),
+        arguments(new OmittedCall("Replication", "onRejectedAll", "startSnapshot"), 37));
   }
 
   @ParameterizedTest
@@ -243,14 +246,14 @@ class PlantedBugsTest {
   @Test
   void a_deposed_leader_that_forgets_its_own_lease_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Leader", "resign", "promiseToOwnLease");
-    requireFound(bug, "violationOfLeases", 270, 3_000, "I17");
+    requireFound(bug, "violationOfLeases", 809, 3_000, "I17");
   }
 
   @Test
   void a_change_of_members_that_does_not_wait_for_a_lease_is_found()
       throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Leader", "continueChange", "isClaimedByEarlierMembers");
-    requireFound(bug, "violationOfLeases", 1, 3_000, "I17");
+    requireFound(bug, "violationOfLeases", 188, 3_000, "I17");
   }
 
   private static void requireFound(OmittedCall bug, String run, int firstSeed, int seeds)
