@@ -238,12 +238,12 @@ public final class TestCluster implements AutoCloseable {
    * Returns when it has ended.
    */
   public void stop(String node) {
-    end(List.of(system(node)), ActorSystem::terminate);
+    end(List.of(node), ActorSystem::terminate);
   }
 
   /** Stops all running nodes at the same time. Returns when they have ended. */
   public void stopAll() {
-    end(systems(), ActorSystem::terminate);
+    end(running(), ActorSystem::terminate);
   }
 
   /**
@@ -251,7 +251,7 @@ public final class TestCluster implements AutoCloseable {
    * has ended. Unlike a killed process, its actors get {@code PostStop} and its files are closed.
    */
   public void kill(String node) {
-    end(List.of(system(node)), TestCluster::stopGuardian);
+    end(List.of(node), TestCluster::stopGuardian);
   }
 
   /**
@@ -289,7 +289,7 @@ public final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     try {
-      end(systems(), TestCluster::stopGuardian);
+      end(running(), TestCluster::stopGuardian);
     } finally {
       proxies().ifPresent(ProxiedNetwork::close);
     }
@@ -328,9 +328,16 @@ public final class TestCluster implements AutoCloseable {
     return nodes.stream().map(node -> address(node).toString()).toList();
   }
 
-  private static void end(List<ActorSystem<?>> systems, Consumer<ActorSystem<?>> how) {
-    systems.forEach(how);
-    systems.forEach(system -> Waiting.get(system.getWhenTerminated()));
+  private void end(List<String> nodes, Consumer<ActorSystem<?>> how) {
+    nodes.stream().map(this::system).forEach(how);
+    Waiting.until(
+        "the end of " + nodes,
+        () -> {
+          // Artery does not end while a connection waits behind a cut.
+          proxies()
+              .ifPresent(all -> nodes.forEach(it -> all.linksFrom(it).forEach(Link::dropIfCut)));
+          return nodes.stream().noneMatch(this::isRunning);
+        });
   }
 
   /** An ActorSystem ends with its guardian. This is the last step of a coordinated shutdown. */

@@ -55,6 +55,19 @@ public final class Link {
   }
 
   /**
+   * Does what {@link #drop} does if this link is cut, and else nothing. A node that ends needs
+   * this, as it may wait for the other side to close its connections.
+   */
+  public void dropIfCut() {
+    loop.call(
+        () -> {
+          if (!traffic.flows()) {
+            loop.reset(traffic);
+          }
+        });
+  }
+
+  /**
    * Delays all traffic.
    *
    * @param delay exact to a few milliseconds; zero for none

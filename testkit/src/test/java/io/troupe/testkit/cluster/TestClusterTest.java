@@ -28,7 +28,7 @@ class TestClusterTest {
   @TempDir Path directory;
 
   @Test
-  void a_node_that_is_cut_off_reaches_nobody_until_the_network_is_healed() {
+  void a_node_that_is_cut_off_reaches_nobody_until_the_network_is_healed_and_can_be_ended() {
     String settings =
         """
         pekko.actor.provider = remote
@@ -52,6 +52,11 @@ class TestClusterTest {
           .isEqualTo(new Committed<>(Optional.of("bob"), Optional.of("bob")));
       assertThat(cluster.network().strangers()).isZero();
       assertThatThrownBy(() -> cluster.cutOff("node-9")).hasMessageContaining("node-9 is not one");
+
+      cluster.cutOff("node-1");
+      cluster.kill("node-1");
+      cluster.stop("node-2");
+      assertThat(cluster.running()).containsExactly("node-3");
     }
   }
 
