@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -23,10 +22,6 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -45,15 +40,13 @@ class EventCopyTest {
   private static final String OLD = "troupe.persistence.leveldb";
   private static final String NEW = "troupe.sharding";
 
-  /** Persists every word that it gets. */
-  private static final class Words extends EventSourcedBehavior<Words.Add, String, Integer> {
-    private record Add(String word, ActorRef<Done> replyTo) {}
-
+  /** A notebook in the store of some plugins, which may delete its older events. */
+  private static final class Words extends Notebook {
     private final String plugins;
     private final boolean deletes;
 
     private Words(String plugins, String id, boolean deletes) {
-      super(PersistenceId.ofUniqueId(id));
+      super(id);
       this.plugins = plugins;
       this.deletes = deletes;
     }
@@ -69,26 +62,10 @@ class EventCopyTest {
     }
 
     @Override
-    public Integer emptyState() {
-      return 0;
-    }
-
-    @Override
     public RetentionCriteria retentionCriteria() {
       return deletes
           ? RetentionCriteria.snapshotEvery(2, 1).withDeleteEventsOnSnapshot()
           : RetentionCriteria.disabled();
-    }
-
-    @Override
-    public CommandHandler<Add, String, Integer> commandHandler() {
-      return (count, add) ->
-          Effect().persist(add.word()).thenReply(add.replyTo(), now -> Done.getInstance());
-    }
-
-    @Override
-    public EventHandler<Integer, String> eventHandler() {
-      return (count, word) -> count + 1;
     }
   }
 
@@ -113,10 +90,10 @@ class EventCopyTest {
   }
 
   private void say(String plugins, String id, boolean deletes, String... words) {
-    ActorRef<Words.Add> actor = kit.spawn(new Words(plugins, id, deletes));
-    TestProbe<Done> probe = kit.createTestProbe();
+    ActorRef<Notebook.Write> actor = kit.spawn(new Words(plugins, id, deletes));
+    TestProbe<String> probe = kit.createTestProbe();
     for (String word : words) {
-      actor.tell(new Words.Add(word, probe.ref()));
+      actor.tell(new Notebook.Write(word, probe.ref()));
       probe.receiveMessage();
     }
     kit.stop(actor);

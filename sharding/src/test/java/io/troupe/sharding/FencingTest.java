@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -19,42 +20,16 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An entity of an earlier term cannot take its persistence id back, whatever that id is. */
 class FencingTest {
-  private static final EntityTypeKey<Ping> TYPE = EntityTypeKey.create(Ping.class, "Thing");
+  private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Thing");
 
-  record Ping(ActorRef<String> replyTo) {}
-
-  private static final class WithEvents extends EventSourcedBehavior<Ping, String, String> {
-    WithEvents(String id) {
-      super(PersistenceId.ofUniqueId(id));
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public CommandHandler<Ping, String, String> commandHandler() {
-      return (state, ping) -> Effect().reply(ping.replyTo(), state);
-    }
-
-    @Override
-    public EventHandler<String, String> eventHandler() {
-      return (state, event) -> event;
-    }
-  }
-
-  private static final class WithState extends DurableStateBehavior<Ping, String> {
+  private static final class WithState extends DurableStateBehavior<Write, String> {
     WithState(String id) {
       super(PersistenceId.ofUniqueId(id));
     }
@@ -65,25 +40,26 @@ class FencingTest {
     }
 
     @Override
-    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Ping, String>
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Write, String>
         commandHandler() {
-      return (state, ping) -> Effect().reply(ping.replyTo(), state);
+      return (state, read) -> Effect().reply(read.replyTo(), state);
     }
   }
 
   /** Returns a persistent actor, or for {@code of-NAME} the parent of the one with that name. */
-  private static Behavior<Ping> create(String name, String id) {
+  private static Behavior<Write> create(String name, String id) {
     if (name.startsWith("state")) {
       return new WithState(id);
     } else if (name.startsWith("events")) {
-      return new WithEvents(id);
+      return new Notebook(id);
     }
     return Behaviors.setup(
         context -> {
-          ActorRef<Ping> child = context.spawn(create(name.substring("of-".length()), id), "child");
+          ActorRef<Write> child =
+              context.spawn(create(name.substring("of-".length()), id), "child");
           return Behaviors.receiveMessage(
-              ping -> {
-                child.tell(ping);
+              read -> {
+                child.tell(read);
                 return Behaviors.same();
               });
         });
@@ -93,8 +69,10 @@ class FencingTest {
   void an_entity_whose_persistence_id_is_not_made_of_its_type_and_id_is_fenced_by_its_term(
       @TempDir Path directory) {
     String settings =
-        "pekko.persistence.state.plugin = troupe.sharding.durable-state, troupe.sharding.shards ="
-            + " 7";
+        """
+        pekko.persistence.state.plugin = troupe.sharding.durable-state
+        troupe.sharding.shards = 7
+        """;
     try (TestCluster cluster = Clusters.start(directory, 1, settings)) {
       Shards first = get(StoreNode.get(cluster.system("node-1")).shards().open());
       first.all().forEach(shard -> get(shard.findLeader()));
@@ -114,7 +92,7 @@ class FencingTest {
               "of-events",
               "of-state",
               "of-of-state")) {
-        get(sharding.entityRefFor(TYPE, entityId).ask(Ping::new, PATIENCE));
+        get(sharding.entityRefFor(TYPE, entityId).<String>ask(to -> new Write("", to), PATIENCE));
         int ofEntity = shards.numberOf(TYPE.name() + "|" + entityId);
         String id = "id-" + entityId;
         Claim.Builder late = Claim.newBuilder().setPersistenceId(id).setRun(1).setClaim(1);

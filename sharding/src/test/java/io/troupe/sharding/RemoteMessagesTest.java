@@ -137,8 +137,7 @@ class RemoteMessagesTest {
   @Test
   void the_reference_for_a_reply_is_the_callers_and_can_be_watched_and_sent_on() {
     // Only members are watched.
-    got.awaitAssert(
-        PATIENCE,
+    untilAsserted(
         () -> assertThat(Cluster.get(cluster.system("node-1")).state().getMembers()).hasSize(3));
     CompletionStage<Object> answer = entity("node-2", "asked").ask(Question::new, PATIENCE);
     ActorRef<Object> replyTo = got.expectMessageClass(Question.class, PATIENCE).replyTo();

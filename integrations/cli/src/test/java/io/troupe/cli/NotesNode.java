@@ -1,16 +1,15 @@
 package io.troupe.cli;
 
-import com.typesafe.config.ConfigFactory;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
-import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -23,10 +22,9 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 /** An application of one node with a management port, whose entities store texts. */
 final class NotesNode implements AutoCloseable {
   private static final String TOKEN = "the-token-of-this-test";
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final EntityTypeKey<Add> TYPE = EntityTypeKey.create(Add.class, "Notes");
 
-  private final ActorTestKit kit;
+  private final TestCluster cluster;
   private final String address;
 
   private record Add(String text, ActorRef<Done> replyTo) {}
@@ -61,31 +59,21 @@ final class NotesNode implements AutoCloseable {
 
   /** Starts it, and returns when its port answers. */
   NotesNode(Path data, Path locations, String settings) {
-    List<Integer> ports = FreePorts.take(2);
-    address = "127.0.0.1:" + ports.get(1);
+    int port = FreePorts.take(1).get(0);
+    address = "127.0.0.1:" + port;
     String config =
         """
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %1$d }
-        pekko.cluster.seed-nodes = ["pekko://notes@127.0.0.1:%1$d"]
-        pekko.cluster.jmx.enabled = off
-        pekko.management.http.port = %2$d
+        pekko.management.http.port = %d
         pekko.persistence.journal.plugin = troupe.sharding.journal
         pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-        troupe { node-id = node-1, data-dir = "%3$s" }
-        troupe.sharding { founding-nodes = [node-1], shards = 2, replicas = 1 }
-        troupe.management { token = %4$s, trust-loopback = off, locations = ["%5$s"] }
+        troupe.sharding { shards = 2, replicas = 1 }
+        troupe.management { token = %s, trust-loopback = off, locations = ["%s"] }
         """
-            .formatted(ports.get(0), ports.get(1), data, TOKEN, locations);
-    kit =
-        ActorTestKit.create(
-            "notes", ConfigFactory.load(ConfigFactory.parseString(config + settings)));
-    ReplicatedSharding.get(kit.system())
+            .formatted(port, TOKEN, locations);
+    cluster = TestCluster.in(data).size(1).settings(config + settings).start();
+    ReplicatedSharding.get(cluster.system("node-1"))
         .init(Entity.of(TYPE, entity -> new Notes(entity.getEntityId())));
-    Waiting.until(
-        "the management port",
-        TIMEOUT,
-        () -> Optional.of(run("status")).filter(ran -> ran.exitCode() == 0));
+    until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
   }
 
   String address() {
@@ -94,11 +82,10 @@ final class NotesNode implements AutoCloseable {
 
   void add(String id, String... texts) {
     for (String text : texts) {
-      ReplicatedSharding.get(kit.system())
-          .entityRefFor(TYPE, id)
-          .<Done>ask(replyTo -> new Add(text, replyTo), TIMEOUT)
-          .toCompletableFuture()
-          .join();
+      get(
+          ReplicatedSharding.get(cluster.system("node-1"))
+              .entityRefFor(TYPE, id)
+              .<Done>ask(replyTo -> new Add(text, replyTo), PATIENCE));
     }
   }
 
@@ -108,6 +95,6 @@ final class NotesNode implements AutoCloseable {
 
   @Override
   public void close() {
-    kit.shutdownTestKit();
+    cluster.close();
   }
 }

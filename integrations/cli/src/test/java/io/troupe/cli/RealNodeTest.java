@@ -1,15 +1,13 @@
 package io.troupe.cli;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,12 +104,7 @@ class RealNodeTest {
     jar.run("backup", "verify", target).failed(1);
 
     // A new cluster refuses until it has agreed on its compatibility level.
-    Waiting.until(
-            "a backup",
-            Duration.ofMinutes(1),
-            () ->
-                Optional.of(node.run("backup", "create", target))
-                    .filter(ran -> ran.exitCode() != 1))
+    until("a backup", () -> node.run("backup", "create", target), ran -> ran.exitCode() != 1)
         .done();
 
     Path interrupted = Files.createDirectory(Path.of(target, "1-1"));

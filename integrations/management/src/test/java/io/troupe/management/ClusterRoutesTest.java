@@ -1,28 +1,36 @@
 package io.troupe.management;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.management.ManagedNode.Answer;
-import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The routes on a cluster of three founding nodes. */
 class ClusterRoutesTest {
-  private final List<Integer> ports = FreePorts.take(4);
-  private final List<ManagedNode> nodes = new ArrayList<>();
+  private TestCluster cluster;
 
-  @TempDir private Path directory = Path.of("");
+  @BeforeEach
+  void describe(@TempDir Path directory) {
+    cluster =
+        TestCluster.in(directory)
+            .settings(ManagedNode.DEFAULTS)
+            .settings(ManagedNode.STORE + Notes.SETTINGS)
+            .build();
+  }
 
   @AfterEach
   void stop() {
-    nodes.parallelStream().forEach(ManagedNode::close);
+    cluster.close();
   }
 
   @Test
@@ -31,51 +39,47 @@ class ClusterRoutesTest {
     start(2);
 
     Answer status =
-        first.await(() -> first.get("/troupe/status"), it -> it.body().contains("Not founded"));
+        until(
+            "the status says why",
+            () -> first.get("/troupe/status"),
+            it -> it.body().contains("Not founded"));
 
     status.assertRefused(503, "does not know yet where the shards are");
     assertThat(first.get("/ready").status()).isEqualTo(500);
     assertThat(first.get("/troupe/ready").json().get("reasons")).isNotEmpty();
     assertThat(first.get("/troupe/health").json().get("healthy").asBoolean()).isFalse();
-    first.await(() -> first.get("/alive"), it -> it.status() == 200);
+    until("the node is alive", () -> first.get("/alive"), it -> it.status() == 200);
   }
 
   @Test
   @Tag("soak")
   void a_node_is_drained_and_then_still_shows_an_entity() {
-    List.of(1, 2, 3, 4).forEach(this::start);
+    List<ManagedNode> nodes = Stream.of(1, 2, 3, 4).map(this::start).toList();
     nodes.forEach(ManagedNode::awaitReady);
     ManagedNode first = nodes.get(0);
     Notes.add(first, "Note|1", "one");
-    first.await(() -> first.get("/troupe/status").json(), it -> it.get("nodes").size() == 4);
+    until(
+        "four nodes are known",
+        () -> first.get("/troupe/status").json(),
+        it -> it.path("nodes").size() == 4);
 
-    first.await(() -> first.post("/troupe/nodes/node-1/drain", ""), it -> it.status() == 200);
+    until(
+        "the drain begins",
+        () -> first.post("/troupe/nodes/node-1/drain", ""),
+        it -> it.status() == 200);
     JsonNode drained =
-        first.await(
+        until(
+            "the node holds nothing",
             () -> first.get("/troupe/status").json().at("/nodes/0"),
-            it -> it.get("holds").asInt() == 0);
+            it -> it.path("holds").asInt(-1) == 0);
 
     assertThat(drained.get("drained").asBoolean()).isTrue();
     assertThat(first.get("/troupe/entity/events?type=Note&id=1").body()).contains("one");
-    first.await(() -> first.get("/troupe/can-stop"), it -> it.status() == 200);
+    until("the node may stop", () -> first.get("/troupe/can-stop"), it -> it.status() == 200);
   }
 
   private ManagedNode start(int number) {
-    String settings =
-        """
-        troupe.node-id = node-%d
-        troupe.data-dir = "%s"
-        troupe.sharding.founding-nodes = [node-1, node-2, node-3]
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
-        pekko.remote.artery.bind.bind-timeout = 60 s
-        pekko.cluster.seed-nodes = ["pekko://managed@127.0.0.1:%d"]
-        pekko.cluster.jmx.enabled = off
-        """
-            .formatted(
-                number, directory.resolve("n" + number), ports.get(number - 1), ports.get(0));
-    ManagedNode node = new ManagedNode(ManagedNode.STORE + Notes.SETTINGS + settings);
-    nodes.add(node);
+    ManagedNode node = new ManagedNode(cluster.start("node-" + number));
     node.get("/ready");
     return node;
   }

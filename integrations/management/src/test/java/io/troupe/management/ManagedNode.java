@@ -1,5 +1,6 @@
 package io.troupe.management;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,8 +19,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -35,6 +34,10 @@ final class ManagedNode implements AutoCloseable {
       pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
       pekko.persistence.state.plugin = troupe.sharding.durable-state
       """;
+
+  static final Config DEFAULTS =
+      ConfigFactory.parseString(
+          "pekko.management { http.port = 0, health-checks.check-timeout = 60 s }");
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final HttpClient CLIENT =
@@ -58,15 +61,18 @@ final class ManagedNode implements AutoCloseable {
     }
   }
 
+  /** Starts an ActorSystem without a network. */
   ManagedNode(String settings) {
     this(ConfigFactory.parseString(settings));
   }
 
   ManagedNode(Config settings) {
-    Config defaults =
-        ConfigFactory.parseString(
-            "pekko.management { http.port = 0, health-checks.check-timeout = 60 s }");
-    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(defaults)));
+    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(DEFAULTS)));
+  }
+
+  /** Uses a node of a {@code TestCluster}, which ends the node itself. */
+  ManagedNode(ActorSystem<?> system) {
+    this.kit = ActorTestKit.create(system);
   }
 
   ActorSystem<Void> system() {
@@ -95,23 +101,14 @@ final class ManagedNode implements AutoCloseable {
     Answer begun = post(path, json);
     assertThat(begun.status()).as(begun.body()).isEqualTo(202);
     String location = begun.headers().firstValue("Location").orElseThrow();
-    return await(() -> get(location).json(), job -> !job.get("state").asText().equals("running"));
+    return until(
+        "the job ends",
+        () -> get(location).json(),
+        job -> !job.get("state").asText().equals("running"));
   }
 
   void awaitReady() {
-    await(() -> get("/ready"), answer -> answer.status() == 200);
-  }
-
-  <T> T await(Supplier<T> question, Predicate<T> isDone) {
-    return kit.createTestProbe()
-        .awaitAssert(
-            TIMEOUT,
-            Duration.ofMillis(50),
-            () -> {
-              T answer = question.get();
-              assertThat(answer).matches(isDone);
-              return answer;
-            });
+    until("the node is ready", () -> get("/ready"), answer -> answer.status() == 200);
   }
 
   /** Sends a text on a new connection, and returns all that comes until that ends. */

@@ -1,5 +1,6 @@
 package io.troupe.management;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -110,7 +111,10 @@ class MetricsTest {
   void a_persistence_id_that_names_no_entity_type_shows_no_part_of_itself() {
     Notes.add(node, "anna@example.org|notes", "a");
 
-    node.await(() -> value("troupe_persisted_events_total", "(other)"), count -> count >= 1);
+    until(
+        "the event is counted",
+        () -> value("troupe_persisted_events_total", "(other)"),
+        count -> count >= 1);
     assertThat(node.get("/metrics").body()).doesNotContain("anna");
   }
 
@@ -162,7 +166,7 @@ class MetricsTest {
                         }))
             .withStopMessage("stop"));
     sharding.entityRefFor(type, "a").tell("passivate");
-    node.await(stopMessages::get, count -> count == 1);
+    until("the stop message arrives", stopMessages::get, count -> count == 1);
 
     Stream.of("1", "2", "3", "4", "5").forEach(sharding.entityRefFor(type, "a")::tell);
 
@@ -176,11 +180,15 @@ class MetricsTest {
     TroupeMetrics metrics = new TroupeMetrics(system);
     metrics.bindTo(registry);
     metrics.bindTo(registry);
-    node.await(() -> registry.find("troupe.ready").gauges(), gauges -> gauges.size() == 1);
+    until(
+        "the gauge is there",
+        () -> registry.find("troupe.ready").gauges(),
+        gauges -> gauges.size() == 1);
 
     store(entity("Own", "a"), "a");
 
-    node.await(
+    until(
+        "the event is counted",
         () -> registry.find("troupe.persisted.events").tag("type", "Own").functionCounters(),
         counters -> counters.stream().anyMatch(counter -> counter.count() == 1));
     metrics.close();
@@ -218,7 +226,10 @@ class MetricsTest {
         .toCompletableFuture()
         .join();
 
-    node.await(() -> value("troupe_backup_age_seconds", ""), age -> age >= 0 && age < 600);
+    until(
+        "the backup has an age",
+        () -> value("troupe_backup_age_seconds", ""),
+        age -> age >= 0 && age < 600);
   }
 
   /** Only a node with peers has their lag; MonitoringTest compares that row, too. */
@@ -304,7 +315,10 @@ class MetricsTest {
   }
 
   private static void awaitValue(String metric, String type, double expected) {
-    node.await(() -> value(metric, type), value -> value == expected);
+    until(
+        metric + " of " + type + " is " + expected,
+        () -> value(metric, type),
+        value -> value == expected);
   }
 
   /** Returns NaN if there is no such series. */

@@ -1,5 +1,6 @@
 package io.troupe.management;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -46,7 +47,7 @@ public class PortTest {
       assertThat(address.getAddress().isLoopbackAddress()).isTrue();
       assertThat(address.getPort()).isNotEqualTo(taken.getLocalPort());
       node.awaitReady();
-      node.await(() -> node.get("/troupe/status"), it -> it.status() != 503)
+      until("the status is known", () -> node.get("/troupe/status"), it -> it.status() != 503)
           .assertRefused(404, "/troupe/groups");
       assertThat(node.get("/troupe/groups").json()).isEmpty();
     }
@@ -71,7 +72,10 @@ public class PortTest {
       PekkoManagement.get(node.system()).start().toCompletableFuture().join();
 
       assertThat(addressOf(node)).isEmpty();
-      node.await(() -> ManagedNode.send(port, "GET", "/ops/ready", ""), it -> it.status() == 200);
+      until(
+          "the node is ready",
+          () -> ManagedNode.send(port, "GET", "/ops/ready", ""),
+          it -> it.status() == 200);
       assertThat(ManagedNode.send(port, "GET", "/ops/troupe/jobs", "").status()).isEqualTo(200);
       ManagedNode.send(port, "GET", "/ops/troupe/jobs", "", "Forwarded", "for=192.0.2.7")
           .assertRefused(403, "troupe.management.token-file");

@@ -1,5 +1,6 @@
 package io.troupe.management;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,9 +58,10 @@ class RoutesTest {
     assertThat(node.get("/troupe/health").json().get("node").asText()).isEqualTo(self());
     assertThat(status.get("shards").asInt()).isEqualTo(2);
     assertThat(status.at("/nodes/0/holds").asInt()).isEqualTo(2);
-    node.await(
+    until(
+        "the node counts in all groups",
         () -> node.get("/troupe/status").json().at("/nodes/0"),
-        it -> it.get("state").asText().equals("ready") && it.get("notCounting").asInt() == 0);
+        it -> it.path("state").asText().equals("ready") && it.get("notCounting").asInt() == 0);
     assertThat(status.at("/table/1/nodes/0").asText()).isEqualTo(self());
     assertThat(status.get("replicas").findValuesAsText("group")).contains("ring", "shard-1");
   }
@@ -218,14 +220,14 @@ class RoutesTest {
     assertThat(backup.at("/result/full").asBoolean()).as(backup.toString()).isTrue();
     try (ManagedNode empty = new ManagedNode(ManagedNode.STORE + Notes.SETTINGS + settings)) {
       String events = "/troupe/entity/events?type=Saved&id=1";
-      empty.await(() -> empty.get("/troupe/status"), it -> it.status() == 200);
+      until("the status is known", () -> empty.get("/troupe/status"), it -> it.status() == 200);
       empty.get(events).assertRefused(503, "wait for a restore");
 
       JsonNode restore =
           empty.job("/troupe/restore", "{\"source\": \"%s\"}".formatted(target.toUri()));
 
       assertThat(restore.get("result")).as(restore.toString()).isEqualTo(backup.get("result"));
-      empty.await(() -> empty.get(events).body(), body -> body.contains("kept"));
+      until("the event is shown", () -> empty.get(events).body(), body -> body.contains("kept"));
     }
   }
 

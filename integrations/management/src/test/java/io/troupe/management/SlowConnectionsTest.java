@@ -1,5 +1,6 @@
 package io.troupe.management;
 
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,9 +50,11 @@ class SlowConnectionsTest {
     try (ManagedNode node = new ManagedNode(limits)) {
       assertThat(answerOrNothing(node, GET)).isEmpty();
       // On a busy machine the idle timeout may come first.
-      node.await(
-          () -> answerOrNothing(node, BEGINNINGS.get(2)), it -> it.startsWith("HTTP/1.1 408"));
-      node.await(() -> connectionCount(node), count -> count == 0);
+      until(
+          "a request times out",
+          () -> answerOrNothing(node, BEGINNINGS.get(2)),
+          it -> it.startsWith("HTTP/1.1 408"));
+      until("all connections are closed", () -> connectionCount(node), count -> count == 0);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.conformance;
 
 import static io.troupe.sharding.conformance.Run.TIMEOUT;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Serializable;
@@ -42,7 +43,7 @@ class AskTest extends Cases {
   }
 
   private static Throwable failureOf(CompletionStage<?> asked) {
-    Throwable failure = Run.get(asked.handle((reply, thrown) -> thrown));
+    Throwable failure = get(asked.handle((reply, thrown) -> thrown));
     return failure instanceof CompletionException ? failure.getCause() : failure;
   }
 
@@ -50,7 +51,7 @@ class AskTest extends Cases {
   Object messages_of_one_sender_arrive_in_order(Run run) {
     EntityRef<Object> entity = echo(run, "a");
     TestProbe<Object> probe = run.probe();
-    Run.get(entity.ask(replyTo -> new Echo("started", replyTo), TIMEOUT));
+    get(entity.ask(replyTo -> new Echo("started", replyTo), TIMEOUT));
     run.pause();
     IntStream.range(0, 200).forEach(number -> entity.tell(new Echo(number, probe.getRef())));
     List<Object> replies = probe.receiveSeveralMessages(200, TIMEOUT);

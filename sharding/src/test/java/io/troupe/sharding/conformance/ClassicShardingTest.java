@@ -1,6 +1,8 @@
 package io.troupe.sharding.conformance;
 
 import static io.troupe.sharding.conformance.Run.TIMEOUT;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -57,7 +59,7 @@ class ClassicShardingTest extends Cases {
   }
 
   static Object ask(ActorRef region, Object message) {
-    return Run.get(Patterns.ask(region, message, TIMEOUT));
+    return get(Patterns.ask(region, message, TIMEOUT));
   }
 
   private static List<Object> askSix(ActorRef region, String command) {
@@ -110,14 +112,13 @@ class ClassicShardingTest extends Cases {
   Object queries_show_the_regions_shards_and_entities_that_run(Run run) {
     List<ActorRef> regions = start(run, IGNORE);
     ActorRef region = regions.get(0);
-    run.probe()
-        .awaitAssert(
-            () ->
-                assertThat(
-                        ((ShardRegion.CurrentRegions)
-                                ask(region, ShardRegion.getCurrentRegionsInstance()))
-                            .getRegions())
-                    .containsExactlyInAnyOrderElementsOf(run.onEachNode(ActorSystem::address)));
+    untilAsserted(
+        () ->
+            assertThat(
+                    ((ShardRegion.CurrentRegions)
+                            ask(region, ShardRegion.getCurrentRegionsInstance()))
+                        .getRegions())
+                .containsExactlyInAnyOrderElementsOf(run.onEachNode(ActorSystem::address)));
     ask(region, new Envelope("a", "add"));
     ClusterShardingStats all =
         (ClusterShardingStats)
@@ -159,7 +160,7 @@ class ClassicShardingTest extends Cases {
         one ->
             one.tell(
                 new ShardRegion.SetActiveEntityLimit(3 / regions.size()), ActorRef.noSender()));
-    run.probe().awaitAssert(() -> assertThat(entityIds(regions)).hasSize(3));
+    untilAsserted(() -> assertThat(entityIds(regions)).hasSize(3));
     return before;
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.conformance;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.ReplicatedDaemonProcess;
@@ -142,16 +143,8 @@ class DaemonProcessTest extends Cases {
   /** A node that is paused or dead is as silent as one that is cut off. */
   @Case(soak = true)
   Object the_workers_of_a_silent_node_wait_for_its_removal_and_the_margin(Run run) {
-    return run.onOwnNodes(
-        3,
-        node ->
-            """
-            pekko.cluster.down-removal-margin = %dms
-            pekko.coordinated-shutdown.run-by-actor-system-terminate = off
-            pekko.remote.artery.advanced.test-mode = on
-            troupe.gateway.direct.enabled = off
-            """
-                .formatted(MARGIN.toMillis()),
+    return run.onThreeNodesWithProxies(
+        "pekko.cluster.down-removal-margin = %dms".formatted(MARGIN.toMillis()),
         DaemonProcessTest::cutOffAndDown);
   }
 
@@ -163,7 +156,7 @@ class DaemonProcessTest extends Cases {
     List<Integer> waiting = workersOn(silent, first);
     Cluster cluster = Cluster.get(run.system());
     run.cutOff(silent);
-    events.awaitAssert(() -> assertThat(cluster.state().getUnreachable()).isNotEmpty());
+    untilAsserted(() -> assertThat(cluster.state().getUnreachable()).isNotEmpty());
 
     long downedNanos = System.nanoTime();
     cluster.down(silent);

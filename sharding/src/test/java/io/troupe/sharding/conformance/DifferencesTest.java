@@ -3,6 +3,7 @@ package io.troupe.sharding.conformance;
 import static io.troupe.sharding.conformance.Run.TIMEOUT;
 import static io.troupe.sharding.conformance.TypedShardingTest.askSix;
 import static io.troupe.sharding.conformance.TypedShardingTest.filler;
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -64,7 +65,7 @@ class DifferencesTest extends Cases {
   private static boolean exists(Run run, String path) {
     return run.systems().stream()
         .map(system -> system.classicSystem().actorSelection(path))
-        .map(actor -> (ActorIdentity) Run.get(Patterns.ask(actor, new Identify(""), TIMEOUT)))
+        .map(actor -> (ActorIdentity) get(Patterns.ask(actor, new Identify(""), TIMEOUT)))
         .anyMatch(identity -> identity.getActorRef().isPresent());
   }
 
@@ -248,7 +249,7 @@ class DifferencesTest extends Cases {
 
   /** Waits for an ask, and returns whether it was answered. */
   private static boolean answers(Run run, CompletionStage<?> ask) {
-    return Run.get(ask.handle((reply, failure) -> failure == null));
+    return get(ask.handle((reply, failure) -> failure == null));
   }
 
   @Case(differs = {"dataCenter", "pekko.cluster.multi-data-center.self-data-center"})

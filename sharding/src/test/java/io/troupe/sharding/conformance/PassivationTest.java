@@ -1,5 +1,6 @@
 package io.troupe.sharding.conformance;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -178,7 +179,7 @@ class PassivationTest extends Cases {
   @Case
   Object entities_beyond_the_limit_are_passivated(Run run) {
     Set<String> active = activeAfterMany(run, "replacement.policy = least-recently-used");
-    run.probe().awaitAssert(Run.TIMEOUT, () -> assertThat(active).hasSizeLessThanOrEqualTo(9));
+    untilAsserted(() -> assertThat(active).hasSizeLessThanOrEqualTo(9));
     return List.of(active.contains("0"), active.contains("59"));
   }
 
@@ -186,7 +187,7 @@ class PassivationTest extends Cases {
   Object a_limit_without_a_replacement_policy_is_obeyed(Run run) {
     Set<String> active = activeAfterMany(run, "");
     if (run.isTroupe()) {
-      run.probe().awaitAssert(Run.TIMEOUT, () -> assertThat(active).hasSizeLessThanOrEqualTo(9));
+      untilAsserted(() -> assertThat(active).hasSizeLessThanOrEqualTo(9));
     }
     return active.contains("0");
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.conformance;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Serializable;
@@ -101,7 +102,7 @@ class QueryTest extends Cases {
   }
 
   private static List<EventEnvelope> all(Run run, Source<EventEnvelope, NotUsed> query) {
-    return Run.get(query.runWith(Sink.seq(), run.system()));
+    return get(query.runWith(Sink.seq(), run.system()));
   }
 
   private static List<Object> events(List<EventEnvelope> envelopes) {

@@ -1,6 +1,8 @@
 package io.troupe.sharding.conformance;
 
 import static io.troupe.sharding.conformance.Run.TIMEOUT;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
@@ -104,7 +106,7 @@ class RemoteInstrumentTest extends Cases {
     List<String> traces =
         IntStream.range(0, 40)
             .mapToObj(id -> run.entity(type, "e" + id))
-            .map(entity -> Run.get(entity.<Traced>ask(to -> new Traced(to, 5), TIMEOUT)))
+            .map(entity -> get(entity.<Traced>ask(to -> new Traced(to, 5), TIMEOUT)))
             .map(reply -> reply.content + ", reply " + reply.trace)
             .toList();
     assertThat(traces).containsOnly("command 5, reply 7");
@@ -113,9 +115,7 @@ class RemoteInstrumentTest extends Cases {
 
   /** At level 1 all messages take Artery anyway. */
   private static void awaitBatches(Run run, ActorSystem<?> system) {
-    run.probe()
-        .awaitAssert(
-            TIMEOUT,
-            () -> assertThat(ReplicaHost.get(system).compatibility().level()).isGreaterThan(1));
+    untilAsserted(
+        () -> assertThat(ReplicaHost.get(system).compatibility().level()).isGreaterThan(1));
   }
 }

@@ -1,19 +1,18 @@
 package io.troupe.sharding.conformance;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ClassicReplicatedSharding;
 import io.troupe.sharding.ReplicatedDaemonProcess;
-import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -23,8 +22,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
-import org.apache.pekko.remote.RemoteActorRefProvider;
-import scala.jdk.javaapi.FutureConverters;
 
 /**
  * One run of a case, on Cluster Sharding or on Troupe. The case sends from the first node; with
@@ -144,8 +141,18 @@ final class Run implements AutoCloseable {
 
   /** Does the same with a number of nodes, and the settings of each. */
   <T> T onOwnNodes(int nodes, IntFunction<String> settings, Function<Run, T> rest) {
-    try (ShardingCluster own = new ShardingCluster(cluster.isTroupe, nodes, settings);
-        Run run = new Run(own, nodes == 1 ? Variant.ONE_IDLE : Variant.THREE_IDLE, name)) {
+    return on(new ShardingCluster(cluster.isTroupe, nodes, false, settings), rest);
+  }
+
+  /** Does the same with three nodes that can be {@link #cutOff}. No node can be added to them. */
+  <T> T onThreeNodesWithProxies(String settings, Function<Run, T> rest) {
+    return on(new ShardingCluster(cluster.isTroupe, 3, true, node -> settings), rest);
+  }
+
+  private <T> T on(ShardingCluster own, Function<Run, T> rest) {
+    Variant idle = own.systems().size() == 1 ? Variant.ONE_IDLE : Variant.THREE_IDLE;
+    try (own;
+        Run run = new Run(own, idle, name)) {
       T observed = rest.apply(run);
       ownSystems = own.systems();
       return observed;
@@ -172,26 +179,9 @@ final class Run implements AutoCloseable {
     cluster.stop(node);
   }
 
-  /** Drops all of Artery's messages to and from a node. Needs Artery's test mode on all nodes. */
-  @SuppressWarnings("deprecation") // the test mode takes the commands of classic remoting
+  /** Blocks all traffic to and from a node. Only within {@link #onThreeNodesWithProxies}. */
   void cutOff(Address node) {
-    for (ActorSystem<?> other : systems()) {
-      if (!other.address().equals(node)) {
-        var provider =
-            (RemoteActorRefProvider) ((ExtendedActorSystem) other.classicSystem()).provider();
-        var dropAll =
-            new org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle(
-                node,
-                org.apache.pekko.remote.transport.ThrottlerTransportAdapter.bothDirection(),
-                org.apache.pekko.remote.transport.ThrottlerTransportAdapter
-                    .blackholeThrottleMode());
-        get(FutureConverters.asJava(provider.transport().managementCommand(dropAll)));
-      }
-    }
-  }
-
-  static <T> T get(CompletionStage<T> stage) {
-    return Waiting.get(stage);
+    cluster.cutOff(node);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -35,7 +36,7 @@ final class ShardingCluster implements AutoCloseable {
    *
    * @param settings of each node, which override conformance.conf
    */
-  ShardingCluster(boolean isTroupe, int size, IntFunction<String> settings) {
+  ShardingCluster(boolean isTroupe, int size, boolean hasProxies, IntFunction<String> settings) {
     this.isTroupe = isTroupe;
     LoggedDifferences.startListening();
     try {
@@ -44,7 +45,7 @@ final class ShardingCluster implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     Config all = ConfigFactory.parseResources("conformance.conf");
-    this.cluster =
+    TestCluster.Builder builder =
         TestCluster.in(directory)
             .size(Math.max(1, size))
             .systemName("conformance")
@@ -55,10 +56,15 @@ final class ShardingCluster implements AutoCloseable {
                 "pekko.persistence.snapshot-store.local.dir = \"%s\""
                     .formatted(directory.resolve("snapshots")))
             .onStart(LoggedDifferences::forget)
-            .onStart(systems::add)
-            .build();
+            .onStart(systems::add);
+    this.cluster = (hasProxies ? builder.withProxies() : builder).build();
     for (int node = 0; node < size; node++) {
       cluster.start(cluster.nodes().get(node), settings.apply(node));
+    }
+    if (hasProxies) {
+      // The first node shall be the oldest. Of nodes that come up together, that has the lowest
+      // port.
+      systems.sort(Comparator.comparing(system -> system.address().getPort().orElseThrow()));
     }
     systems().forEach(system -> sharding(system).init(Writers.entity()));
     awaitAllUp();
@@ -103,6 +109,12 @@ final class ShardingCluster implements AutoCloseable {
 
   void stop(int node) {
     cluster.stop(cluster.nodes().get(node));
+  }
+
+  void cutOff(Address node) {
+    cluster.nodes().stream()
+        .filter(it -> cluster.address(it).equals(node))
+        .forEach(cluster::cutOff);
   }
 
   /** The line that an application changes. */

@@ -14,7 +14,7 @@ final class SharedClusters implements AutoCloseable {
     return started
         .computeIfAbsent(
             new Kind(isTroupe, nodes),
-            kind -> Cases.inThread(() -> new ShardingCluster(isTroupe, nodes, node -> "")))
+            kind -> Cases.inThread(() -> new ShardingCluster(isTroupe, nodes, false, node -> "")))
         .join();
   }
 

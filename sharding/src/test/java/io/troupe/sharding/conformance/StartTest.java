@@ -1,5 +1,6 @@
 package io.troupe.sharding.conformance;
 
+import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -42,7 +43,7 @@ class StartTest extends Cases {
   }
 
   private static Object ask(ActorRef region, String command) {
-    return Run.get(Patterns.ask(region, new Counter.Envelope("1", command), Run.TIMEOUT));
+    return get(Patterns.ask(region, new Counter.Envelope("1", command), Run.TIMEOUT));
   }
 
   private static void awaitEnd(Run run, ActorRef region) {

@@ -1,6 +1,8 @@
 package io.troupe.sharding.conformance;
 
 import static io.troupe.sharding.conformance.Run.TIMEOUT;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -56,7 +58,7 @@ class TypedShardingTest extends Cases {
 
   static List<String> askSix(ClusterSharding sharding, EntityTypeKey<Fill> type) {
     return IntStream.range(0, 6)
-        .mapToObj(id -> Run.get(sharding.entityRefFor(type, "e" + id).ask(Fill::small, TIMEOUT)))
+        .mapToObj(id -> get(sharding.entityRefFor(type, "e" + id).ask(Fill::small, TIMEOUT)))
         .toList();
   }
 
@@ -163,7 +165,7 @@ class TypedShardingTest extends Cases {
   }
 
   private static String send(Run run, ActorRef<Letter> region, String id) {
-    return Run.get(
+    return get(
         AskPattern.<Letter, String>ask(
             region, replyTo -> new Letter(id, replyTo), TIMEOUT, run.system().scheduler()));
   }
@@ -195,9 +197,8 @@ class TypedShardingTest extends Cases {
     List<Object> unknown = List.of(states(run, type), stats(run, type).getRegions());
     run.init(Entity.of(type, entity -> filler()));
     List<Object> unused = List.copyOf(states(run, type));
-    Run.get(run.entity(type, "a").ask(Fill::small, TIMEOUT));
-    run.probe()
-        .awaitAssert(() -> assertThat(stats(run, type).getRegions()).hasSameSizeAs(run.systems()));
+    get(run.entity(type, "a").ask(Fill::small, TIMEOUT));
+    untilAsserted(() -> assertThat(stats(run, type).getRegions()).hasSameSizeAs(run.systems()));
     return List.of(
         unknown,
         unused,
@@ -221,7 +222,7 @@ class TypedShardingTest extends Cases {
                             TIMEOUT,
                             system.scheduler()))
         .stream()
-        .flatMap(state -> Run.get(state).getShards().stream())
+        .flatMap(state -> get(state).getShards().stream())
         .map(shard -> List.copyOf(shard.getEntityIds()))
         .toList();
   }
@@ -239,9 +240,7 @@ class TypedShardingTest extends Cases {
     run.init(Entity.of(type, entity -> filler()));
     for (ActorSystem<?> system : run.systems()) {
       ClusterShardingHealthCheck check = new ClusterShardingHealthCheck(system.classicSystem());
-      run.probe()
-          .awaitAssert(
-              () -> assertThat(Run.get(FutureConverters.asJava(check.apply()))).isEqualTo(true));
+      untilAsserted(() -> assertThat(get(FutureConverters.asJava(check.apply()))).isEqualTo(true));
     }
     return askSix(ClusterSharding.get(run.system()), type);
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.conformance;
 
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -43,7 +44,7 @@ final class Writers extends EventSourcedBehavior<Writers.Write, String, String> 
         IntStream.range(0, ENTITIES)
             .mapToObj(id -> sharding.entityRefFor(TYPE, "w" + id).ask(Write::new, Run.TIMEOUT))
             .toList();
-    return asked.stream().map(Run::get).toList();
+    return asked.stream().map(Waiting::get).toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.troupe.management.internal.dashboard;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -56,7 +57,7 @@ class ViewersTest {
 
     all.get(0).cancel();
 
-    KIT.createTestProbe().awaitAssert(TIMEOUT, () -> assertThat(viewers.isFull()).isFalse());
+    untilAsserted(() -> assertThat(viewers.isFull()).isFalse());
     assertThat(next(join())).contains(FIRST);
   }
 

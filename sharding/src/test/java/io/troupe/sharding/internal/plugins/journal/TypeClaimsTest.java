@@ -1,29 +1,25 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.Notebook;
+import io.troupe.sharding.Notebook.Write;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.SnapshotMetadata;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,37 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Entities that start by the claim of their type, on one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TypeClaimsTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final EntityTypeKey<Add> TYPE = EntityTypeKey.create(Add.class, "Text");
+  private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Text");
 
-  /** Adds a text, unless it is empty, and answers with the whole. */
-  record Add(String text, ActorRef<String> replyTo) {}
-
-  private static final class Text extends EventSourcedBehavior<Add, String, String> {
-    Text(String id) {
-      super(PersistenceId.of(TYPE.name(), id));
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public CommandHandler<Add, String, String> commandHandler() {
-      return (state, add) ->
-          add.text().isEmpty()
-              ? Effect().reply(add.replyTo(), state)
-              : Effect().persist(add.text()).thenReply(add.replyTo(), now -> now);
-    }
-
-    @Override
-    public EventHandler<String, String> eventHandler() {
-      return String::concat;
-    }
-  }
-
-  private ActorSystem<Void> system;
+  private TestCluster cluster;
+  private ActorSystem<?> system;
   private ClusterSharding sharding;
   private StoreNode store;
   private Shards shards;
@@ -72,22 +41,13 @@ class TypeClaimsTest {
   void start(@TempDir Path directory) {
     String settings =
         """
-        pekko.actor.provider = cluster
-        pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
         pekko.persistence.journal.plugin = troupe.sharding.journal
         pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-        pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-        troupe { node-id = node-1, data-dir = "%s" }
-        troupe.sharding { shards = 3, founding-nodes = [node-1] }
-        """
-            .formatted(directory);
-    system =
-        ActorSystem.create(
-            Behaviors.empty(), "types", ConfigFactory.load(ConfigFactory.parseString(settings)));
-    var cluster = org.apache.pekko.cluster.Cluster.get(system);
-    cluster.join(cluster.selfAddress());
+        """;
+    cluster = TestCluster.in(directory).size(1).settings(settings).start();
+    system = cluster.system("node-1");
     sharding = ReplicatedSharding.get(system);
-    sharding.init(Entity.of(TYPE, entity -> new Text(entity.getEntityId())));
+    sharding.init(Entity.of(TYPE, entity -> new Notebook("Text|" + entity.getEntityId())));
     store = StoreNode.get(system);
     shards = get(store.shards().open());
     get(shards.all().get(0).awaitLevel2());
@@ -95,12 +55,11 @@ class TypeClaimsTest {
 
   @AfterAll
   void stop() {
-    system.terminate();
-    get(system.getWhenTerminated());
+    cluster.close();
   }
 
   private String add(String entity, String text) {
-    return get(sharding.entityRefFor(TYPE, entity).ask(to -> new Add(text, to), TIMEOUT));
+    return get(sharding.entityRefFor(TYPE, entity).ask(to -> new Write(text, to), PATIENCE));
   }
 
   @Test

@@ -1,5 +1,6 @@
-package io.troupe.sharding.plugin;
+package io.troupe.sharding;
 
+import java.io.Serializable;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -8,15 +9,21 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /** A persistent actor as applications write them: it keeps all that it is told, in order. */
-final class Notebook extends EventSourcedBehavior<Notebook.Write, String, String> {
+public class Notebook extends EventSourcedBehavior<Notebook.Write, String, String> {
   /**
-   * Adds lines, all or none.
+   * Adds lines, all or none. Without lines it only reads.
    *
    * @param replyTo told all lines when they are stored, one after the other
    */
-  record Write(List<String> lines, ActorRef<String> replyTo) {}
+  public record Write(List<String> lines, ActorRef<String> replyTo) implements Serializable {
 
-  Notebook(String id) {
+    /** Adds one line, unless it is empty. */
+    public Write(String line, ActorRef<String> replyTo) {
+      this(line.isEmpty() ? List.of() : List.of(line), replyTo);
+    }
+  }
+
+  public Notebook(String id) {
     super(PersistenceId.ofUniqueId(id));
   }
 
