@@ -11,13 +11,11 @@ import io.troupe.persistence.DurableFile;
 import io.troupe.sharding.Account.GetBalance;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.ring.RingState;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -59,39 +57,21 @@ class BadInputTest {
   @Test
   void messages_for_a_type_that_a_node_does_not_know_are_reported_by_name() {
     try (TestCluster cluster =
-        Clusters.start(directory, 3, "troupe.sharding.entities.max-held-time = 1s")) {
-      Accounts.init(cluster.system("node-1"));
-      cluster.systems().forEach(ReplicatedSharding::get);
+        Clusters.start(directory, 1, "troupe.sharding.entities.max-held-time = 1s")) {
+      ReplicatedSharding.get(cluster.system("node-1"));
+      ActorSystem<?> guest = cluster.start("guest", Clusters.GUEST);
+      Accounts.init(guest);
 
       LoggingTestKit.warn("has not called ReplicatedSharding.init for that type")
           .withMessageRegex("type Account")
           .withCheckExcess(false)
-          .expect(
-              cluster.system("node-1"),
-              () ->
-                  keepSendingAway(
-                      cluster, Account.TYPE, new GetBalance(cluster.system("node-1").ignoreRef())));
+          .expect(guest, () -> keepSending(guest, Account.TYPE, new GetBalance(guest.ignoreRef())));
     }
   }
 
-  /**
-   * Has the first node send a message again and again, to an entity whose shard another node shall
-   * lead. The first node may lead it for a while.
-   */
-  private static <M> Cancellable keepSendingAway(
-      TestCluster cluster, EntityTypeKey<M> type, M message) {
-    ActorSystem<?> system = cluster.system("node-1");
-    StoreNode store = StoreNode.get(system);
-    Shards shards = get(store.shards().open());
-    String entityId =
-        IntStream.range(0, 1_000)
-            .mapToObj(String::valueOf)
-            .filter(
-                id ->
-                    !shards.of(type.name() + "|" + id).preferredLeader().equals(store.run().self()))
-            .findFirst()
-            .orElseThrow();
-    EntityRef<M> entity = ReplicatedSharding.get(system).entityRefFor(type, entityId);
+  private static <M> Cancellable keepSending(
+      ActorSystem<?> system, EntityTypeKey<M> type, M message) {
+    EntityRef<M> entity = ReplicatedSharding.get(system).entityRefFor(type, "a");
     return system
         .scheduler()
         .scheduleWithFixedDelay(
@@ -196,7 +176,8 @@ class BadInputTest {
   @Test
   void a_message_that_cannot_be_serialized_is_reported_with_its_class() {
     EntityTypeKey<Unsendable> type = EntityTypeKey.create(Unsendable.class, "Unsendable");
-    try (TestCluster cluster = Clusters.start(directory, 3, "")) {
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      ActorSystem<?> guest = cluster.start("guest", Clusters.GUEST);
       for (String node : cluster.nodes()) {
         ReplicatedSharding.get(cluster.system(node))
             .init(Entity.of(type, context -> Behaviors.ignore()));
@@ -208,9 +189,7 @@ class BadInputTest {
                   String.valueOf(event.getThrowable())
                       .contains("a message of " + Unsendable.class + " to entity"))
           .withCheckExcess(false)
-          .expect(
-              cluster.system("node-1"),
-              () -> keepSendingAway(cluster, type, new Unsendable(new Object())));
+          .expect(guest, () -> keepSending(guest, type, new Unsendable(new Object())));
     }
   }
 

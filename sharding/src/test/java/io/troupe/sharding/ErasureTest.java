@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
@@ -16,7 +17,6 @@ import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
-import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -39,8 +38,6 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
@@ -62,33 +59,18 @@ class ErasureTest {
 
   @TempDir private Path directory;
 
-  /** Adds a text, unless it is empty, and is answered with all texts. */
-  private record Write(String text, ActorRef<String> replyTo) implements Serializable {}
-
   /** Has a snapshot at every third event, and deletes older events. */
-  private static final class Diary extends EventSourcedBehavior<Write, String, String> {
+  private static final class Diary extends Notebook {
     private Diary(PersistenceId id) {
-      super(id);
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
+      super(id.id());
     }
 
     @Override
     public CommandHandler<Write, String, String> commandHandler() {
       return (state, write) ->
-          switch (write.text) {
-            case "" -> Effect().reply(write.replyTo, state);
-            case STOP -> Effect().stop().thenReply(write.replyTo, after -> after);
-            default -> Effect().persist(write.text).thenReply(write.replyTo, after -> after);
-          };
-    }
-
-    @Override
-    public EventHandler<String, String> eventHandler() {
-      return String::concat;
+          write.lines().contains(STOP)
+              ? Effect().stop().thenReply(write.replyTo(), after -> after)
+              : super.commandHandler().apply(state, write);
     }
 
     @Override
@@ -149,9 +131,45 @@ class ErasureTest {
   }
 
   @Test
+  void no_file_and_no_query_has_an_erased_entity() {
+    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      init(system);
+      fill(system);
+      untilPresent("a file has it", () -> filesWithSecret("node-1").stream().findAny());
+      get(get(StoreNode.get(system).shards().open()).all().get(0).awaitLevel2());
+
+      assertThat(done(admin.erase("Diary", SECRET, progress -> {}))).isEmpty();
+
+      assertThat(filesWithSecret("node-1")).isEmpty();
+      assertQueriesFindOnlyOthers(system);
+      assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
+    }
+  }
+
+  private static void assertQueriesFindOnlyOthers(ActorSystem<?> system) {
+    ReplicatedReadJournal queries =
+        PersistenceQuery.get(system)
+            .getReadJournalFor(ReplicatedReadJournal.class, "troupe.sharding.query");
+    assertThat(get(queries.currentPersistenceIds().runWith(Sink.seq(), system)))
+        .containsExactlyInAnyOrder("Diary|a", "Diary|b", "Diary|c", "Diary|d");
+    assertThat(
+            get(
+                queries
+                    .currentEventsByTag("all", Offset.noOffset())
+                    .map(EventEnvelope::event)
+                    .runWith(Sink.seq(), system)))
+        .containsExactlyInAnyOrder("a", "b", "c", "d");
+    assertThat(get(states(system).getObject("Diary|" + SECRET)).value()).isEmpty();
+  }
+
+  /** This takes long, as a leader keeps its log for a silent follower for half a minute. */
+  @Test
+  @Tag("soak")
+  @Tag("ci")
   void no_file_has_an_erased_entity_and_a_node_that_was_away_follows() {
     try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS)) {
-
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
@@ -167,19 +185,7 @@ class ErasureTest {
 
       assertThat(filesWithSecret("node-1")).isEmpty();
       assertThat(filesWithSecret("node-2")).isEmpty();
-      ReplicatedReadJournal queries =
-          PersistenceQuery.get(system)
-              .getReadJournalFor(ReplicatedReadJournal.class, "troupe.sharding.query");
-      assertThat(get(queries.currentPersistenceIds().runWith(Sink.seq(), system)))
-          .containsExactlyInAnyOrder("Diary|a", "Diary|b", "Diary|c", "Diary|d");
-      assertThat(
-              get(
-                  queries
-                      .currentEventsByTag("all", Offset.noOffset())
-                      .map(EventEnvelope::event)
-                      .runWith(Sink.seq(), system)))
-          .containsExactlyInAnyOrder("a", "b", "c", "d");
-      assertThat(get(states(system).getObject("Diary|" + SECRET)).value()).isEmpty();
+      assertQueriesFindOnlyOthers(system);
 
       init(cluster.start("node-3"));
       Waiting.until(
@@ -252,7 +258,7 @@ class ErasureTest {
   }
 
   private static Behavior<Write> echo(Write message) {
-    message.replyTo().tell(message.text());
+    message.replyTo().tell(message.lines().get(0));
     return Behaviors.same();
   }
 

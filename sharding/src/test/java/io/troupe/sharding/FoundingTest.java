@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster is founded once, and as most of its founders want it. */
+/**
+ * A cluster is founded once, and as most of its founders want it. A founder logs its objection only
+ * after ten seconds; {@code FounderTest} has the short forms of the tests that wait for that.
+ */
 class FoundingTest {
   @TempDir Path directory;
 
@@ -67,6 +70,8 @@ class FoundingTest {
 
   /** The first node names no founding nodes, so Pekko lets the second one join. */
   @Test
+  @Tag("soak")
+  @Tag("ci")
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
     try (TestCluster cluster = Clusters.describe(directory, 1, "").build()) {
       get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
@@ -104,6 +109,8 @@ class FoundingTest {
   }
 
   @Test
+  @Tag("soak")
+  @Tag("ci")
   void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
     String off = "troupe.sharding.may-found = off\n";
     try (TestCluster cluster = Clusters.start(directory, 1, "")) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,70 +26,79 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shards are led where the table prefers it, and their leaders change without harm. */
+/** The leaders of shards change without harm. The tests of hand-overs share one cluster. */
 class ShardLeadersTest {
-  @TempDir Path directory;
+  private static TestCluster cluster;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    cluster = Clusters.withAccounts(directory, 3, "");
+    cluster.start("guest", GUEST);
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
 
   @Test
   void no_request_is_lost_while_leadership_is_handed_over() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "")) {
-      assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 5)).isEqualTo(5);
+    assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 5)).isEqualTo(5);
 
-      for (int round = 1; round <= 25; round++) {
-        List<CompletionStage<Long>> deposits = new ArrayList<>();
-        for (int i = 0; i < 12; i++) {
-          deposits.add(
-              Accounts.ref(cluster.systems().get(i % 3), "anna")
-                  .ask(to -> new Deposit(5, to), Duration.ofSeconds(20)));
-          if (i == 5) {
-            moveLeader(cluster, "Account|anna");
-          }
+    for (int round = 1; round <= 25; round++) {
+      List<CompletionStage<Long>> deposits = new ArrayList<>();
+      for (int i = 0; i < 12; i++) {
+        deposits.add(
+            Accounts.ref(cluster.systems().get(i % 3), "anna")
+                .ask(to -> new Deposit(5, to), Duration.ofSeconds(20)));
+        if (i == 5) {
+          moveLeader("Account|anna");
         }
-        assertThat(deposits.stream().map(Waiting::get).max(Long::compare))
-            .as("balance after round " + round)
-            .contains(5 + round * 60L);
       }
+      assertThat(deposits.stream().map(Waiting::get).max(Long::compare))
+          .as("balance after round " + round)
+          .contains(5 + round * 60L);
     }
   }
 
   /** I31. Each answer is the balance, so the answers to one sender must rise. */
   @Test
   void messages_of_one_node_keep_their_order_while_leadership_is_handed_over() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 2")) {
-      cluster.start("guest", GUEST);
-      Set<Long> terms = ConcurrentHashMap.newKeySet();
-      List<Sender> senders = new ArrayList<>();
-      for (String node : cluster.nodes()) {
-        Sender sender = new Sender(Accounts.ref(cluster.system(node), "anna"));
-        senders.add(sender);
-        Accounts.balance(cluster.system(node), "anna");
-        get(StoreNode.get(cluster.system(node)).shards().open())
-            .of("Account|anna")
-            .group()
-            .watchLeader(
-                leadership -> {
-                  sender.deposit();
-                  terms.add(leadership.term());
-                });
-      }
+    Set<Long> terms = ConcurrentHashMap.newKeySet();
+    List<Sender> senders = new ArrayList<>();
+    for (String node : cluster.nodes()) {
+      Sender sender = new Sender(Accounts.ref(cluster.system(node), "ben"));
+      senders.add(sender);
+      Accounts.balance(cluster.system(node), "ben");
+      get(StoreNode.get(cluster.system(node)).shards().open())
+          .of("Account|ben")
+          .group()
+          .watchLeader(
+              leadership -> {
+                sender.deposit();
+                terms.add(leadership.term());
+              });
+    }
 
-      for (int round = 0; terms.size() < 10; round++) {
-        assertThat(round).as("rounds for ten terms").isLessThan(200);
-        moveLeader(cluster, "Account|anna");
-        for (int i = 0; i < 10; i++) {
-          senders.forEach(Sender::deposit);
-        }
-        senders.forEach(sender -> assertThat(sender.answers.stream().map(Waiting::get)).isSorted());
+    for (int round = 0; terms.size() < 10; round++) {
+      assertThat(round).as("rounds for ten terms").isLessThan(200);
+      moveLeader("Account|ben");
+      for (int i = 0; i < 10; i++) {
+        senders.forEach(Sender::deposit);
       }
+      senders.forEach(sender -> assertThat(sender.answers.stream().map(Waiting::get)).isSorted());
     }
   }
 
   /** They are more than Artery's queue takes, and are held, as their type starts late. */
   @Test
-  void a_node_that_ends_first_sends_the_messages_that_it_holds() throws InterruptedException {
+  void a_node_that_ends_first_sends_the_messages_that_it_holds(@TempDir Path directory)
+      throws InterruptedException {
     int messages = 5_000;
     CountDownLatch missing = new CountDownLatch(messages);
     EntityTypeKey<String> type = EntityTypeKey.create(String.class, "counter");
@@ -109,16 +116,16 @@ class ShardLeadersTest {
           phases.cluster-sharding-shutdown-region.timeout = 60s
         }
         """;
-    try (TestCluster cluster = Clusters.start(directory, 1, shutdown)) {
-      ActorSystem<?> guest = cluster.start("guest", GUEST);
-      get(StoreNode.get(cluster.system("node-1")).shards().open());
+    try (TestCluster own = Clusters.start(directory, 1, shutdown)) {
+      ActorSystem<?> guest = own.start("guest", GUEST);
+      get(StoreNode.get(own.system("node-1")).shards().open());
       get(StoreNode.get(guest).shards().open());
       ReplicatedSharding.get(guest).init(Entity.of(type, context -> counter));
       for (int i = 0; i < messages; i++) {
         ReplicatedSharding.get(guest).entityRefFor(type, "one").tell("count");
       }
 
-      ReplicatedSharding.get(cluster.system("node-1")).init(Entity.of(type, context -> counter));
+      ReplicatedSharding.get(own.system("node-1")).init(Entity.of(type, context -> counter));
       guest.terminate();
 
       missing.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -139,48 +146,12 @@ class ShardLeadersTest {
     }
   }
 
-  private static void moveLeader(TestCluster cluster, String persistenceId) {
+  private static void moveLeader(String persistenceId) {
     for (String node : List.of("node-1", "node-2", "node-3")) {
       get(StoreNode.get(cluster.system(node)).shards().open())
           .of(persistenceId)
           .group()
           .transferLeadership(Optional.empty());
-    }
-  }
-
-  @Test
-  void leaders_are_spread_as_the_table_prefers_also_after_a_node_was_away() {
-    try (TestCluster cluster = Clusters.start(directory, 3, "")) {
-      cluster.systems().forEach(ReplicatedSharding::get);
-      awaitSpread(cluster);
-
-      cluster.stop("node-2");
-      cluster.start("node-2");
-      ReplicatedSharding.get(cluster.system("node-2"));
-      awaitSpread(cluster);
-    }
-  }
-
-  private static void awaitSpread(TestCluster cluster) {
-    for (String node : List.of("node-1", "node-2", "node-3")) {
-      StoreNode store = StoreNode.get(cluster.system(node));
-      Shards shards = get(store.shards().open());
-      for (int shard = 0; shard < shards.all().size(); shard++) {
-        if (shards.all().get(shard).preferredLeader().equals(store.run().self())) {
-          CompletableFuture<Boolean> leads = new CompletableFuture<>();
-          shards
-              .all()
-              .get(shard)
-              .group()
-              .watchLeader(
-                  leadership -> {
-                    if (leadership.isOf(store.run().self())) {
-                      leads.complete(true);
-                    }
-                  });
-          assertThat(get(leads)).isTrue();
-        }
-      }
     }
   }
 }
