@@ -36,6 +36,7 @@ class JobRulesTest {
   private static final String AWAITS_RESTORE = "troupe.sharding.await-restore = on";
   private static final String SNAPSHOTS = "pekko.persistence.snapshot-store.local";
   private static final String APART_FROM_CONSENSUS = ".*(troupe-job|sharding.plugin-dispatcher).*";
+  private static final String PARTIAL_EXPORT = "glob:**.partial";
   private static final Path EXPORT = Path.of("src/test/resources/golden/export-1.jsonl");
   private static final Consumer<Progress> UNSEEN = progress -> {};
 
@@ -83,6 +84,22 @@ class JobRulesTest {
       assertDone(first);
       assertThat(consumer.threads).allMatch(name -> name.matches(APART_FROM_CONSENSUS));
     }
+  }
+
+  /** Scala and Kotlin can throw this exception from a {@link Consumer}. */
+  @ParameterizedTest
+  @EnumSource(names = {"IMPORT", "EXPORT", "COPY", "BACKUP", "RESTORE"})
+  void a_job_goes_on_if_its_consumer_throws_an_interrupted_exception(Kind kind) {
+    try (TestCluster empty = kind == Kind.RESTORE ? oneNode("refilled", AWAITS_RESTORE) : null) {
+      TestCluster node = empty == null ? store : empty;
+
+      assertDone(start(kind, node, progress -> throwUndeclared(new InterruptedException())));
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <E extends Exception> void throwUndeclared(Exception exception) throws E {
+    throw (E) exception;
   }
 
   /** The entity does not exist, so these erasures ask its shard, but wait for no scrub. */
@@ -146,11 +163,13 @@ class JobRulesTest {
               consumer.hold(Kind.EXPORT, store),
               consumer.hold(Kind.RESTORE, empty),
               start(Kind.IMPORT, empty, UNSEEN)); // waits for the restore
+      assertThat(directory).isDirectoryContaining(PARTIAL_EXPORT);
 
       store.stop(NODE);
       empty.stop(NODE);
 
       jobs.forEach(JobRulesTest::assertEndedWithItsNode);
+      assertThat(directory).isDirectoryNotContaining(PARTIAL_EXPORT);
     }
   }
 

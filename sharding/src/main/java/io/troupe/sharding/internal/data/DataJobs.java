@@ -132,7 +132,7 @@ public final class DataJobs {
         JobKind.EXPORT,
         "export to " + absolute,
         progress,
-        (job, shards) -> reader.export(absolute, scope, job::report));
+        (job, shards) -> reader.export(absolute, scope, job));
   }
 
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {

@@ -6,8 +6,9 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what a user's consumer of progress throws from the job, and logs the first such failure.
- * For one thread at a time.
+ * Keeps what a user's consumer of progress throws from the job, and logs the first such failure. An
+ * {@link InterruptedException} leaves the thread interrupted, as it may be the caller's. For one
+ * thread at a time.
  */
 public final class GuardedProgress implements Consumer<Progress> {
   private final Consumer<Progress> consumer;
@@ -24,12 +25,15 @@ public final class GuardedProgress implements Consumer<Progress> {
     } catch (Throwable thrown) {
       if (thrown instanceof InterruptedException) {
         Thread.currentThread().interrupt();
-      } else if (!hasThrown) {
+      }
+      if (!hasThrown) {
         hasThrown = true;
         // No static logger: the command line verifies backups without a provider for SLF4J.
         LoggerFactory.getLogger(GuardedProgress.class)
             .warn(
-                "A consumer of progress threw at \"{}\"; the job goes on", progress.step(), thrown);
+                "A consumer of progress threw at \"{}\"; that ends no job",
+                progress.step(),
+                thrown);
       }
     }
   }

@@ -49,10 +49,25 @@ public final class Job {
 
   /** Calls the consumer on the job's own thread. Throws if the node has stopped. */
   public void report(Progress now) {
+    requireNotStopped();
+    progress.accept(now);
+    // The consumer may have made an interrupt, or swallowed one. Only the node's stop ends a job.
+    Thread.interrupted();
+    requireNotStopped();
+  }
+
+  private void requireNotStopped() {
     if (stopped.isDone()) {
       throw new CancellationException(stopped.join());
     }
-    progress.accept(now);
+  }
+
+  /**
+   * Runs a short task if the node stops before the job has ended. The node's end waits for that
+   * task, but not for the job's thread.
+   */
+  public void onStop(Runnable task) {
+    whenStopped().thenRun(task);
   }
 
   /** Reports for a job that has no thread. The job goes on when this has completed. */

@@ -106,7 +106,7 @@ public final class JobRunner {
           Thread thread =
               Blocking.newThread(() -> result.complete(job.call(() -> work.run(job, shards))));
           thread.start();
-          job.whenStopped().thenRun(thread::interrupt);
+          job.onStop(thread::interrupt);
           return result;
         });
   }

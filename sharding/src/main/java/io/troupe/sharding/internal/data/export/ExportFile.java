@@ -12,9 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A file that gets its name when it is complete, and replaces none. Only its owner can read it. */
 final class ExportFile implements Closeable {
+  private static final Logger LOG = LoggerFactory.getLogger(ExportFile.class);
+
   private final Path file;
   private final Path directory;
   private final Path partial;
@@ -48,6 +52,15 @@ final class ExportFile implements Closeable {
     }
     Files.deleteIfExists(partial);
     Directories.sync(directory);
+  }
+
+  /** Deletes what is not complete. Any thread may call it, also while another one writes. */
+  void abandon() {
+    try {
+      Files.deleteIfExists(partial);
+    } catch (IOException failed) {
+      LOG.warn("{} has a part of an export, and cannot be deleted: delete it", partial, failed);
+    }
   }
 
   private static IOException taken(Path file) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.data.export;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.data.backup.cut.Cut;
@@ -38,14 +39,15 @@ public final class StoreReader {
   }
 
   /** Writes a part of the store to a new file. */
-  public Copied export(Path file, Scope scope, Consumer<Progress> progress) throws IOException {
-    return onLatestCut(() -> write(file, scope, progress));
+  public Copied export(Path file, Scope scope, Job job) throws IOException {
+    return onLatestCut(() -> write(file, scope, job));
   }
 
-  private Copied write(Path path, Scope scope, Consumer<Progress> progress) throws IOException {
+  private Copied write(Path path, Scope scope, Job job) throws IOException {
     try (ExportFile file = new ExportFile(path)) {
+      job.onStop(file::abandon);
       ExportWriter writer = new ExportWriter(file.content());
-      read(scope, writer::add, progress);
+      read(scope, writer::add, job::report);
       if (writer.isEmpty() && scope.type().isPresent()) {
         throw new IOException(
             "nothing is stored for "
