@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * a node that never had a longer lease has no such file.
  */
 final class LeaseFile {
+  static final Duration SHORTEST = Duration.ofMillis(200);
+  static final Duration LONGEST = Duration.ofSeconds(30);
+
   private static final Logger LOG = LoggerFactory.getLogger(LeaseFile.class);
   private static final Duration DEFAULT = SupportTiming.DEFAULT.lease();
 
@@ -34,13 +37,33 @@ final class LeaseFile {
     this.lease = lease;
     this.nanoTime = nanoTime;
     this.startedNanos = nanoTime.getAsLong();
-    this.earlier =
-        Files.exists(file)
-            ? Duration.ofMillis(ByteBuffer.wrap(DurableFile.readAll(file)).getLong())
-            : DEFAULT;
+    this.earlier = Files.exists(file) ? read(file) : DEFAULT;
     if (lease.compareTo(earlier) > 0) {
       write();
     }
+  }
+
+  private static Duration read(Path file) throws IOException {
+    try {
+      return decode(DurableFile.readAll(file));
+    } catch (IOException unusable) {
+      throw new IOException(
+          ("the lease file %s is damaged or unreadable (%s). Wait %d s, the longest lease, after"
+                  + " this node has ended; then delete the file, and start the node")
+              .formatted(file, unusable.getMessage(), LONGEST.toSeconds()),
+          unusable);
+    }
+  }
+
+  private static Duration decode(byte[] bytes) throws IOException {
+    if (bytes.length != Long.BYTES) {
+      throw new IOException("its content has " + bytes.length + " bytes");
+    }
+    Duration lease = Duration.ofMillis(ByteBuffer.wrap(bytes).getLong());
+    if (lease.compareTo(SHORTEST) < 0 || lease.compareTo(LONGEST) > 0) {
+      throw new IOException("no lease lasts " + lease.toMillis() + " ms");
+    }
+    return lease;
   }
 
   /** Returns for how long after this start others may rely on the promises of earlier runs. */

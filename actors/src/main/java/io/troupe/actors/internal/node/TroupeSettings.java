@@ -99,8 +99,7 @@ record TroupeSettings(
   private static SupportTiming timing(Section troupe) {
     Duration beat =
         troupe.duration("gateway.beat-interval", Duration.ofMillis(20), Duration.ofSeconds(5));
-    Duration lease =
-        troupe.duration("gateway.lease", Duration.ofMillis(200), Duration.ofSeconds(30));
+    Duration lease = troupe.duration("gateway.lease", LeaseFile.SHORTEST, LeaseFile.LONGEST);
     SupportTiming timing = new SupportTiming((int) beat.toMillis(), (int) lease.toMillis());
     int leastMillis = 4 * timing.beatMillis();
     troupe.require(
