@@ -2,6 +2,7 @@ package io.troupe.testkit.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Troupe;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.Link;
 import io.troupe.testkit.multijvm.ProxiedNetwork;
@@ -17,7 +18,6 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,7 @@ public final class TestCluster implements AutoCloseable {
       try {
         cluster.founders.forEach(cluster::start);
       } catch (RuntimeException | Error failed) {
-        cluster.close();
+        cleanUp(failed, cluster::close);
         throw failed;
       }
       return cluster;
@@ -207,7 +207,8 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Starts a node. One that has run before gets its address and its data back. A new name adds a
-   * node, which joins the cluster and takes its share of the shards.
+   * node, which joins the cluster and takes its share of the shards. A start that fails throws its
+   * reason when the node has ended, so that the node can be started again at once.
    *
    * @param ownSettings in HOCON, for this one start; with {@code troupe.node-id = ""} an added node
    *     stores nothing
@@ -218,19 +219,38 @@ public final class TestCluster implements AutoCloseable {
     if (isRunning(node)) {
       throw new IllegalStateException(node + " is running: stop or kill it first");
     }
-    Config config = ConfigFactory.parseString(ownSettings).withFallback(configOf(node));
-    ActorSystem<?> system =
-        ActorSystem.create(Behaviors.empty(), systemName, ConfigFactory.load(config));
-    synchronized (this) {
-      systems.put(node, system);
-    }
+    Config config =
+        ConfigFactory.load(ConfigFactory.parseString(ownSettings).withFallback(configOf(node)));
+    // A wrong setting can end Pekko Cluster first, and then the start fails without naming it.
+    Troupe.check(systemName, config);
     try {
+      ActorSystem<?> system = SystemStart.create(systemName, config, early -> note(node, early));
+      note(node, system);
       onStart.accept(system);
-    } catch (RuntimeException | Error failed) {
-      kill(node);
+      return system;
+    } catch (Throwable failed) {
+      cleanUp(failed, () -> killIfRunning(node));
       throw failed;
     }
-    return system;
+  }
+
+  private synchronized void note(String node, ActorSystem<?> system) {
+    systems.put(node, system);
+  }
+
+  private void killIfRunning(String node) {
+    if (isRunning(node)) {
+      kill(node);
+    }
+  }
+
+  /** Runs a step after a failure, so that the step's own failure does not hide the first. */
+  private static void cleanUp(Throwable first, Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException | Error second) {
+      first.addSuppressed(second);
+    }
   }
 
   /**

@@ -11,6 +11,8 @@ import io.troupe.actors.RegisterSpec;
 import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +98,23 @@ class TestClusterTest {
 
       until("node-2 knows node-3", () -> second.addressOf(new NodeId("node-3")).isPresent());
       until("node-3 knows node-2", () -> third.addressOf(new NodeId("node-2")).isPresent());
+    }
+  }
+
+  @Test
+  void a_refused_start_throws_its_reason_when_the_node_has_ended() throws IOException {
+    Path file = Files.createFile(directory.resolve("file"));
+    try (TestCluster cluster =
+        TestCluster.in(directory).size(1).settings("pekko.actor.provider = remote").build()) {
+      assertThatThrownBy(() -> cluster.start("node-1", "troupe.gateway.lease = 0"))
+          .hasMessageContaining("troupe.gateway.lease = 0");
+      assertThatThrownBy(() -> cluster.system("node-1")).hasMessageContaining("never started");
+
+      assertThatThrownBy(() -> cluster.start("node-1", "troupe.data-dir = \"" + file + '"'))
+          .hasMessageContaining("troupe.data-dir");
+      assertThat(cluster.system("node-1").whenTerminated().isCompleted()).isTrue();
+
+      assertThat(cluster.start("node-1").address()).isEqualTo(cluster.address("node-1"));
     }
   }
 
