@@ -52,6 +52,21 @@ class LostDisksTest {
   }
 
   @Test
+  void replacing_a_node_that_has_its_disk_costs_no_group_its_majority() throws IOException {
+    start(3, 3);
+    lose("node-3");
+    awaitUnreachable("node-1", 1);
+    startEmpty("node-3");
+    awaitUnreachable("node-1", 0);
+
+    done(admin("node-1").replace(new NodeId("node-2")));
+
+    deposit("node-1");
+    done(admin("node-1").replace(new NodeId("node-3")));
+    awaitVoters("node-3", 3);
+  }
+
+  @Test
   void a_node_with_a_new_disk_counts_again_in_all_its_groups() throws IOException {
     start(3, 3);
     lose("node-3");

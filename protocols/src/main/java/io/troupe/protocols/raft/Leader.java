@@ -242,7 +242,8 @@ final class Leader implements RaftRole {
         refusal(nowNanos)
             .or(
                 () ->
-                    reconfiguration.refusal(change, transfer.isClaimedByEarlierMembers(nowNanos)));
+                    reconfiguration.refusal(
+                        change, transfer.isClaimedByEarlierMembers(nowNanos), nowNanos));
     if (refusal.isPresent()) {
       context.outbox.emit(new Output.ProposalRefused(change.id(), refusal.get()));
       return;

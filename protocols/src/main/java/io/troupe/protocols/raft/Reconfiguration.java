@@ -26,7 +26,7 @@ final class Reconfiguration {
    *     A renewal takes a voter away at once, and after two the others can decide without that
    *     lease's quorum
    */
-  Optional<Refusal> refusal(RaftInput.ChangeMembers change, boolean hasOldLease) {
+  Optional<Refusal> refusal(RaftInput.ChangeMembers change, boolean hasOldLease, long nowNanos) {
     Members members = context.membership.members();
     if (members.isDestroyed()) {
       return Optional.of(new NoSuchChange("the group was destroyed"));
@@ -47,7 +47,7 @@ final class Reconfiguration {
       return Optional.of(new ChangeInProgress(members));
     } else if (change.renewed().isPresent()) {
       return mayRenew(members, change.renewed().get())
-          ? Optional.empty()
+          ? refusalToDoWithout(members, change.renewed().get(), nowNanos)
           : Optional.of(
               new NoSuchChange("only another voter can be renewed; the members are " + members));
     }
@@ -62,6 +62,27 @@ final class Reconfiguration {
 
   private boolean mayRenew(Members members, NodeId lost) {
     return !lost.equals(context.self) && members.voters().contains(lost);
+  }
+
+  /**
+   * A renewal takes a voter away at once. If the others are no majority, the group could never
+   * commit that, nor take it back.
+   */
+  private Optional<Refusal> refusalToDoWithout(Members members, NodeId lost, long nowNanos) {
+    boolean hasMajority =
+        members
+                .renewing(lost)
+                .quorums()
+                .reachedByQuorum(id -> replication.canRelyOn(id, nowNanos) ? 1 : 0)
+            > 0;
+    if (hasMajority) {
+      return Optional.empty();
+    }
+    String why =
+        replication.canRelyOn(lost, nowNanos)
+            ? "%s has its log, and the group has no majority without it; the members are %s"
+            : "the voters beside %s are no majority now: start those of %s that are away";
+    return Optional.of(new NoSuchChange(why.formatted(lost, members)));
   }
 
   /** Returns the first entry of a change that is not refused. It replaces one under way. */

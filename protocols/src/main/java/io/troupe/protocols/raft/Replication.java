@@ -162,6 +162,16 @@ final class Replication {
     return nowNanos - heardNanos >= context.settings.electionTimeoutNanos();
   }
 
+  /** Returns whether a voter counts, has acknowledged entries, and was heard lately. */
+  boolean canRelyOn(NodeId voter, long nowNanos) {
+    return voter.equals(context.self)
+        || find(voter)
+            .filter(peer -> peer.countedMatch() > 0)
+            .map(peer -> nowNanos - countedNanos(peer, nowNanos))
+            .filter(silence -> silence < context.settings.electionTimeoutNanos())
+            .isPresent();
+  }
+
   /**
    * Returns when an answer of {@code peer} that counts was heard. One that has agreed to rest is
    * heard as long as its node is reachable.

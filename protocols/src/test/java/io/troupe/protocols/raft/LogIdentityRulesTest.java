@@ -222,6 +222,18 @@ class LogIdentityRulesTest {
   }
 
   @Test
+  void a_voter_is_not_renewed_if_the_others_are_no_majority() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index()));
+
+    List<Output> outputs = leader.on(new ChangeMembers(9, List.of(), Optional.of(B)));
+
+    String why = "b has its log, and the group has no majority without it; the members are a,b,c";
+    assertThat(outputs).containsExactly(new Output.ProposalRefused(9, new NoSuchChange(why)));
+    assertThat(leader.replica.members().voters()).containsExactly(A, B, C);
+  }
+
+  @Test
   void only_another_voter_can_be_renewed() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 

@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.troupe.simulator.Coverage;
@@ -43,6 +44,13 @@ class RepairSimulationTest {
     Coverage coverage = RepairSimulation.run(Recipe.of(223)).coverage();
 
     assertReached(coverage, List.of(RepairCase.RECOVERED));
+  }
+
+  /** Two damaged states take turns as the leader, and the third is stale. */
+  @Test
+  @Tag("ci")
+  void health_does_not_advise_to_wait_for_a_shard_that_is_whole_nowhere() {
+    assertThatNoException().isThrownBy(() -> RepairSimulation.run(Recipe.of(268)));
   }
 
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */

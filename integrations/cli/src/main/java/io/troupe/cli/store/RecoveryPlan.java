@@ -46,9 +46,11 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
     Map<String, List<String>> holders = new LinkedHashMap<>();
     List<GroupView> ring =
         replicas.stream().filter(it -> it.group().equals(GroupView.RING) && it.hasLog()).toList();
-    if (!hasMajority(placement.ringVoters(), names)
-        || ring.stream()
-            .noneMatch(it -> it.leader().isPresent() || hasMajority(it.voters(), names))) {
+    boolean isLostByLogs =
+        !ring.isEmpty()
+            && ring.stream()
+                .noneMatch(it -> it.leader().isPresent() || hasMajority(it.voters(), names));
+    if (isLostByLogs || !hasMajority(placement.ringVoters(), names)) {
       holders.put(GroupView.RING, ringHolders(placement.ringVoters(), ring));
     }
     for (StatusView.Shard shard : placement.table()) {
@@ -82,6 +84,9 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
   /** The ring group may have stopped before its voters in the placement had any entries. */
   private static List<String> ringHolders(List<String> placed, List<GroupView> logs) {
     List<String> nodes = logs.stream().map(GroupView::node).toList();
+    if (nodes.isEmpty()) {
+      return placed;
+    }
     return nodes.stream().anyMatch(placed::contains)
         ? nodes.stream().filter(placed::contains).toList()
         : nodes;

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Has the ring group and all shards of a node take it in again with an empty disk. */
 record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, NodeId node) {
@@ -22,6 +23,9 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
    * or is no voter, and so gets the state anyway. All releases send them, and no code.
    */
   private static final String NOTHING_TO_RENEW = "only another voter can be renewed";
+
+  /** The node counts in this group, and is needed: it got the group after it had lost its disk. */
+  private static final String HAS_ITS_LOG = "has its log, and the group has no majority without it";
 
   CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable) {
     return StepResults.andThen(
@@ -61,7 +65,8 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
         .thenApply(members -> true)
         .exceptionallyCompose(
             failure ->
-                String.valueOf(failure.getMessage()).contains(NOTHING_TO_RENEW)
+                Stream.of(NOTHING_TO_RENEW, HAS_ITS_LOG)
+                        .anyMatch(String.valueOf(failure.getMessage())::contains)
                     ? CompletableFuture.completedStage(true)
                     : CompletableFuture.failedStage(failure));
   }

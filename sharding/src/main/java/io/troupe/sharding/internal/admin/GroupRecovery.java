@@ -93,7 +93,7 @@ final class GroupRecovery {
       return read.get().thenApply(isServed -> false);
     } else if (status.lastIndex() == 0 && !holders.contains(status.node())) {
       return CompletableFuture.completedStage(false); // it will follow whoever continues the group
-    } else if (canElectLeader(status)) {
+    } else if (!isLostByLogs && canElectLeader(status)) {
       return CompletableFuture.completedStage(false);
     }
     wasLost = true;
@@ -114,7 +114,7 @@ final class GroupRecovery {
   private boolean canElectLeader(GroupStatus status) {
     Members members = status.members();
     if (status.commitIndex() <= status.snapshotIndex()) {
-      return !isLostByLogs && hasMajority(holders);
+      return hasMajority(holders);
     }
     return hasMajority(members.voters())
         && (members.stage() != Members.Stage.JOINT || hasMajority(members.next()));

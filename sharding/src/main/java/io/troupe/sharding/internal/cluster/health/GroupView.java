@@ -19,6 +19,7 @@ final class GroupView {
   private final List<NodeId> holders;
   private final List<NodeId> target;
   private final Map<NodeId, ReplicaReport> replicas;
+  private final List<NodeId> damaged;
   private final @Nullable NodeId leader;
 
   /** The leader's report, or else that of the replica with the newest log. */
@@ -27,10 +28,16 @@ final class GroupView {
   /**
    * @param holders the group's nodes in the placement; none for a group of the application
    * @param target the nodes that it is moving to, or its holders
+   * @param damaged the nodes that do not know their state of it to be whole
    */
   GroupView(
-      GroupId id, List<NodeId> holders, List<NodeId> target, Map<NodeId, ReplicaReport> replicas) {
+      GroupId id,
+      List<NodeId> holders,
+      List<NodeId> target,
+      Map<NodeId, ReplicaReport> replicas,
+      List<NodeId> damaged) {
     this.id = id;
+    this.damaged = damaged;
     this.holders = holders;
     this.target = target;
     this.replicas = replicas;
@@ -82,6 +89,17 @@ final class GroupView {
 
   Optional<ReplicaReport> replica(NodeId node) {
     return Optional.ofNullable(replicas.get(node));
+  }
+
+  boolean isDamagedOn(NodeId node) {
+    return damaged.contains(node);
+  }
+
+  /** Returns whether each holder has reported an empty replica, and no other node has entries. */
+  boolean isEmptyEverywhere() {
+    return holders.stream().allMatch(replicas::containsKey)
+        && replicas.values().stream()
+            .allMatch(it -> it.condition() == ReplicaReport.Condition.EMPTY);
   }
 
   /** Returns the sets of voters of which each decision needs a majority. */

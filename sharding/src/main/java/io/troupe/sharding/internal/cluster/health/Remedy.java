@@ -25,6 +25,9 @@ enum Remedy {
   RECOVER(
       "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
           + " writes that only those disks had"),
+  RESTORE_WITHOUT_RING(
+      "the shards %s cannot be recovered, as all disks of the group ring are lost: bring one back,"
+          + " or keep the nodes' data directories and restore a backup"),
   RESTORE(
       "no node has a whole state of the shards %s that it can read: check the disks. If that does"
           + " not help, keep the nodes' data directories, and restore a backup");
@@ -67,9 +70,10 @@ enum Remedy {
                   || isOnlyStale(group, isReachable));
       return isStateLost ? START_OR_RESTORE : START_NODES;
     }
-    return group.holders().stream().anyMatch(mayHaveState) && !isOnlyStale(group, isReachable)
-        ? RECOVER
-        : RESTORE;
+    if (group.holders().stream().noneMatch(mayHaveState) || isOnlyStale(group, isReachable)) {
+      return RESTORE;
+    }
+    return ring.isEmptyEverywhere() ? RESTORE_WITHOUT_RING : RECOVER;
   }
 
   private static boolean hasMajorities(GroupView group, Predicate<NodeId> counts) {
@@ -77,12 +81,13 @@ enum Remedy {
   }
 
   /**
-   * Returns whether a replica that has lost its state knows of commits that no running node's state
-   * has.
+   * Returns whether a replica that has lost its state knows of commits that no running node has in
+   * a whole state.
    */
   private static boolean isOnlyStale(GroupView group, Predicate<NodeId> isReachable) {
     long newestState =
         group.holders().stream()
+            .filter(node -> !group.isDamagedOn(node))
             .mapToLong(
                 node ->
                     group
@@ -93,7 +98,7 @@ enum Remedy {
             .orElse(0);
     return group.holders().stream()
             .filter(isReachable)
-            .allMatch(node -> group.replica(node).isPresent())
+            .allMatch(node -> group.replica(node).isPresent() || group.isDamagedOn(node))
         && group.holders().stream()
             .flatMap(node -> group.replica(node).stream())
             .anyMatch(

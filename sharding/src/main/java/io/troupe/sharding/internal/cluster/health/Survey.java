@@ -43,13 +43,18 @@ final class Survey {
                       .computeIfAbsent(group, id -> new TreeMap<>())
                       .put(report.node(), replica));
     }
-    add(RING, placement.ringVoters(), placement.ringVoters(), replicas);
+    add(RING, placement.ringVoters(), placement.ringVoters(), List.of(), replicas);
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
       List<NodeId> holders = placement.nodesOf(shard);
-      add(shard(shard), holders, placement.moves().getOrDefault(shard, holders), replicas);
+      add(
+          shard(shard),
+          holders,
+          placement.moves().getOrDefault(shard, holders),
+          damagedIn(shard),
+          replicas);
     }
     for (GroupId group : List.copyOf(replicas.keySet())) {
-      add(group, List.of(), List.of(), replicas);
+      add(group, List.of(), List.of(), List.of(), replicas);
     }
   }
 
@@ -57,9 +62,17 @@ final class Survey {
       GroupId group,
       List<NodeId> holders,
       List<NodeId> target,
+      List<NodeId> damaged,
       Map<GroupId, Map<NodeId, ReplicaReport>> replicas) {
     Map<NodeId, ReplicaReport> found = Objects.requireNonNullElse(replicas.remove(group), Map.of());
-    groups.put(group, new GroupView(group, holders, target, found));
+    groups.put(group, new GroupView(group, holders, target, found, damaged));
+  }
+
+  private List<NodeId> damagedIn(int shard) {
+    return reports.values().stream()
+        .filter(it -> !it.isWhole(shard))
+        .map(NodeReport::node)
+        .toList();
   }
 
   /** Returns a survey in which nobody was asked. */

@@ -90,6 +90,23 @@ class StateEvidenceTest {
   }
 
   @Test
+  void a_damaged_state_is_not_waited_for_if_the_only_whole_one_is_stale() {
+    reports.node("a").index = INDEX - 1;
+    reports.node("b").isDamaged = true;
+    reports.node("c").condition = Condition.LACKS_STATE;
+
+    assertThat(remedy()).isEqualTo(Remedy.RESTORE);
+  }
+
+  @Test
+  void no_recovery_is_advised_without_any_disk_of_the_ring_group() {
+    reports.node("a").hasEmptyRing = true;
+    List.of("b", "c").forEach(node -> reports.node(node).condition = Condition.EMPTY);
+
+    assertThat(remedy()).isEqualTo(Remedy.RESTORE_WITHOUT_RING);
+  }
+
+  @Test
   void the_whole_shards_keep_their_bytes() {
     reports.node("a").isDamaged = true;
     reports.node("a").wholeShards = List.of(1);
