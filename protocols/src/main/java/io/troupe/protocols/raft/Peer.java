@@ -93,6 +93,11 @@ final class Peer {
     sentNanos = nanos;
   }
 
+  /** Returns false if the follower was heard with another log than the member had. */
+  boolean counts() {
+    return counts;
+  }
+
   /** Returns the index that counts for commits: none of another log than the member had. */
   long countedMatch() {
     return counts ? matchIndex : 0;

@@ -3,8 +3,10 @@ package io.troupe.protocols.raft;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Refusal.ChangeInProgress;
 import io.troupe.protocols.raft.Refusal.NoSuchChange;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Says what a leader appends to change the members (§6). Never two entries about members that are
@@ -57,7 +59,7 @@ final class Reconfiguration {
             && members.changedTo(change.voters()).equals(members);
     return isNothing
         ? Optional.of(new NoSuchChange("the members are " + members + " already"))
-        : Optional.empty();
+        : refusalToChange(members, change.voters(), nowNanos);
   }
 
   private boolean mayRenew(Members members, NodeId lost) {
@@ -69,13 +71,7 @@ final class Reconfiguration {
    * commit that, nor take it back.
    */
   private Optional<Refusal> refusalToDoWithout(Members members, NodeId lost, long nowNanos) {
-    boolean hasMajority =
-        members
-                .renewing(lost)
-                .quorums()
-                .reachedByQuorum(id -> replication.canRelyOn(id, nowNanos) ? 1 : 0)
-            > 0;
-    if (hasMajority) {
+    if (hasMajority(members.renewing(lost), id -> replication.canRelyOn(id, nowNanos))) {
       return Optional.empty();
     }
     String why =
@@ -83,6 +79,24 @@ final class Reconfiguration {
             ? "%s has its log, and the group has no majority without it; the members are %s"
             : "the voters beside %s are no majority now: start those of %s that are away";
     return Optional.of(new NoSuchChange(why.formatted(lost, members)));
+  }
+
+  /** Once it is joint, a change needs a majority of the new voters, also to be taken back. */
+  private Optional<Refusal> refusalToChange(Members members, List<NodeId> voters, long nowNanos) {
+    if (voters.isEmpty() || areHeard(members.changedTo(voters), nowNanos)) {
+      return Optional.empty();
+    }
+    String why = "no majority of %s is heard with its log: start or replace those nodes first";
+    return Optional.of(new NoSuchChange(why.formatted(voters)));
+  }
+
+  private boolean areHeard(Members members, long nowNanos) {
+    return members.stage() != Members.Stage.JOINT
+        || hasMajority(members, id -> replication.isHeard(id, nowNanos));
+  }
+
+  private static boolean hasMajority(Members members, Predicate<NodeId> counts) {
+    return members.quorums().reachedByQuorum(id -> counts.test(id) ? 1 : 0) > 0;
   }
 
   /** Returns the first entry of a change that is not refused. It replaces one under way. */
@@ -103,6 +117,7 @@ final class Reconfiguration {
     return switch (members.stage()) {
       case LEARNING ->
           replication.haveLearnt(members.learners(), nowNanos)
+                  && areHeard(members.advanced(), nowNanos)
               ? Optional.of(members.with(replication.logsOf(members.learners())).advanced())
               : Optional.empty();
       case JOINT -> Optional.of(members.advanced());

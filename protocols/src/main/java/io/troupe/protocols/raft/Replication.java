@@ -162,14 +162,20 @@ final class Replication {
     return nowNanos - heardNanos >= context.settings.electionTimeoutNanos();
   }
 
-  /** Returns whether a voter counts, has acknowledged entries, and was heard lately. */
-  boolean canRelyOn(NodeId voter, long nowNanos) {
+  /** Returns whether a voter counts, and is heard as {@link #missesQuorum} demands it. */
+  boolean isHeard(NodeId voter, long nowNanos) {
     return voter.equals(context.self)
         || find(voter)
-            .filter(peer -> peer.countedMatch() > 0)
-            .map(peer -> nowNanos - countedNanos(peer, nowNanos))
+            .filter(Peer::counts)
+            .map(peer -> nowNanos - countedNanos(peer, nowNanos) - context.stallNanos(voter))
             .filter(silence -> silence < context.settings.electionTimeoutNanos())
             .isPresent();
+  }
+
+  /** Returns whether a voter is heard, and has acknowledged entries of this leader that count. */
+  boolean canRelyOn(NodeId voter, long nowNanos) {
+    return isHeard(voter, nowNanos)
+        && (voter.equals(context.self) || peer(voter).countedMatch() > 0);
   }
 
   /**

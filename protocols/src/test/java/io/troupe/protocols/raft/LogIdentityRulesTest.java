@@ -234,6 +234,17 @@ class LogIdentityRulesTest {
   }
 
   @Test
+  void the_members_do_not_change_to_voters_that_have_no_majority() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index()));
+
+    List<Output> outputs = leader.on(new ChangeMembers(9, List.of(A, C), Optional.empty()));
+
+    String why = "no majority of [a, c] is heard with its log: start or replace those nodes first";
+    assertThat(outputs).containsExactly(new Output.ProposalRefused(9, new NoSuchChange(why)));
+  }
+
+  @Test
   void only_another_voter_can_be_renewed() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 
