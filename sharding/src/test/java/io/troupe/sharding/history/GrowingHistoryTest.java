@@ -1,6 +1,5 @@
 package io.troupe.sharding.history;
 
-
 import io.troupe.sharding.history.Probes.Silence;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;

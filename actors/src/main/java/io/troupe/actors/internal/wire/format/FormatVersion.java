@@ -19,6 +19,8 @@ public record FormatVersion(String name, int oldest, int newest) {
   }
 
   /**
+   * Checks that bytes of a version can be read.
+   *
    * @throws WireFormatException naming both versions if {@code found} cannot be read
    */
   public void check(int found) {
