@@ -246,6 +246,10 @@ final class Leader implements RaftRole {
                         change, transfer.isClaimedByEarlierMembers(nowNanos), nowNanos));
     if (refusal.isPresent()) {
       context.outbox.emit(new Output.ProposalRefused(change.id(), refusal.get()));
+      if (change.renewed().isPresent() && refusal.get() instanceof Refusal.LeaderIsNew) {
+        wake(nowNanos);
+        replication.startRound(nowNanos); // the next attempt needs fresh answers
+      }
       return;
     }
     long first = context.log().last().index() + 1;

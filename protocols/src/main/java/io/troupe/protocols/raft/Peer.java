@@ -31,6 +31,9 @@ final class Peer {
 
   private long heardNanos;
 
+  /** The time of its last answer. Unlike {@link #heardNanos}, a rest does not move it. */
+  private long answeredNanos;
+
   /** The time at which something was last sent that makes the leader heard. */
   private long sentNanos;
 
@@ -98,6 +101,11 @@ final class Peer {
     return counts;
   }
 
+  /** Returns whether it counts, has acknowledged entries, and has answered after this time. */
+  boolean hasCountedSince(long nanos) {
+    return countedMatch() > 0 && answeredNanos - nanos > 0;
+  }
+
   /** Returns the index that counts for commits: none of another log than the member had. */
   long countedMatch() {
     return counts ? matchIndex : 0;
@@ -157,6 +165,7 @@ final class Peer {
     }
     round = Math.max(round, answeredRound);
     heardNanos = nowNanos;
+    answeredNanos = nowNanos;
     counts = known == 0 || known == header.log();
     countedNanos = counts ? nowNanos : countedNanos;
     return true;

@@ -71,11 +71,14 @@ final class Reconfiguration {
    * commit that, nor take it back.
    */
   private Optional<Refusal> refusalToDoWithout(Members members, NodeId lost, long nowNanos) {
-    if (hasMajority(members.renewing(lost), id -> replication.canRelyOn(id, nowNanos))) {
+    Members others = members.renewing(lost);
+    if (hasMajority(others, id -> replication.canRelyOn(id, nowNanos))) {
       return Optional.empty();
+    } else if (hasMajority(others, id -> replication.isHeard(id, nowNanos))) {
+      return Optional.of(new Refusal.LeaderIsNew());
     }
     String why =
-        replication.canRelyOn(lost, nowNanos)
+        replication.isHeard(lost, nowNanos)
             ? "%s has its log, and the group has no majority without it; the members are %s"
             : "the voters beside %s are no majority now: start those of %s that are away";
     return Optional.of(new NoSuchChange(why.formatted(lost, members)));

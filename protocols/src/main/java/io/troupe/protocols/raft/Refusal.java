@@ -16,7 +16,7 @@ public sealed interface Refusal {
   /** The members change already, as {@code members} says. */
   record ChangeInProgress(Members members) implements Refusal {}
 
-  /** The leader has committed nothing yet, and cannot change the members before. */
+  /** The leader cannot change the members yet: it has committed nothing, or needs fresh answers. */
   record LeaderIsNew() implements Refusal {}
 
   /** The members cannot be changed like this. */

@@ -172,10 +172,12 @@ final class Replication {
             .isPresent();
   }
 
-  /** Returns whether a voter is heard, and has acknowledged entries of this leader that count. */
+  /**
+   * Returns whether a voter has just shown that it counts. A reachable node may have lost its log.
+   */
   boolean canRelyOn(NodeId voter, long nowNanos) {
-    return isHeard(voter, nowNanos)
-        && (voter.equals(context.self) || peer(voter).countedMatch() > 0);
+    long since = nowNanos - context.settings.electionTimeoutNanos();
+    return voter.equals(context.self) || peer(voter).hasCountedSince(since);
   }
 
   /**

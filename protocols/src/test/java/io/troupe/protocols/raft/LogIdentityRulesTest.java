@@ -245,6 +245,21 @@ class LogIdentityRulesTest {
   }
 
   @Test
+  void a_renewal_waits_for_fresh_answers_of_the_other_voters() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    leader.on(new RaftInput.PeerReachable(B));
+    leader.tickAfterMs(ReplicaFixture.ELECTION_MS);
+    ChangeMembers renewal = new ChangeMembers(9, List.of(), Optional.of(C));
+
+    assertThat(leader.on(renewal))
+        .contains(new Output.ProposalRefused(9, new Refusal.LeaderIsNew()));
+    leader.accept(B, leader.last().index());
+    leader.on(renewal);
+
+    assertThat(leader.replica.members().voters()).containsExactly(A, B);
+  }
+
+  @Test
   void only_another_voter_can_be_renewed() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 

@@ -214,7 +214,7 @@ class PlantedBugsTest {
     return Stream.of(
         // R7: a node is believed that has another log than it had.
         arguments(new OmittedCall("RaftReplica$Inputs", "isHeard", "logOf"), 2_327),
-        arguments(new OmittedCall("Leader$Messages", "hear", "logOf"), 530),
+        arguments(new OmittedCall("Leader$Messages", "hear", "logOf"), 773),
         // R9: the next stage begins before the last is committed, or new members have the log.
         arguments(new OmittedCall("Reconfiguration", "next", "isCommitted", "true"), 8_075),
         arguments(new OmittedCall("Reconfiguration", "next", "haveLearnt", "true"), 133),

@@ -94,7 +94,7 @@ final class MembersChange {
   /** Stops waiting. The outcome is unknown, unless the change was not begun yet. */
   void giveUp(String why) {
     if (isEarly) {
-      refuse("the new leader did not reach a quorum; the members are not changed");
+      refuse("the leader did not reach the quorum that this needs; the members are not changed");
     } else if (asked != null) {
       asked.replyTo().unknown(why);
       asked = null;
