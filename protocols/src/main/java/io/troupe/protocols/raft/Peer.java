@@ -34,6 +34,8 @@ final class Peer {
   /** The time of its last answer. Unlike {@link #heardNanos}, a rest does not move it. */
   private long answeredNanos;
 
+  private boolean wasAwaySinceAnswer;
+
   /** The time at which something was last sent that makes the leader heard. */
   private long sentNanos;
 
@@ -103,7 +105,12 @@ final class Peer {
 
   /** Returns whether it counts, has acknowledged entries, and has answered after this time. */
   boolean hasCountedSince(long nanos) {
-    return countedMatch() > 0 && answeredNanos - nanos > 0;
+    return countedMatch() > 0 && !wasAwaySinceAnswer && answeredNanos - nanos > 0;
+  }
+
+  /** Its node is unreachable, and may come back without its log. */
+  void noteAway() {
+    wasAwaySinceAnswer = true;
   }
 
   /** Returns the index that counts for commits: none of another log than the member had. */
@@ -166,6 +173,7 @@ final class Peer {
     round = Math.max(round, answeredRound);
     heardNanos = nowNanos;
     answeredNanos = nowNanos;
+    wasAwaySinceAnswer = false;
     counts = known == 0 || known == header.log();
     countedNanos = counts ? nowNanos : countedNanos;
     return true;

@@ -443,6 +443,7 @@ final class Replication {
 
   /** Assumes that all messages under way to {@code peer} are lost. */
   void onUnreachable(Peer peer) {
+    peer.noteAway();
     if (peer.progress() instanceof Replicating) {
       peer.become(new Probing(peer.matchIndex() + 1, false));
     }

@@ -260,6 +260,17 @@ class LogIdentityRulesTest {
   }
 
   @Test
+  void a_renewal_does_not_rely_on_an_answer_from_before_a_node_was_away() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    leader.on(new RaftInput.PeerUnreachable(B));
+    leader.on(new RaftInput.PeerReachable(B));
+
+    leader.on(new ChangeMembers(9, List.of(), Optional.of(C)));
+
+    assertThat(leader.replica.members().voters()).containsExactly(A, B, C);
+  }
+
+  @Test
   void only_another_voter_can_be_renewed() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 
