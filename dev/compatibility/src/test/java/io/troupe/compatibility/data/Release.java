@@ -91,7 +91,7 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
 
   /** Returns the release's jars and these tests' classes. Builds the release if it is not built. */
   public List<Path> classPath() throws Exception {
-    Path app = build().resolve("app/target");
+    Path app = launcherIn(build());
     List<Path> entries = new ArrayList<>();
     entries.add(placeOf(Release.class));
     entries.add(placeOf(Assertions.class));
@@ -118,9 +118,14 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
     return Path.of(place);
   }
 
+  /** Returns the build directory in which the release writes the class path of its launcher. */
+  private Path launcherIn(Path tree) {
+    return tree.resolve(equals(FIRST) || equals(SECOND) ? "app/target" : "demo/target");
+  }
+
   private synchronized Path build() throws Exception {
     Path tree = Path.of(System.getProperty(BUILDS)).toAbsolutePath().resolve(commit);
-    if (!Files.exists(tree.resolve("app/target/troupe.classpath"))) {
+    if (!Files.exists(launcherIn(tree).resolve("troupe.classpath"))) {
       Files.createDirectories(tree);
       Path log = tree.resolveSibling(commit + ".log");
       String tar = tree.resolveSibling(commit + ".tar").toString();
