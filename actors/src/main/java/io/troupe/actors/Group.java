@@ -114,7 +114,9 @@ public interface Group<C, Q, R> {
 
   /**
    * Changes the voters of the group to {@code voters}. New ones get the state first, which may take
-   * long; {@link #status} tells how far it is. Meanwhile the group works as before.
+   * long; {@link #status} tells how far it is. Meanwhile the group works as before. The leader must
+   * hear a majority of {@code voters}: if it does not, a change that adds voters waits, and one
+   * that only removes voters is refused.
    *
    * <p>The result completes when the group is certain to carry the change out, whoever leads then,
    * unless {@code voters} are changed again before the new ones have caught up. It fails with
@@ -144,8 +146,8 @@ public interface Group<C, Q, R> {
 
   /**
    * Sends the whole state to {@code lost}, a voter that now runs with an empty disk, and lets it
-   * vote again when it has caught up. Completes and fails as {@link #changeMembers(Collection)}
-   * does.
+   * vote again when it has caught up. Refused unless the other voters are a majority that answers.
+   * Completes and fails as {@link #changeMembers(Collection)} does.
    */
   default CompletionStage<Members> renewMember(NodeId lost) {
     return CompletableFuture.failedFuture(unsupported("renewMember"));

@@ -166,7 +166,6 @@ class ErasureTest {
 
   /** This takes long, as a leader keeps its log for a silent follower for half a minute. */
   @Test
-  @Tag("soak")
   @Tag("ci")
   void no_file_has_an_erased_entity_and_a_node_that_was_away_follows() {
     try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS)) {

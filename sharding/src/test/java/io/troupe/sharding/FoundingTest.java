@@ -70,7 +70,6 @@ class FoundingTest {
 
   /** The first node names no founding nodes, so Pekko lets the second one join. */
   @Test
-  @Tag("soak")
   @Tag("ci")
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
     try (TestCluster cluster = Clusters.describe(directory, 1, "").build()) {
@@ -109,7 +108,6 @@ class FoundingTest {
   }
 
   @Test
-  @Tag("soak")
   @Tag("ci")
   void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
     String off = "troupe.sharding.may-found = off\n";

@@ -105,6 +105,18 @@ class RecoverCommandTest {
   }
 
   @Test
+  void a_former_voter_continues_a_ring_group_that_stopped_in_a_change_of_members() {
+    String ring = replica("ring", 2, 9).replace("}", ",'voters':['a','c','d']}");
+    String placed = "'ringVoters':['b','e']";
+    a.on("/status", 200, status("a", "'a','b'", ring).replaceFirst("'ringVoters':\\[.*?]", placed));
+    b.on("/status", 200, status("b", "'a','b'").replaceFirst("'ringVoters':\\[.*?]", placed));
+
+    // The other group is shard 0.
+    assertThat(recover("--order", "b,a").out())
+        .contains("b continues 1 groups", "a continues 1 groups");
+  }
+
+  @Test
   void the_operator_may_choose_the_order() {
     bIsNewer("'a','c','d'");
 

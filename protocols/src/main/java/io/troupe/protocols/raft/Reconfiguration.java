@@ -74,11 +74,14 @@ final class Reconfiguration {
     Members others = members.renewing(lost);
     if (hasMajority(others, id -> replication.canRelyOn(id, nowNanos))) {
       return Optional.empty();
-    } else if (hasMajority(others, id -> replication.isHeard(id, nowNanos))) {
+    }
+    boolean hasItsLog = replication.canRelyOn(lost, nowNanos);
+    if (hasMajority(others, id -> replication.isHeard(id, nowNanos))
+        || (!hasItsLog && replication.isHeard(lost, nowNanos))) {
       return Optional.of(new Refusal.LeaderIsNew());
     }
     String why =
-        replication.isHeard(lost, nowNanos)
+        hasItsLog
             ? "%s has its log, and the group has no majority without it; the members are %s"
             : "the voters beside %s are no majority now: start those of %s that are away";
     return Optional.of(new NoSuchChange(why.formatted(lost, members)));
@@ -99,7 +102,7 @@ final class Reconfiguration {
   }
 
   private static boolean hasMajority(Members members, Predicate<NodeId> counts) {
-    return members.quorums().reachedByQuorum(id -> counts.test(id) ? 1 : 0) > 0;
+    return members.quorums().isPhase2Quorum(members.all().stream().filter(counts).toList());
   }
 
   /** Returns the first entry of a change that is not refused. It replaces one under way. */

@@ -270,6 +270,18 @@ class LogIdentityRulesTest {
     assertThat(leader.replica.members().voters()).containsExactly(A, B, C);
   }
 
+  /** The operator would take the replacement for done. */
+  @Test
+  void a_voter_that_was_away_is_not_said_to_have_its_log() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader();
+    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index()));
+    leader.on(new RaftInput.PeerUnreachable(B));
+    leader.on(new RaftInput.PeerReachable(B));
+
+    assertThat(leader.on(new ChangeMembers(9, List.of(), Optional.of(B))))
+        .contains(new Output.ProposalRefused(9, new Refusal.LeaderIsNew()));
+  }
+
   @Test
   void only_another_voter_can_be_renewed() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("soak")
 @Tag("ci")
 class ThreeProcessesReadJournalTest extends ReadJournalContract {
   @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("journal");

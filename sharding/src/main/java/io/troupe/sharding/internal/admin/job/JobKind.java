@@ -30,8 +30,12 @@ public enum JobKind {
     this.ifUnknown = ifUnknown;
   }
 
+  boolean isExclusive() {
+    return !oneAtATime.isEmpty();
+  }
+
   boolean excludes(JobKind other) {
-    return !oneAtATime.isEmpty() && oneAtATime.equals(other.oneAtATime);
+    return isExclusive() && oneAtATime.equals(other.oneAtATime);
   }
 
   String oneAtATime() {

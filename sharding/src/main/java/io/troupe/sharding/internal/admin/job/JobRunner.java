@@ -131,7 +131,8 @@ public final class JobRunner {
   private synchronized Optional<String> enter(Job job) {
     if (isStopped) {
       return Optional.of(hasStopped());
-    } else if (running.stream().map(Job::kind).anyMatch(job.kind()::excludes)) {
+    } else if (job.kind().isExclusive()
+        && running.stream().map(Job::kind).anyMatch(job.kind()::excludes)) {
       return Optional.of(busy(job.kind().oneAtATime(), self));
     }
     running.add(job);
