@@ -83,7 +83,8 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
-      <scope>test</scope>
+      <!-- Only types with durable effects need it, and their application has it. -->
+      <optional>true</optional>
     </dependency>
 
     <dependency>

@@ -7,6 +7,7 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
@@ -162,14 +163,39 @@ public final class Shard {
 
   /** Completes at level 2, and fails as a request does if that is not reached in time. */
   public CompletionStage<?> awaitLevel2() {
+    return awaitLevel(LEVEL_OF_REQUESTS, "this query needs");
+  }
+
+  /** Completes when shards store rows, and fails as a request does if that takes too long. */
+  public CompletionStage<?> awaitRows() {
+    return awaitLevel(RowLimits.LEVEL, "keys, sends and timers need");
+  }
+
+  private CompletionStage<?> awaitLevel(int level, String whatNeeds) {
     return retries.untilAnswered(
         () ->
             CompletableFuture.completedStage(
-                isAtLevel2()
+                shared.compatibility().level() >= level
                     ? new Outcome.Committed<>(Reply.getDefaultInstance(), 0)
                     : new Outcome.Unknown<>(
-                        "this query needs compatibility level 2: upgrade all nodes, and do not set"
-                            + " troupe.compatibility.max-level below 2")));
+                        ("%s compatibility level %d: upgrade all nodes, and do not set"
+                                + " troupe.compatibility.max-level below %d")
+                            .formatted(whatNeeds, level, level))));
+  }
+
+  /** Returns whether all nodes understand rows. */
+  public boolean storesRows() {
+    return shared.compatibility().level() >= RowLimits.LEVEL;
+  }
+
+  /**
+   * Answers a query about rows, which reflects every write that was acknowledged before this call.
+   * Call it only if the shard {@link #storesRows}.
+   */
+  public CompletionStage<Reply> readRows(Query.Builder query) {
+    Query built = query.build();
+    reads.increment();
+    return retries.untilAnswered(() -> group.read(built));
   }
 
   /** Returns whether all nodes understand numbered requests, and what came with them. */

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;
@@ -36,6 +37,9 @@ public final class ReplicaLink {
   /** One for each entity type, while this node leads the shard. */
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
+  private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
+  private volatile @Nullable Runnable deliveryWatcher;
+
   public ReplicaLink(LargeItems largeItems) {
     this.largeItems = largeItems;
   }
@@ -64,6 +68,27 @@ public final class ReplicaLink {
 
   void erased(String type, String entityId) {
     erasureWatchers.forEach(each -> each.accept(type, entityId));
+  }
+
+  /** Returns the sends and timers that wait in this node's replica. */
+  public WaitingDeliveries deliveries() {
+    return deliveries;
+  }
+
+  /**
+   * Sets who is told, on the replica's thread, that the answer to {@code ReadDue} may have gained a
+   * send or a timer. It must return at once.
+   */
+  public void watchDeliveries(Runnable watcher) {
+    deliveryWatcher = watcher;
+  }
+
+  void publish(WaitingDeliveries now, boolean hasNew) {
+    deliveries = now;
+    Runnable told = deliveryWatcher;
+    if (hasNew && told != null) {
+      told.run();
+    }
   }
 
   boolean isWatched() {

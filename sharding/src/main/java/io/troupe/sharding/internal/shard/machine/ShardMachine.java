@@ -232,7 +232,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         digest.compare(command.getDigestReport());
         yield Replies.DONE;
       }
-      case BODY_NOT_SET ->
+      case WRITE_ROWS, END_ATTEMPTS, DROP_DELIVERY, BODY_NOT_SET ->
           throw new IllegalStateException(
               "a command of a later release of Troupe: upgrade this node");
     };
