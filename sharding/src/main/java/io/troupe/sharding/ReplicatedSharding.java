@@ -2,6 +2,7 @@ package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -59,7 +60,73 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    */
   @Override
   public <M, E> ActorRef<E> init(Entity<M, E> entity) {
-    return regions.init(entity);
+    return regions.init(entity, Optional.empty());
+  }
+
+  /**
+   * Starts a type of entity that takes {@link #entityRefOnce asks with a key}, and has the sends
+   * and timers of its effects. Otherwise as {@link #init(Entity)}.
+   *
+   * @throws IllegalArgumentException if the effects are of another type, or if this type was
+   *     started without effects before
+   * @throws io.troupe.actors.TroupeConfigurationException if Troupe cannot wrap the handlers of
+   *     this version of Pekko
+   */
+  public <M, E> ActorRef<E> init(Entity<M, E> entity, DurableEffects<M, ?, ?> effects) {
+    return regions.init(entity, Optional.of(effects));
+  }
+
+  /** Does the same as {@link #init(Entity, DurableEffects)}, for Pekko's Scala API. */
+  public <M, E> ActorRef<E> init(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
+      DurableEffects<M, ?, ?> effects) {
+    return init(ScalaReplicatedSharding.asJava(entity), effects);
+  }
+
+  /**
+   * Returns a reference whose asks survive a failover within their timeout, take effect once, and
+   * keep their order. Each ask gets a key of its own, and costs a write even if its command
+   * persists nothing. A timeout may be at most 5 minutes. A {@code tell} is a plain one.
+   *
+   * <p>An ask may fail with {@link CommandFailedException}, or with {@link AlreadyHandledException}
+   * if its reply was lost and is not stored. After a timeout the outcome is unknown; to be able to
+   * ask again, give {@link #entityRefOnce(EntityTypeKey, String, String) a key of your own}.
+   *
+   * @throws IllegalStateException if the type was not started on this node with {@link
+   *     DurableEffects}
+   * @throws IllegalArgumentException if the id is empty, or {@code TYPE|id} takes more than 1 KiB
+   */
+  public <M> EntityRef<M> entityRefOnce(EntityTypeKey<M> typeKey, String entityId) {
+    return regions.entityRefOnce(typeKey, entityId, Optional.empty());
+  }
+
+  /**
+   * Returns a reference for one command and its repeats, from any node. Of all commands with one
+   * key to one entity, at most one takes effect, and all get its reply, also a refusal. The key
+   * lasts for {@code troupe.sharding.entities.key-retention}, 24 hours by default. Another command
+   * with the same key fails with {@link KeyReusedException}. A {@code tell} takes effect at most
+   * once, and may be lost. Otherwise as {@link #entityRefOnce(EntityTypeKey, String)}.
+   *
+   * @param key such as the {@code Idempotency-Key} of an HTTP request
+   * @throws IllegalArgumentException if the key is blank or takes more than 1 KiB
+   */
+  public <M> EntityRef<M> entityRefOnce(EntityTypeKey<M> typeKey, String entityId, String key) {
+    return regions.entityRefOnce(
+        typeKey, entityId, Optional.of(Objects.requireNonNull(key, "key")));
+  }
+
+  /** Returns {@link #entityRefOnce(EntityTypeKey, String)} for Pekko's Scala API. */
+  public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefOnce(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey, String entityId) {
+    return JavaAndScala.asScala(entityRefOnce(JavaAndScala.asJava(typeKey), entityId));
+  }
+
+  /** Returns {@link #entityRefOnce(EntityTypeKey, String, String)} for Pekko's Scala API. */
+  public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefOnce(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey,
+      String entityId,
+      String key) {
+    return JavaAndScala.asScala(entityRefOnce(JavaAndScala.asJava(typeKey), entityId, key));
   }
 
   @Override

@@ -26,7 +26,7 @@ final class ScalaReplicatedSharding extends JavaAndScala.ScalaSharding {
   }
 
   @SuppressWarnings("unchecked") // without an extractor, messages come in Pekko's envelope
-  private static <M, E> org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, E> asJava(
+  static <M, E> org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, E> asJava(
       Entity<M, E> entity) {
     org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, ShardingEnvelope<M>> converted =
         org.apache.pekko.cluster.sharding.typed.javadsl.Entity.of(

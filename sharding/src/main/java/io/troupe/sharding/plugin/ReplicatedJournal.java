@@ -8,6 +8,7 @@ import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
 import io.troupe.sharding.internal.plugins.journal.EventStorage;
 import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.plugins.journal.WithRows;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,7 +54,10 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
 
   private void onMessage(Object message, Consumer<Object> pekko) {
     Optional<WriteRequest> write = WriteRequest.of(message, self());
-    if (write.isPresent() && !leavesWritesToPekko) {
+    Optional<WithRows> rows = write.flatMap(WriteRequest::firstEvent).flatMap(WithRows::in);
+    if (rows.isPresent()) {
+      events.writeWithRows(write.orElseThrow(), toJournal, rows.get());
+    } else if (write.isPresent() && !leavesWritesToPekko) {
       events.write(write.get(), toJournal);
     } else {
       RecoveryMessages.asReplay(message)

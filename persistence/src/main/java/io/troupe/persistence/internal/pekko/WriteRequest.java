@@ -11,6 +11,7 @@ import org.apache.pekko.persistence.PersistentRepr;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Iterator;
 import scala.collection.immutable.Seq;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * A persistent actor's request to write events, which is an internal message of Pekko. Troupe's
@@ -42,6 +43,28 @@ public final class WriteRequest {
   /** Returns the events, to which no adapter has been applied. */
   public List<AtomicWrite> writes() {
     return writes;
+  }
+
+  /** Returns the first event of a request with one atomic write, as a typed actor makes it. */
+  public Optional<Object> firstEvent() {
+    return writes.size() == 1
+        ? Optional.of(writes.get(0).payload().head().payload())
+        : Optional.empty();
+  }
+
+  /** Returns that atomic write as a request of its own, with another first event. */
+  public WriteRequest withFirstEvent(Object event) {
+    List<PersistentRepr> events =
+        new ArrayList<>(CollectionConverters.asJava(writes.get(0).payload()));
+    events.set(0, events.get(0).withPayload(event));
+    List<PersistentEnvelope> write =
+        List.of(new AtomicWrite(CollectionConverters.asScala(events).toList()));
+    return new WriteRequest(
+        new JournalProtocol.WriteMessages(
+            CollectionConverters.asScala(write).toList(),
+            request.persistentActor(),
+            request.actorInstanceId()),
+        journal);
   }
 
   Seq<PersistentEnvelope> envelopes() {

@@ -15,6 +15,8 @@ import java.util.List;
  * @param maxHeldTime how long a message may wait for a leader
  * @param stopTimeout how long an entity may take to stop when its shard is handed over
  * @param refusesHopelessAsks whether asks that would time out in an overload fail at once
+ * @param interruptsAsks whether a plain ask fails at once when its node has died
+ * @param keyRetention how long the receipt of a caller's key is kept
  * @param leases whether the leaders of shards have leases
  * @param underLease the entity types whose messages wait only for the lease, not for a quorum
  * @param quickTakeover the daemon processes whose workers do not wait for their predecessors
@@ -24,6 +26,8 @@ public record EntitySettings(
     Duration maxHeldTime,
     Duration stopTimeout,
     boolean refusesHopelessAsks,
+    boolean interruptsAsks,
+    Duration keyRetention,
     boolean leases,
     List<String> underLease,
     List<String> quickTakeover) {
@@ -52,6 +56,8 @@ public record EntitySettings(
         store.duration("entities.max-held-time"),
         store.duration("entities.stop-timeout"),
         store.flag("entities.refuse-hopeless-asks"),
+        store.flag("entities.interrupt-asks"),
+        store.duration("entities.key-retention", RowLimits.SHORT_RETENTION, Duration.ofDays(366)),
         leases,
         underLease,
         ConfigLists.strings(system, store.pathOf("entities.quick-takeover")));

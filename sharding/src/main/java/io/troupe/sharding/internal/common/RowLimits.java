@@ -21,7 +21,7 @@ public final class RowLimits {
 
   /**
    * How long the receipt of an automatic key or of a send is kept, and the least time for any
-   * receipt. No keyed ask may have a longer timeout.
+   * receipt.
    */
   public static final Duration SHORT_RETENTION = Duration.ofMinutes(10);
 

@@ -39,6 +39,8 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
 final class BatchedTraffic {
   private static final Logger LOG = LoggerFactory.getLogger(BatchedTraffic.class);
   private static final String ARTERY = "pekko.remote.artery.advanced.";
+  private static final String NOT_SERIALIZABLE = "they cannot be serialized";
+  private static final String TOO_LARGE = "they are too large";
   private static final int MAX_BATCH_BYTES = 64 << 10;
 
   /** Bounds the cache of addresses: a node without shards may get a new one at each start. */
@@ -120,22 +122,27 @@ final class BatchedTraffic {
       rethrowIfFatal(thrown);
       // In Artery's words, which alerts may match.
       LOG.error("Failed to serialize message for node {}: {}", node, thrown.getMessage(), thrown);
-      return Optional.of("they cannot be serialized");
+      return Optional.of(NOT_SERIALIZABLE);
     }
     if (part.size() > maxFrameBytes) {
       LOG.error(
           "a message of {} to an entity of type {} cannot be sent to another node: its {} bytes"
               + " exceed {}maximum-frame-size. Raise that, or name the region in"
               + " large-message-destinations",
-          message instanceof ToHost sent ? sent.message().content().getClass() : message.getClass(),
+          message instanceof ToHost sent ? sent.message().message().getClass() : message.getClass(),
           Printable.of(message.origin().type()),
           part.size(),
           ARTERY);
-      return Optional.of("they are too large");
+      return Optional.of(TOO_LARGE);
     }
     return link.send(part)
         ? Optional.empty()
         : Optional.of("node " + node + " does not take them fast enough");
+  }
+
+  /** Returns whether a message that was dropped for this reason can never be sent. */
+  static boolean isForGood(String why) {
+    return why.equals(NOT_SERIALIZABLE) || why.equals(TOO_LARGE);
   }
 
   private Remote remote(Link link) {

@@ -6,12 +6,15 @@ import io.troupe.persistence.plugin.Serialized;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import java.util.Map;
@@ -44,7 +47,9 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
           Returned.class,
           "R",
           Batch.class,
-          "B");
+          "B",
+          KeyedAnswer.class,
+          "K");
 
   private static final String REPLY = "A";
 
@@ -75,6 +80,9 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
    */
   @Override
   public byte[] toBinary(Object object) {
+    if (object instanceof KeyedAnswer answer) {
+      return answer.outcome().toByteArray();
+    }
     return object instanceof Batch batch
         ? batch.content().toByteArray()
         : envelope((RegionMessage) object).build().toByteArray();
@@ -134,7 +142,12 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     Object travelling = message.message();
     Serialized content;
     try {
-      content = codec().serialize(travelling);
+      content =
+          travelling instanceof io.troupe.sharding.internal.proto.store.Serialized stored
+                  && message.content() instanceof Keyed
+              ? new Serialized(
+                  stored.getSerializerId(), stored.getManifest(), stored.getPayload().toByteArray())
+              : codec().serialize(travelling);
     } catch (Exception e) {
       throw new IllegalArgumentException(
           "a message of "
@@ -155,6 +168,9 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
         .setSinceNanos(message.sinceNanos())
         .setIsEnvelope(message.envelope() != null)
         .setIsUnderLease(message.isUnderLease());
+    if (message.content() instanceof Keyed keyed) {
+      envelope.setKeying(keyed.keying());
+    }
     if (message.sender() != null) {
       ActorRef sender = message.sender();
       envelope.setSender(
@@ -166,9 +182,11 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   @Override
   public Object fromBinary(byte[] bytes, String manifest) {
     try {
-      return manifest.equals("B")
-          ? new Batch(RegionBatch.parseFrom(bytes))
-          : read(RegionEnvelope.parseFrom(bytes), manifest);
+      return switch (manifest) {
+        case "B" -> new Batch(RegionBatch.parseFrom(bytes));
+        case "K" -> new KeyedAnswer(KeyOutcome.parseFrom(bytes));
+        default -> read(RegionEnvelope.parseFrom(bytes), manifest);
+      };
     } catch (InvalidProtocolBufferException e) {
       throw unreadable(e);
     }
@@ -235,8 +253,21 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     return Optional.of(read.getLeader()).filter(name -> !name.isEmpty()).map(NodeId::new);
   }
 
+  /** The entity deserializes a stored command, so that a failure reaches whoever delivers it. */
+  private Keyed keyed(RegionEnvelope read) {
+    Keyed stored =
+        new Keyed(
+            read.getKeying(),
+            io.troupe.sharding.internal.proto.store.Serialized.newBuilder()
+                .setSerializerId(read.getSerializerId())
+                .setManifest(read.getManifest())
+                .setPayload(read.getMessage())
+                .build());
+    return stored.isDelivery() ? stored : new Keyed(read.getKeying(), content(read));
+  }
+
   private EntityMessage message(RegionEnvelope read) {
-    Object message = content(read);
+    Object message = read.hasKeying() ? keyed(read) : content(read);
     return new EntityMessage(
         read.getEntityId(),
         message,
@@ -244,6 +275,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
         read.getSinceNanos(),
         read.getSender().isEmpty() ? null : system.provider().resolveActorRef(read.getSender()),
         read.getIsEnvelope() ? message : null,
-        read.getIsUnderLease());
+        read.getIsUnderLease(),
+        null);
   }
 }

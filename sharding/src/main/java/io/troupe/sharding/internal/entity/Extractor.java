@@ -1,7 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
+import io.troupe.sharding.internal.pekko.LimitedEntityRef.Marked;
+import io.troupe.sharding.internal.pekko.OpenAsk;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,9 +32,14 @@ public final class Extractor {
    * A message whose entity is known.
    *
    * @param isEnvelope whether it must still be opened
-   * @param isUnderLease whether it came in an {@link UnderLease}
+   * @param isUnderLease as in {@link Marked}, like {@code ask}
    */
-  record Addressed(String entityId, Object message, boolean isEnvelope, boolean isUnderLease) {}
+  record Addressed(
+      String entityId,
+      Object message,
+      boolean isEnvelope,
+      boolean isUnderLease,
+      @Nullable OpenAsk ask) {}
 
   private final String type;
   private final boolean isTyped;
@@ -111,7 +117,8 @@ public final class Extractor {
 
   /** Returns the message with its entity; or empty, after dropping it with a line in the log. */
   Optional<Addressed> address(Object sent, ActorContext region) {
-    Object message = sent instanceof UnderLease marked ? marked.envelope() : sent;
+    Marked marked = sent instanceof Marked it ? it : null;
+    Object message = marked == null ? sent : marked.envelope();
     try {
       String id = idOf(message);
       if (id == null || id.isEmpty()) {
@@ -124,7 +131,8 @@ public final class Extractor {
               id,
               staysClosed ? message : contentOf(message),
               staysClosed,
-              sent instanceof UnderLease));
+              marked != null && marked.isUnderLease(),
+              marked == null ? null : marked.ask()));
     } catch (Throwable thrown) {
       rethrowIfFatal(thrown);
       return drop(message, thrown.toString(), region);

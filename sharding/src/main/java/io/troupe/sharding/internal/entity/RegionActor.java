@@ -8,6 +8,7 @@ import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
@@ -17,6 +18,8 @@ import io.troupe.sharding.internal.entity.routing.Backlog;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.HeldMessages;
+import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
@@ -25,11 +28,13 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.entity.routing.Route;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
-import io.troupe.sharding.internal.pekko.LimitedEntityRef.UnderLease;
+import io.troupe.sharding.internal.pekko.LimitedEntityRef.Marked;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,6 +71,14 @@ final class RegionActor extends AbstractBehavior<Object> {
   /** The time between two checks that the leader to which messages go still leads. */
   private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(1);
 
+  /** The time between two checks of the asks that wait for their answers. */
+  private static final Duration ANSWER_CHECK_INTERVAL = Duration.ofMillis(250);
+
+  /**
+   * A command with a key waits so long for its level of compatibility, which a new cluster raises.
+   */
+  private static final Duration LEVEL_TIMEOUT = Duration.ofSeconds(5);
+
   /** A node that ends gives up its held messages if their number does not fall in this time. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
@@ -86,6 +99,8 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private record TryAgain() implements DeadLetterSuppression {}
 
+  private record CheckAnswers() implements DeadLetterSuppression {}
+
   private record LeaderSought(int shard) {}
 
   /** The name of the entity type that a region is for, and its settings. */
@@ -96,7 +111,8 @@ final class RegionActor extends AbstractBehavior<Object> {
       RingView ring,
       RegionTransport transport,
       int maxHeldMessages,
-      Duration maxHeldTime) {}
+      Duration maxHeldTime,
+      boolean interruptsAsks) {}
 
   /** The route to one shard, and the search for its leader. */
   private static final class Destination {
@@ -120,12 +136,15 @@ final class RegionActor extends AbstractBehavior<Object> {
   private final Backlog backlog;
   private final Route.Setup routes;
   private final HeldMessages early;
+  private final HeldMessages belowLevel;
   private final Map<Integer, Destination> destinations = new HashMap<>();
   private Extractor extractor;
   private @Nullable Hosts hosts;
   private @Nullable Shards shards;
   private @Nullable CompletableFuture<Done> flushed;
   private boolean isRetryDue;
+  private boolean isAnswerCheckDue;
+  private long belowLevelSinceNanos;
   private long lastNumber;
 
   private RegionActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
@@ -154,6 +173,7 @@ final class RegionActor extends AbstractBehavior<Object> {
             random::nextLong,
             backlog);
     this.early = new HeldMessages(backlog);
+    this.belowLevel = new HeldMessages(backlog);
     ActorRef<Object> self = context.getSelf();
     setup.shards().open().thenAccept(known -> self.tell(new ShardsKnown(known)));
   }
@@ -166,9 +186,9 @@ final class RegionActor extends AbstractBehavior<Object> {
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onMessage(ShardingEnvelope.class, this::onSent) // the frequent ones first
+        .onMessage(Marked.class, this::onSent) // the frequent ones first
+        .onMessage(ShardingEnvelope.class, this::onSent)
         .onMessage(ToHost.class, this::onToHost)
-        .onMessage(UnderLease.class, this::onSent)
         .onMessage(Addressed.class, this::accept)
         .onMessage(FindHost.class, this::onFindHost)
         .onMessage(HostFound.class, this::onHostFound)
@@ -180,6 +200,7 @@ final class RegionActor extends AbstractBehavior<Object> {
         .onMessage(Flush.class, this::onFlush)
         .onMessage(FlushTimeout.class, this::onFlushTimeout)
         .onMessage(TryAgain.class, again -> onTryAgain())
+        .onMessage(CheckAnswers.class, check -> onCheckAnswers())
         .onMessage(StartHosting.class, this::onStartHosting)
         .onMessage(StopEntities.class, this::onStopEntities)
         .onMessage(ShardRegion.SetActiveEntityLimit.class, this::onSetLimit)
@@ -254,8 +275,38 @@ final class RegionActor extends AbstractBehavior<Object> {
             setup.run().clock().getAsLong(),
             sender.equals(classic.system().deadLetters()) ? null : sender,
             addressed.isEnvelope() ? addressed.message() : null,
-            addressed.isUnderLease() && compatibility.level() >= 2));
+            addressed.isUnderLease() && compatibility.level() >= 2,
+            setup.interruptsAsks() || addressed.message() instanceof Keyed
+                ? addressed.ask()
+                : null));
+    if (addressed.ask() != null) {
+      checkAnswersSoon();
+    }
     return keepTrying();
+  }
+
+  private void checkAnswersSoon() {
+    if (!isAnswerCheckDue) {
+      isAnswerCheckDue = true;
+      tellLater(ANSWER_CHECK_INTERVAL, new CheckAnswers());
+    }
+  }
+
+  private Behavior<Object> onCheckAnswers() {
+    isAnswerCheckDue = false;
+    long lateNanos = setup.run().clock().getAsLong() - 4 * ANSWER_CHECK_INTERVAL.toNanos();
+    destinations.forEach(
+        (shard, destination) -> {
+          if (destination.route.awaitsAnswers()) {
+            destination.route.checkAnswers(lateNanos);
+            seekLeader(shard, destination);
+          }
+        });
+    if (!backlog.isEmpty()
+        || destinations.values().stream().anyMatch(it -> it.route.awaitsAnswers())) {
+      checkAnswersSoon();
+    }
+    return destinations.values().stream().anyMatch(it -> it.route.isBusy()) ? tryAgainSoon() : this;
   }
 
   private Behavior<Object> onToHost(ToHost sent) {
@@ -280,12 +331,41 @@ final class RegionActor extends AbstractBehavior<Object> {
   private void route(EntityMessage message) {
     if (shards == null) {
       early.add(message);
+    } else if (message.content() instanceof Keyed
+        && (!belowLevel.isEmpty() || compatibility.level() < RowLimits.LEVEL)) {
+      if (belowLevel.isEmpty()) {
+        belowLevelSinceNanos = setup.run().clock().getAsLong();
+      }
+      belowLevel.add(message);
     } else {
       int shard = shards.numberOf(setup.type() + "|" + message.entityId());
       Destination destination = destination(shard);
       destination.route.send(message);
       seekLeader(shard, destination);
     }
+  }
+
+  /** An older node would give its entity the command without the key. */
+  private void retryBelowLevel() {
+    if (compatibility.level() >= RowLimits.LEVEL) {
+      List<EntityMessage> waiting = new ArrayList<>();
+      belowLevel.drainTo(Integer.MAX_VALUE, waiting::add);
+      waiting.forEach(this::route);
+    } else if (setup.run().clock().getAsLong() - belowLevelSinceNanos > LEVEL_TIMEOUT.toNanos()) {
+      belowLevel.drainTo(
+          Integer.MAX_VALUE,
+          message ->
+              refuseKeyed(
+                  message,
+                  ("keys need compatibility level %d: upgrade all nodes, and do not set"
+                          + " troupe.compatibility.max-level lower")
+                      .formatted(RowLimits.LEVEL)));
+    }
+  }
+
+  private void refuseKeyed(EntityMessage message, String why) {
+    KeyedAnswer.failed(why).sendFor(message);
+    backlog.drop(message, why);
   }
 
   private Destination destination(int shard) {
@@ -314,7 +394,11 @@ final class RegionActor extends AbstractBehavior<Object> {
   /** Questions and answers need no report: the route asks again. */
   private void drop(RegionMessage message, String why) {
     if (message instanceof ToHost sent) {
-      backlog.drop(sent.message(), why);
+      if (sent.message().content() instanceof Keyed && BatchedTraffic.isForGood(why)) {
+        refuseKeyed(sent.message(), why);
+      } else {
+        backlog.drop(sent.message(), why);
+      }
     } else if (message instanceof Returned returned) {
       backlog.drop(returned.message(), why);
     }
@@ -335,7 +419,7 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onHostFound(HostFound found) {
     destination(found.origin().shard()).route.onHostFound(found);
-    return this;
+    return keepTrying();
   }
 
   private Behavior<Object> onReturned(Returned returned) {
@@ -406,6 +490,9 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> tryAgain() {
     early.expire("no shard table was found");
+    if (!belowLevel.isEmpty()) {
+      retryBelowLevel();
+    }
     destinations.forEach(
         (shard, destination) -> {
           if (destination.route.isBusy()) {
@@ -419,6 +506,7 @@ final class RegionActor extends AbstractBehavior<Object> {
       destinations.values().forEach(destination -> destination.route.checkHost());
     }
     if (!early.isEmpty()
+        || !belowLevel.isEmpty()
         || destinations.values().stream().anyMatch(destination -> destination.route.isBusy())) {
       return tryAgainSoon();
     } else if (flushed != null) {
@@ -454,17 +542,20 @@ final class RegionActor extends AbstractBehavior<Object> {
     return tryAgain();
   }
 
-  /** Not by a timer of this actor, which a test's manual time would stop. */
   private Behavior<Object> tryAgainSoon() {
     if (!isRetryDue) {
       isRetryDue = true;
-      ActorRef<Object> self = getContext().getSelf();
-      setup
-          .run()
-          .scheduler()
-          .scheduleOnce(
-              RETRY_INTERVAL, () -> self.tell(new TryAgain()), getContext().getExecutionContext());
+      tellLater(RETRY_INTERVAL, new TryAgain());
     }
     return this;
+  }
+
+  /** Not by a timer of this actor, which a test's manual time would stop. */
+  private void tellLater(Duration delay, Object message) {
+    ActorRef<Object> self = getContext().getSelf();
+    setup
+        .run()
+        .scheduler()
+        .scheduleOnce(delay, () -> self.tell(message), getContext().getExecutionContext());
   }
 }

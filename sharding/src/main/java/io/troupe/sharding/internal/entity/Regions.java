@@ -6,13 +6,17 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.entity.delivery.DeliveryActor;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
+import io.troupe.sharding.internal.entity.once.AskKeys;
+import io.troupe.sharding.internal.entity.once.OnceType;
 import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -64,6 +68,7 @@ public final class Regions implements Extension {
   private final EntitySettings settings;
   private final RegionTransport transport;
   private final Differences differences;
+  private final AskKeys askKeys;
   private final org.apache.pekko.actor.typed.ActorRef<ClusterShardingQuery> state;
 
   /** A type has one {@link RegionActor} on a node, however it was started. */
@@ -74,6 +79,11 @@ public final class Regions implements Extension {
 
   private final Map<String, ActorRef> proxies = new ConcurrentHashMap<>();
   private final Map<String, EntityTypeKey<?>> typeKeys = new HashMap<>();
+
+  /** The typed types, by whether they were started with {@link DurableEffects}. */
+  private final Set<String> withEffects = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> withoutEffects = ConcurrentHashMap.newKeySet();
 
   /** The classic regions in {@link #started} and {@link #proxies} that have stopped. */
   private final Set<ActorRef> stopped = ConcurrentHashMap.newKeySet();
@@ -90,6 +100,7 @@ public final class Regions implements Extension {
     this.run = store.run();
     this.access = store.shards();
     this.ring = store.ring();
+    this.askKeys = new AskKeys(system, run);
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
@@ -135,10 +146,12 @@ public final class Regions implements Extension {
   /**
    * Starts a typed entity type, or returns its region if it was started before.
    *
-   * @throws IllegalArgumentException if that was for another class of messages
+   * @throws IllegalArgumentException if that was for another class of messages, or without effects
    */
-  public synchronized <M, E> org.apache.pekko.actor.typed.ActorRef<E> init(Entity<M, E> entity) {
+  public synchronized <M, E> org.apache.pekko.actor.typed.ActorRef<E> init(
+      Entity<M, E> entity, Optional<DurableEffects<M, ?, ?>> effects) {
     String name = entity.typeKey().name();
+    effects.ifPresent(it -> checkEffects(entity.typeKey(), it));
     EntityTypeKey<?> earlier = typeKeys.get(name);
     if (earlier != null && !earlier.equals(entity.typeKey())) {
       throw new IllegalArgumentException(
@@ -146,7 +159,9 @@ public final class Regions implements Extension {
               .formatted(entity.typeKey(), earlier));
     }
     if (earlier == null && !started.containsKey(name)) {
-      EntityType type = EntityType.typed(entity, system);
+      EntityType type =
+          EntityType.typed(
+              entity, system, effects.map(it -> new OnceType(system, it, settings.keyRetention())));
       boolean hasRole = check(type, entity.role());
       entity.settings().ifPresent(own -> differences.checkNumberOfShards(own.numberOfShards()));
       differences.checkStrategy(entity.allocationStrategy());
@@ -157,9 +172,35 @@ public final class Regions implements Extension {
                   () ->
                       entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
+      (effects.isPresent() ? withEffects : withoutEffects).add(name);
+      if (effects.isPresent() && withEffects.size() == 1) {
+        startDeliveries();
+      }
     }
     typeKeys.put(name, entity.typeKey());
     return Adapter.toTyped(shardRegion(name));
+  }
+
+  private void checkEffects(EntityTypeKey<?> type, DurableEffects<?, ?, ?> effects) {
+    if (!effects.typeKey().equals(type)) {
+      throw new IllegalArgumentException(
+          "%s cannot be started with the DurableEffects of %s: make them with its own key"
+              .formatted(type, effects.typeKey()));
+    } else if (withoutEffects.contains(type.name())
+        || (started.containsKey(type.name()) && !withEffects.contains(type.name()))) {
+      throw new IllegalArgumentException(
+          "%s was started without DurableEffects already: give them to the first call of init"
+              .formatted(type));
+    }
+  }
+
+  private void startDeliveries() {
+    SystemActors.start(
+        system,
+        DeliveryActor.create(
+            run, access, type -> Optional.ofNullable(regions.get(type)).map(Region::actor)),
+        "troupe-delivery",
+        ShardingDispatcher.SELECTOR);
   }
 
   private <M, E> Extractor extractorOf(Entity<M, E> entity) {
@@ -272,7 +313,14 @@ public final class Regions implements Extension {
             system,
             RegionActor.create(
                 new RegionActor.Setup(
-                    type, run, access, ring, transport, maxHeld, settings.maxHeldTime())),
+                    type,
+                    run,
+                    access,
+                    ring,
+                    transport,
+                    maxHeld,
+                    settings.maxHeldTime(),
+                    settings.interruptsAsks())),
             actorName(type),
             ShardingDispatcher.SELECTOR);
     transport.add(type, region);
@@ -335,14 +383,37 @@ public final class Regions implements Extension {
    */
   public <M> EntityRef<M> entityRefFor(
       EntityTypeKey<M> type, String entityId, Optional<String> dataCenter, boolean isUnderLease) {
+    return reference(
+        type, entityId, new LimitedEntityRef.Options(dataCenter, isUnderLease, Optional.empty()));
+  }
+
+  /**
+   * Returns a reference whose asks have the caller's key, or else each a key of its own.
+   *
+   * @throws IllegalStateException if the type was not started on this node, or without effects
+   * @throws IllegalArgumentException if the key or the id cannot be stored
+   */
+  public <M> EntityRef<M> entityRefOnce(
+      EntityTypeKey<M> type, String entityId, Optional<String> key) {
+    if (withoutEffects.contains(type.name())) {
+      throw new IllegalStateException(
+          "entities of type %s take no keys: start them with init(entity, DurableEffects.none(type))"
+              .formatted(Printable.of(type.name())));
+    }
+    LimitedEntityRef.Keys keys = askKeys.of(type.name(), entityId, key);
+    return reference(
+        type, entityId, new LimitedEntityRef.Options(Optional.empty(), false, Optional.of(keys)));
+  }
+
+  private <M> EntityRef<M> reference(
+      EntityTypeKey<M> type, String entityId, LimitedEntityRef.Options options) {
     Region region = regions.get(type.name());
     if (region == null) {
       throw notStarted(type.name());
     }
     Objects.requireNonNull(entityId, "entityId");
-    differences.checkDataCenter(dataCenter);
-    return new LimitedEntityRef<>(
-        shardRegion(type.name()), type, entityId, dataCenter, isUnderLease, region.asks());
+    differences.checkDataCenter(options.dataCenter());
+    return new LimitedEntityRef<>(shardRegion(type.name()), type, entityId, options, region.asks());
   }
 
   private static IllegalStateException notStarted(String type) {

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.pekko;
 
 import io.troupe.persistence.Printable;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ import org.apache.pekko.util.Timeout;
 import org.jspecify.annotations.Nullable;
 import scala.Function1;
 import scala.Option;
+import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
@@ -43,41 +45,71 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask);
   }
 
-  /** Tells the region that the leader's lease is enough for a message. */
-  public record UnderLease(ShardingEnvelope<?> envelope)
+  /** Gives the commands of a reference their keys. */
+  public interface Keys {
+    /** Returns what the region gets for a command. Throws if it cannot be sent. */
+    Object forTell(Object command);
+
+    /** Does the same for an ask. */
+    Object forAsk(Object command, long timeoutNanos);
+
+    /** Returns the reply that an answer stands for. Does not block. */
+    Future<Object> replyIn(Object answer);
+  }
+
+  /**
+   * The ways in which references to one entity differ.
+   *
+   * @param isUnderLease whether the leader's lease is enough for its messages
+   */
+  public record Options(Optional<String> dataCenter, boolean isUnderLease, Optional<Keys> keys) {}
+
+  /** A message for the region with more than Pekko's envelope can say. */
+  public record Marked(ShardingEnvelope<?> envelope, boolean isUnderLease, @Nullable OpenAsk ask)
       implements NoSerializationVerificationNeeded {}
 
   private final org.apache.pekko.actor.ActorRef region;
   private final EntityRefImpl<M> entity;
   private final boolean isUnderLease;
+  private final @Nullable Keys keys;
   private final Limit asks;
 
   public LimitedEntityRef(
       org.apache.pekko.actor.ActorRef region,
       org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey<M> type,
       String entityId,
-      Optional<String> dataCenter,
-      boolean isUnderLease,
+      Options options,
       Limit asks) {
     this.region = region;
-    this.isUnderLease = isUnderLease;
+    this.isUnderLease = options.isUnderLease();
+    this.keys = options.keys().orElse(null);
     this.entity =
         new EntityRefImpl<>(
-            region, entityId, (EntityTypeKeyImpl<M>) type, OptionConverters.toScala(dataCenter));
+            region,
+            entityId,
+            (EntityTypeKeyImpl<M>) type,
+            OptionConverters.toScala(options.dataCenter()));
     this.asks = asks;
   }
 
   @Override
   public void tell(M message) {
-    ShardingEnvelope<M> envelope = new ShardingEnvelope<>(entityId(), message);
+    ShardingEnvelope<?> envelope =
+        new ShardingEnvelope<>(entityId(), keys == null ? message : keys.forTell(message));
     region.tell(
-        isUnderLease ? new UnderLease(envelope) : envelope,
+        isUnderLease ? new Marked(envelope, true, null) : envelope,
         org.apache.pekko.actor.ActorRef.noSender());
   }
 
   @Override
   public <R> Future<R> ask(Function1<ActorRef<R>, M> message, Timeout timeout) {
-    return asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout));
+    Future<R> answer = asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout));
+    return keys == null ? answer : replyIn(keys, answer);
+  }
+
+  @SuppressWarnings("unchecked") // the type of replyTo says what the reply is
+  private static <R> Future<R> replyIn(Keys keys, Future<R> answer) {
+    return (Future<R>) answer.flatMap(keys::replyIn, ExecutionContext.parasitic$.MODULE$);
   }
 
   @SuppressWarnings("unchecked") // the type of replyTo says what the answer is
@@ -94,9 +126,18 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
             refPrefix(),
             org.apache.pekko.actor.ActorRef.noSender(),
             AskTimeoutException::new);
-    M made = message.apply(Adapter.toTyped(new AskReplies.ReplyTo(replyTo)));
+    AskReplies.ReplyTo asker = new AskReplies.ReplyTo(replyTo);
+    M made = message.apply(Adapter.toTyped(asker));
     replyTo.messageClassName_$eq(made.getClass().getName());
-    tell(made);
+    OpenAsk ask = new OpenAsk(replyTo);
+    try {
+      Object content = keys == null ? made : keys.forAsk(made, timeout.duration().toNanos());
+      region.tell(
+          new Marked(new ShardingEnvelope<>(entityId(), content), isUnderLease, ask),
+          keys == null ? org.apache.pekko.actor.ActorRef.noSender() : asker);
+    } catch (RuntimeException refused) {
+      ask.fail(refused);
+    }
     return (Future<R>) replyTo.result().future();
   }
 
@@ -170,7 +211,8 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
   public boolean equals(@Nullable Object other) {
     return other instanceof LimitedEntityRef<?> ref
         && entity.equals(ref.entity)
-        && isUnderLease == ref.isUnderLease;
+        && isUnderLease == ref.isUnderLease
+        && Objects.equals(keys, ref.keys);
   }
 
   @Override

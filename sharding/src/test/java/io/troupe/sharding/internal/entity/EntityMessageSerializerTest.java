@@ -107,7 +107,8 @@ class EntityMessageSerializerTest {
       ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(kit.system());
       EntityMessageSerializer serializer = new EntityMessageSerializer(system);
       ToHost closed =
-          new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5, system.guardian(), "m", true));
+          new ToHost(
+              ORIGIN, 3, new EntityMessage("e", "m", 4, 5, system.guardian(), "m", true, null));
       byte[] bytes =
           HexFormat.of()
               .parseHex(GOLDEN.get(2).hex() + "7a0e70656b6b6f3a2f2f732f75736572800101880101");

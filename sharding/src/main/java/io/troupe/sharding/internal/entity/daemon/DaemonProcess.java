@@ -37,7 +37,7 @@ public record DaemonProcess<T>(
   public void start(ActorSystem<?> system) {
     Turns turns = new Turns(system, name);
     Entity<T, ShardingEnvelope<T>> entity = entity(system, turns);
-    ActorRef region = Adapter.toClassic(Regions.get(system).init(entity));
+    ActorRef region = Adapter.toClassic(Regions.get(system).init(entity, Optional.empty()));
     Regions.get(system).differences().checkDaemonProcess(name);
     SystemActors.start(
         system,

@@ -42,6 +42,9 @@ final class ConfirmationRounds {
     private long sinceNanos;
     private boolean needsQuorum;
 
+    /** Whether messages were added after the question was asked, so that its answer is too old. */
+    private boolean isOutdated;
+
     private boolean hasMessageFor(String entityId) {
       for (; indexed < messages.size(); indexed++) {
         entityIds.add(messages.get(indexed).message().entityId());
@@ -91,6 +94,20 @@ final class ConfirmationRounds {
     return true;
   }
 
+  /** Holds messages that must reach their entity before all that wait. */
+  void addFirst(List<ToHost> messages) {
+    Round longer = new Round();
+    longer.messages.addAll(messages);
+    longer.messages.addAll(current.messages);
+    longer.needsQuorum = true;
+    longer.isOutdated = !current.messages.isEmpty();
+    longer.sinceNanos = longer.isOutdated ? current.sinceNanos : clock.getAsLong();
+    current = longer;
+    if (!longer.isOutdated) {
+      ask();
+    }
+  }
+
   private void beginRound() {
     current = next;
     next = new Round();
@@ -100,12 +117,15 @@ final class ConfirmationRounds {
   }
 
   private void ask() {
+    current.isOutdated = false;
     tasks.whenDone(host.confirm(current.messages, current.needsQuorum), this::onAnswer);
   }
 
   /** If this node does not lead any more, the region hears that and has the host leave. */
   private void onAnswer(Optional<LeaderConfirmation> answer) {
-    if (lease.extend(answer.orElse(LeaderConfirmation.NO))) {
+    if (current.isOutdated) {
+      ask();
+    } else if (lease.extend(answer.orElse(LeaderConfirmation.NO))) {
       host.deliver(current.messages, clock.getAsLong() - current.sinceNanos);
       beginRound();
     } else {

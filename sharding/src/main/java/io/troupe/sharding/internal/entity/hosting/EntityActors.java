@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.pekko.EntityLimit;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,6 +51,7 @@ final class EntityActors {
   private final EntityType type;
   private final ActorRef host;
   private final Function<String, ActorRef> spawn;
+  private final Function<ToHost, Optional<Object>> envelopes;
   private final LongSupplier clock;
   private final int maxBuffered;
   private final EntityLimit limit;
@@ -58,17 +61,20 @@ final class EntityActors {
   /**
    * @param host the sender of stop messages
    * @param spawn starts the actor of an entity
+   * @param envelopes gives what an entity gets for a command with a key, if anything
    * @param maxBuffered messages for the next incarnations of all entities
    */
   EntityActors(
       EntityType type,
       ActorRef host,
       Function<String, ActorRef> spawn,
+      Function<ToHost, Optional<Object>> envelopes,
       LongSupplier clock,
       int maxBuffered) {
     this.type = type;
     this.host = host;
     this.spawn = spawn;
+    this.envelopes = envelopes;
     this.clock = clock;
     this.maxBuffered = maxBuffered;
     this.limit = new EntityLimit(type.settings());
@@ -107,7 +113,9 @@ final class EntityActors {
     entity.usedNanos = clock.getAsLong();
     limit.used(message.entityId());
     ActorRef sender = message.sender();
-    if (!(message.content() instanceof ShardRegion.StartEntity)) {
+    if (message.content() instanceof Keyed) {
+      envelopes.apply(sent).ifPresent(envelope -> entity.actor.tell(envelope, ActorRef.noSender()));
+    } else if (!(message.content() instanceof ShardRegion.StartEntity)) {
       entity.actor.tell(message.content(), sender);
     } else if (sender != null) {
       String shard = String.valueOf(sent.origin().shard());
@@ -179,6 +187,18 @@ final class EntityActors {
     }
     buffered = 0;
     return undelivered;
+  }
+
+  /** Returns the messages that wait for an entity's next incarnation, and forgets them. */
+  List<ToHost> takeBuffer(String entityId) {
+    Active entity = entities.get(entityId);
+    if (entity == null || entity.buffer == null) {
+      return List.of();
+    }
+    List<ToHost> messages = entity.buffer;
+    entity.buffer = new ArrayList<>();
+    buffered -= messages.size();
+    return messages;
   }
 
   /** Notes that the actor of an entity has terminated. */

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.hosting.EntityActors.Ending;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
+import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.GatedMailbox;
@@ -16,6 +17,7 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -102,6 +104,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private final DroppedMessages dropped;
   private final Measurements.OfType measured;
   private final BiConsumer<String, String> erasureWatcher;
+  private final KeyedCommands keyed;
 
   private HostActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
     this.context = context;
@@ -110,9 +113,21 @@ final class HostActor implements ConfirmationRounds.Host {
     this.setup = setup;
     this.term = new HostTerm(setup.shard().number(), setup.term());
     HostSettings settings = setup.settings();
+    ActorRef self = classic.self();
+    this.keyed =
+        new KeyedCommands(
+            setup,
+            tasks,
+            entityId -> self.tell(new Task(() -> resend(entityId)), self),
+            this::accept);
     this.entities =
         new EntityActors(
-            setup.type(), classic.self(), this::spawn, setup.run().clock(), settings.maxBuffered());
+            setup.type(),
+            classic.self(),
+            this::spawn,
+            keyed::envelopeOf,
+            setup.run().clock(),
+            settings.maxBuffered());
     this.rounds =
         new ConfirmationRounds(
             tasks, setup.lease(), settings.maxUnconfirmed(), setup.run().clock(), this);
@@ -122,7 +137,6 @@ final class HostActor implements ConfirmationRounds.Host {
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
-    ActorRef self = classic.self();
     this.erasureWatcher =
         (type, entityId) -> {
           if (type.equals(setup.type().name())) {
@@ -162,21 +176,40 @@ final class HostActor implements ConfirmationRounds.Host {
     return Behaviors.same();
   }
 
-  /** An entity that must be remembered first takes a round, also under the lease. */
   private Behavior<Object> onDeliver(Deliver deliver) {
-    ToHost sent = deliver.message();
+    accept(deliver.message());
+    return Behaviors.same();
+  }
+
+  /**
+   * A command with a key takes a round also under the lease, as does an entity to be remembered.
+   */
+  private void accept(ToHost sent) {
+    boolean hasKey = sent.message().content() instanceof Keyed;
+    if (hasKey && !keyed.admit(sent)) {
+      return;
+    }
     HostSettings settings = setup.settings();
     String entityId = sent.message().entityId();
     boolean isUnderLease =
         settings.leases() && (settings.isUnderLease() || sent.message().isUnderLease());
     if (isUnderLease
+        && !hasKey
         && (!settings.remembersEntities() || entities.ids().contains(entityId))
         && rounds.letsPass(entityId)) {
       deliver(List.of(sent), 0);
     } else if (!rounds.add(sent, !isUnderLease)) {
       drop(sent, "troupe.sharding.entities.max-held-messages are waiting already");
     }
-    return Behaviors.same();
+  }
+
+  /** Gives an entity the commands with keys again that it has lost, before all later messages. */
+  private void resend(String entityId) {
+    List<ToHost> again = new ArrayList<>(keyed.resend(entityId));
+    if (!again.isEmpty()) {
+      again.addAll(entities.takeBuffer(entityId));
+      rounds.addFirst(again);
+    }
   }
 
   /**
@@ -188,6 +221,7 @@ final class HostActor implements ConfirmationRounds.Host {
         setup.settings().remembersEntities()
             ? remembered.add(inactiveAmong(messages)).thenCompose(done -> confirmLeader(byQuorum))
             : confirmLeader(byQuorum);
+    answer = keyed.withLookUp(messages, answer);
     return byQuorum ? setup.shards().activity().count(answer) : answer;
   }
 
@@ -208,7 +242,9 @@ final class HostActor implements ConfirmationRounds.Host {
   public void deliver(List<ToHost> messages, long waitedNanos) {
     int delivered = 0;
     for (ToHost message : messages) {
-      if (setup.lease().hasEnded()) {
+      if (keyed.isAnswered(message)) {
+        continue;
+      } else if (setup.lease().hasEnded()) {
         drop(message, "this node lost their shard while it was delivering them");
       } else if (entities.deliver(message)) {
         delivered++;
@@ -225,10 +261,15 @@ final class HostActor implements ConfirmationRounds.Host {
       tasks.schedule(dropped, DroppedMessages.BETWEEN_REPORTS, dropped::report);
     }
     dropped.add(sent.message(), reason);
+    keyed.dropped(sent);
   }
 
   private ActorRef spawn(String entityId) {
-    Props props = setup.type().factory().props(entityId, context.getSelf().narrow());
+    Props props =
+        setup
+            .type()
+            .factory()
+            .props(entityId, context.getSelf().narrow(), keyed.host().orElse(null));
     if (props.dispatcher().equals(SAME_AS_PARENT)) {
       props = props.withDispatcher(Dispatchers.DefaultDispatcherId()); // not on Troupe's threads
     }
@@ -291,6 +332,7 @@ final class HostActor implements ConfirmationRounds.Host {
   /** A message in the present round starts its entity again, and does not remember it again. */
   private void onTerminated(String entityId) {
     boolean isErased = entities.isErased(entityId); // then the shard has forgotten it
+    resend(entityId);
     Ending ending = forget(entityId);
     if (!setup.settings().remembersEntities()) {
       return;

@@ -44,6 +44,14 @@ public final class Backlog {
     return clock.getAsLong() - sinceNanos > maxTime.toNanos();
   }
 
+  /** Returns whether nobody waits for an ask with a key any more. It is then not sent. */
+  boolean isGivenUp(EntityMessage message) {
+    return message.isKeyedAsk()
+        && (message.isAskOver()
+            || clock.getAsLong() - message.sinceNanos()
+                > ((Keyed) message.content()).timeoutNanos());
+  }
+
   /** Publishes a message as dropped, and counts it for the log. */
   public void drop(EntityMessage message, String reason) {
     dropped.add(message, reason);

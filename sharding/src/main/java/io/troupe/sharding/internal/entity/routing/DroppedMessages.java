@@ -46,7 +46,9 @@ public final class DroppedMessages {
         (message, reason) -> {
           measured.dropped();
           ActorRef sender = Objects.requireNonNullElse(message.sender(), deadLetters);
-          Object envelope = new ShardingEnvelope<>(message.entityId(), message.content());
+          Object content =
+              message.content() instanceof Keyed keyed ? keyed.command() : message.content();
+          Object envelope = new ShardingEnvelope<>(message.entityId(), content);
           deadLetters.tell(new Dropped(envelope, reason, sender, self), self);
         });
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
+import io.troupe.sharding.internal.pekko.OpenAsk;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.WrappedMessage;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param sender the {@code sender()} that a classic entity sees
  * @param envelope the application's own, if that travels between nodes in place of the content
  * @param isUnderLease whether the sender is content with the leader's lease in place of a quorum
+ * @param ask that waits for the answer, on the node that has sent the message
  */
 public record EntityMessage(
     String entityId,
@@ -22,20 +24,35 @@ public record EntityMessage(
     long sinceNanos,
     @Nullable ActorRef sender,
     @Nullable Object envelope,
-    boolean isUnderLease)
+    boolean isUnderLease,
+    @Nullable OpenAsk ask)
     implements WrappedMessage {
   /** Makes a message without a sender and an envelope. */
   public EntityMessage(String entityId, Object content, long number, long sinceNanos) {
-    this(entityId, content, number, sinceNanos, null, null, false);
+    this(entityId, content, number, sinceNanos, null, null, false, null);
   }
 
   /** Returns what travels between nodes. This is how Artery's instruments find it. */
   @Override
   public Object message() {
-    return envelope == null ? content : envelope;
+    if (envelope != null) {
+      return envelope;
+    }
+    return content instanceof Keyed keyed ? keyed.command() : content;
   }
 
   EntityMessage withContent(Object opened) {
-    return new EntityMessage(entityId, opened, number, sinceNanos, sender, envelope, isUnderLease);
+    return new EntityMessage(
+        entityId, opened, number, sinceNanos, sender, envelope, isUnderLease, ask);
+  }
+
+  /** Returns whether this is an ask with a key, which its route repeats. */
+  boolean isKeyedAsk() {
+    return content instanceof Keyed && sender != null;
+  }
+
+  /** Returns whether this is an ask of this node that has ended. */
+  boolean isAskOver() {
+    return ask != null && ask.isOver();
   }
 }

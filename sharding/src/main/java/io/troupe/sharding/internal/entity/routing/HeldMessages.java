@@ -8,6 +8,10 @@ import java.util.function.Consumer;
 public final class HeldMessages {
   private final PriorityQueue<EntityMessage> held =
       new PriorityQueue<>(Comparator.comparingLong(EntityMessage::number));
+
+  /** Asks with a key wait until their own timeout, also beyond the time for other messages. */
+  private final PriorityQueue<EntityMessage> overdue = new PriorityQueue<>(held.comparator());
+
   private final Backlog backlog;
 
   public HeldMessages(Backlog backlog) {
@@ -22,26 +26,38 @@ public final class HeldMessages {
   }
 
   int size() {
-    return held.size();
+    return held.size() + overdue.size();
   }
 
   public boolean isEmpty() {
-    return held.isEmpty();
+    return held.isEmpty() && overdue.isEmpty();
   }
 
   /** Gives the oldest messages to {@code next}, which must not add any. */
   public void drainTo(int most, Consumer<EntityMessage> next) {
-    for (int i = 0; i < most && !held.isEmpty(); i++) {
+    for (int i = 0; i < most && !isEmpty(); i++) {
       backlog.release();
-      next.accept(held.remove());
+      boolean isOverdueFirst =
+          !overdue.isEmpty()
+              && (held.isEmpty() || overdue.element().number() < held.element().number());
+      next.accept((isOverdueFirst ? overdue : held).remove());
     }
   }
 
   /** Drops the messages that have waited too long. */
   public void expire(String why) {
     while (!held.isEmpty() && backlog.hasExpired(held.element().sinceNanos())) {
+      EntityMessage late = held.remove();
+      if (late.isKeyedAsk()) {
+        overdue.add(late);
+      } else {
+        backlog.release();
+        backlog.drop(late, why);
+      }
+    }
+    while (!overdue.isEmpty() && backlog.isGivenUp(overdue.element())) {
       backlog.release();
-      backlog.drop(held.remove(), why);
+      backlog.drop(overdue.remove(), why);
     }
   }
 }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Messages go to one host at a time, which returns those that it does not deliver. Before any
  * goes to the next host, the node of the last one must say that it has returned them all. If that
  * node is silent, the route goes on without it. A message that it returns later is dropped if a
- * newer one has gone to the same entity.
+ * newer one has gone to the same entity. Asks with a key that have no answer go to the next host
+ * again, in their order: see {@link UnansweredAsks}.
  */
 public final class Route {
   /** A node that is reachable counts as silent after so many retries. */
@@ -66,6 +67,7 @@ public final class Route {
   private final Setup setup;
   private final int shard;
   private final HeldMessages held;
+  private final UnansweredAsks unanswered = new UnansweredAsks();
   private @Nullable NodeId knownLeader;
 
   /** Follows the leaders that other nodes name since. A removed replica hears of no leader. */
@@ -114,6 +116,25 @@ public final class Route {
     }
   }
 
+  /** Returns whether asks that were sent may still wait for their answers. */
+  public boolean awaitsAnswers() {
+    return !unanswered.isEmpty();
+  }
+
+  /**
+   * Looks after the asks that wait for answers. Call it at intervals while there are any. A host
+   * may end without a change of leader, so its node is asked if an ask with a key has waited long.
+   *
+   * @param lateNanos asks that came before this time have waited long
+   */
+  public void checkAnswers(long lateNanos) {
+    unanswered.sweep();
+    if (host != null && unanswered.hasKeyedBefore(lateNanos)) {
+      ask(host.node());
+    }
+    advance();
+  }
+
   public void leaderIs(Optional<NodeId> now) {
     knownLeader = now.orElse(null);
     search.follow(Optional.empty());
@@ -124,8 +145,14 @@ public final class Route {
   }
 
   public void onReturned(Returned returned) {
-    EntityMessage message = returned.message();
-    if (host != null && host.origin().equals(returned.origin())) {
+    boolean isFromHost = host != null && host.origin().equals(returned.origin());
+    if (returned.message().isKeyedAsk()) { // it is held again when the route leaves that host
+      hasHostLeft |= isFromHost;
+      advance();
+      return;
+    }
+    EntityMessage message = unanswered.takeBack(returned.message());
+    if (isFromHost) {
       hasHostLeft = true;
       held.add(message);
     } else if (mayBeOvertaken(returned)) {
@@ -209,6 +236,9 @@ public final class Route {
     forgetSilentLeader();
     NodeId leader = leader();
     Host last = host;
+    if (leader != null) {
+      unanswered.interrupt(leader, this::isReachable, setup.type());
+    }
     if (last == null) {
       if (leader != null && holdsMessages()) {
         ask(leader);
@@ -258,6 +288,7 @@ public final class Route {
   }
 
   private void use(@Nullable Host next) {
+    unanswered.leaveHost(held::add);
     host = next;
     heldAfterPart = 0;
     hasHostLeft = false;
@@ -276,6 +307,11 @@ public final class Route {
   }
 
   private void post(Host to, EntityMessage message) {
+    if (setup.backlog().isGivenUp(message)) {
+      return;
+    } else if (message.isKeyedAsk() || (message.ask() != null && !to.node().equals(setup.self()))) {
+      unanswered.add(message, to.node());
+    }
     if (silent != null) {
       silent.newest().merge(message.entityId(), message.number(), Math::max);
       if (silent.newest().size() > MAX_ENTITIES

@@ -5,6 +5,7 @@ import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Recovery;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.Optional;
@@ -57,6 +58,11 @@ final class Claims {
     this.pending = new Pending(plugins.executor());
     this.deletions = new Pending(plugins.executor());
     this.types = new TypeClaims(plugins.run(), plugins.shards());
+  }
+
+  /** Claims an entity type for the leader of a term, unless that is done. */
+  CompletionStage<Reply> takeType(Shard shard, String type, long term) {
+    return types.claim(shard, type, term);
   }
 
   /** Takes note that a write of events has ended, so that an earlier read may lack them. */

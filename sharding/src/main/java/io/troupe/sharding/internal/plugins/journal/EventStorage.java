@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.shard.client.HostTerm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +27,7 @@ import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
+import org.jspecify.annotations.Nullable;
 
 /** Writes, deletes and replays the events of persistent actors. Thread-safe. */
 public final class EventStorage {
@@ -65,18 +67,7 @@ public final class EventStorage {
    */
   public void write(WriteRequest request, UnaryOperator<PersistentRepr> adapter) {
     if (request.isOfOneId()) {
-      pending.add(
-          new EventWrite(writing, request.writes(), adapter) {
-            @Override
-            void succeed(List<Optional<Exception>> rejections) {
-              request.succeed(rejections);
-            }
-
-            @Override
-            void fail(Throwable cause) {
-              request.fail(cause);
-            }
-          });
+      write(request, adapter, null);
       return;
     }
     write(request.writes(), adapter)
@@ -88,6 +79,28 @@ public final class EventStorage {
                 request.fail(Stages.causeOf(failure));
               }
             });
+  }
+
+  /** Does the same for the write of an entity whose first event has come with rows. */
+  public void writeWithRows(
+      WriteRequest request, UnaryOperator<PersistentRepr> adapter, WithRows first) {
+    write(request.withFirstEvent(Objects.requireNonNull(first.payload())), adapter, first.source());
+  }
+
+  private void write(
+      WriteRequest request, UnaryOperator<PersistentRepr> adapter, WithRows.@Nullable Source rows) {
+    pending.add(
+        new EventWrite(writing, request.writes(), adapter) {
+          @Override
+          void succeed(List<Optional<Exception>> rejections) {
+            request.succeed(rejections);
+          }
+
+          @Override
+          void fail(Throwable cause) {
+            request.fail(cause);
+          }
+        }.with(rows));
   }
 
   /**

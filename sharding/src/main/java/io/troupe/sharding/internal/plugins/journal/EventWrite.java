@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -33,6 +34,8 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
   private final long startNanos;
   private List<Append.Builder> commands = List.of();
   private List<Optional<Exception>> rejections = List.of();
+  private WithRows.@Nullable Source rowSource;
+  private boolean hasRows;
   private @Nullable Shard shard;
   private int sent;
 
@@ -46,6 +49,12 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
     this.adapter = adapter;
     this.isMeasured = setup.run().measurements().hasListeners();
     this.startNanos = isMeasured ? setup.run().clock().getAsLong() : 0;
+  }
+
+  /** Has the one atomic write stored with rows. Call it before the write gets its turn. */
+  final EventWrite with(WithRows.@Nullable Source rows) {
+    rowSource = rows;
+    return this;
   }
 
   /**
@@ -67,6 +76,10 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       if (!commands.isEmpty()) {
         Names.require("persistence id", persistenceId());
       }
+      if (rowSource != null && !commands.isEmpty()) {
+        rowSource.begin().ifPresent(commands.get(0)::setRows);
+        hasRows = commands.get(0).hasRows();
+      }
     } catch (Throwable thrown) { // whatever a serializer throws, the next write must get its turn
       onFailure(thrown);
       return;
@@ -87,7 +100,19 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       }
       shard = shards.of(persistenceId());
     }
+    if (hasRows && !shard.storesRows()) {
+      shard.awaitRows().whenComplete((reached, failure) -> afterLevel(failure));
+      return;
+    }
     shard.write(Command.newBuilder().setAppend(commands.get(sent++)).build(), this);
+  }
+
+  private void afterLevel(@Nullable Throwable failure) {
+    if (failure == null) {
+      sendNext();
+    } else {
+      end(Stages.causeOf(failure));
+    }
   }
 
   @Override
@@ -111,6 +136,9 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       if (isMeasured) {
         measure(failure == null);
       }
+      if (rowSource != null) {
+        endRows(rowSource, failure);
+      }
       if (failure == null) {
         succeed(rejections);
       } else {
@@ -118,6 +146,14 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       }
     } finally {
       setup.pending().end(this);
+    }
+  }
+
+  private void endRows(WithRows.Source source, @Nullable Throwable failure) {
+    if (failure == null && rejections.get(0).isPresent()) {
+      source.rejected(rejections.get(0).get());
+    } else {
+      source.end(failure);
     }
   }
 

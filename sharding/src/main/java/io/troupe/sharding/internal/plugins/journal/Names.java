@@ -35,7 +35,8 @@ public final class Names {
     return text;
   }
 
-  static IllegalArgumentException refused(String kind, String text, String why) {
+  /** Returns the error for a text, which shows its beginning. */
+  public static IllegalArgumentException refused(String kind, String text, String why) {
     String shown =
         text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text;
     return new IllegalArgumentException("the " + kind + " \"" + Printable.of(shown) + "\" " + why);

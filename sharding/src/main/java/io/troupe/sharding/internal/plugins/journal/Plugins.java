@@ -7,9 +7,11 @@ import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.rows.WriteRows;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -111,6 +113,30 @@ public final class Plugins implements Extension {
   public CompletionStage<Done> write(String persistenceId, Command.Builder command) {
     Command built = command.build();
     return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
+  }
+
+  /**
+   * Completes when earlier leaders can write no more for entities of a type, if that can be had.
+   */
+  public CompletionStage<?> claimType(Shard shard, String type, long term) {
+    return claims.takeType(shard, type, term);
+  }
+
+  /** Stores rows without an event or a state. Their source hears the end where users' code runs. */
+  public void writeRows(Shard shard, WriteRows.Builder write, WithRows.Source source) {
+    Command command =
+        Command.newBuilder().setWriteRows(write.setRows(source.begin().orElseThrow())).build();
+    writeWithRows(shard, command)
+        .whenCompleteAsync((done, failure) -> source.end(failure), executor);
+  }
+
+  /** Has a command carried out once shards store rows. Fails if the shard refuses it. */
+  static CompletionStage<Done> writeWithRows(Shard shard, Command command) {
+    CompletionStage<Reply> reply =
+        shard.storesRows()
+            ? shard.write(command)
+            : shard.awaitRows().thenCompose(reached -> shard.write(command));
+    return reply.thenApply(Results::done);
   }
 
   /** Makes a change of a durable state, and measures it as one event if anybody listens. */

@@ -101,6 +101,8 @@ public final class StateStorage {
   public CompletionStage<Done> upsert(String id, long revision, Object value, String tag) {
     if (revision < 1) {
       return refused(id, revision);
+    } else if (value instanceof WithRows rows) {
+      return upsertWithRows(id, revision, rows, tag);
     }
     try {
       return write(
@@ -110,6 +112,24 @@ public final class StateStorage {
     } catch (Exception e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  private CompletionStage<Done> upsertWithRows(
+      String id, long revision, WithRows rows, String tag) {
+    ChangeState.Builder change = change(id, revision);
+    Object state = rows.payload();
+    try {
+      if (state != null) {
+        change
+            .setTag(Names.require("tag", tag))
+            .setState(plugins.mayBlock(() -> payloads.serialize(state)));
+      }
+      rows.source().begin().ifPresent(change::setRows);
+    } catch (Exception e) {
+      rows.source().rejected(e);
+      return CompletableFuture.failedFuture(e);
+    }
+    return write(change).whenComplete((done, failure) -> rows.source().end(failure));
   }
 
   /** Deletes whichever revision is the newest. */
@@ -159,8 +179,9 @@ public final class StateStorage {
       Shard shard, ChangeState.Builder change, Optional<HostTerm> entity) {
     Fence fence = Fence.of(entity, shard);
     change.setTerm(fence.term()).setTermShard(fence.termShard());
-    return shard
-        .write(Command.newBuilder().setChangeState(change).build())
-        .thenApply(Results::done);
+    Command command = Command.newBuilder().setChangeState(change).build();
+    return change.hasRows()
+        ? Plugins.writeWithRows(shard, command)
+        : shard.write(command).thenApply(Results::done);
   }
 }

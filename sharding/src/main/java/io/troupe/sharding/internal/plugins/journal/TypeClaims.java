@@ -98,7 +98,7 @@ final class TypeClaims {
    * shard has a later one. None is made while deletions of an earlier term are under way: the shard
    * refuses them now, but after the claim they would delete what another node has written.
    */
-  private synchronized CompletionStage<Reply> claim(Shard shard, String type, long term) {
+  synchronized CompletionStage<Reply> claim(Shard shard, String type, long term) {
     Key key = new Key(shard.number(), type);
     long givenUpCount = shard.givenUpCount();
     Sent last = latest.get(key);

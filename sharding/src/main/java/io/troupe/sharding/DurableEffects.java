@@ -1,0 +1,169 @@
+package io.troupe.sharding;
+
+import io.troupe.sharding.internal.entity.once.OnceBehaviors;
+import io.troupe.sharding.internal.pekko.JavaAndScala;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/**
+ * The sends and timers that follow from an entity's events, and are stored with them. A type that
+ * is started with durable effects also takes {@link ReplicatedSharding#entityRefOnce asks with a
+ * key}, and receives sends.
+ *
+ * <pre>{@code
+ * sharding.init(
+ *     Entity.of(Account.TYPE, Account::create),
+ *     DurableEffects.ofEvents(Account.TYPE, Event.class, State.class)
+ *         .on(Withdrawn.class, (state, e, out) -> out.send(Account.TYPE, e.to(), new Offer(e)))
+ *         .on(Offered.class, (state, e, out) -> out.schedule(e.id(), ONE_DAY, new Expire(e.id())))
+ *         .on(Accepted.class, (state, e, out) -> out.cancel(e.id())));
+ * }</pre>
+ *
+ * <p>The entity must be an {@code EventSourcedBehavior} or a {@code DurableStateBehavior} with
+ * Troupe's replicated plugin and the persistence id {@code TYPE|id}. It may be inside {@code
+ * Behaviors.setup} or {@code withTimers}; inside anything else it needs {@link #around}. Immutable.
+ *
+ * @param <M> the entity's commands
+ * @param <E> its events; for a durable state, its commands
+ * @param <S> its state
+ */
+public final class DurableEffects<M, E, S> {
+
+  /**
+   * Says what follows from an event. It runs on the entity's thread when the event is about to be
+   * written, and never in a replay. It must not block, and must do nothing but call {@code out}. If
+   * it throws, nothing is written, and the entity fails as if its command handler had thrown.
+   *
+   * @param <M> the entity's commands
+   * @param <E> the event
+   * @param <S> the entity's state
+   */
+  @FunctionalInterface
+  public interface Handler<M, E, S> {
+    /**
+     * Says what follows from the event.
+     *
+     * @param state the state after the event
+     * @param out valid during this call
+     */
+    void handle(S state, E event, Outbox<M> out);
+  }
+
+  private record Rule<M, E, S>(Class<E> event, Handler<M, ? super E, S> handler) {
+    void apply(S state, Object any, Outbox<M> out) {
+      if (event.isInstance(any)) {
+        handler.handle(state, event.cast(any), out);
+      }
+    }
+  }
+
+  private enum Kind {
+    NONE,
+    EVENTS,
+    STATE
+  }
+
+  private final EntityTypeKey<M> type;
+  private final Kind kind;
+  private final List<Rule<M, ?, S>> rules;
+
+  private DurableEffects(EntityTypeKey<M> type, Kind kind, List<Rule<M, ?, S>> rules) {
+    this.type = Objects.requireNonNull(type, "type");
+    this.kind = kind;
+    this.rules = List.copyOf(rules);
+  }
+
+  /** Returns the effects of a type that takes keys and receives sends, and has none of its own. */
+  public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
+    return new DurableEffects<>(type, Kind.NONE, List.of());
+  }
+
+  /** Returns {@link #none(EntityTypeKey)} for Pekko's Scala API. */
+  public static <M> DurableEffects<M, Void, Object> none(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type) {
+    return none(JavaAndScala.asJava(type));
+  }
+
+  /**
+   * Begins the effects of an {@code EventSourcedBehavior}.
+   *
+   * @param events gives the handlers their type, as {@code state} does
+   */
+  public static <M, E, S> DurableEffects<M, E, S> ofEvents(
+      EntityTypeKey<M> type, Class<E> events, Class<S> state) {
+    return new DurableEffects<>(type, Kind.EVENTS, List.of());
+  }
+
+  /** Returns {@link #ofEvents(EntityTypeKey, Class, Class)} for Pekko's Scala API. */
+  public static <M, E, S> DurableEffects<M, E, S> ofEvents(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type,
+      Class<E> events,
+      Class<S> state) {
+    return ofEvents(JavaAndScala.asJava(type), events, state);
+  }
+
+  /**
+   * Begins the effects of a {@code DurableStateBehavior}. A command that persists or deletes the
+   * state stands in for an event; other commands have no effects.
+   *
+   * @param state gives the handlers their type
+   */
+  public static <M, S> DurableEffects<M, M, S> ofState(EntityTypeKey<M> type, Class<S> state) {
+    return new DurableEffects<>(type, Kind.STATE, List.of());
+  }
+
+  /** Returns {@link #ofState(EntityTypeKey, Class)} for Pekko's Scala API. */
+  public static <M, S> DurableEffects<M, M, S> ofState(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type, Class<S> state) {
+    return ofState(JavaAndScala.asJava(type), state);
+  }
+
+  /**
+   * Returns these effects with a handler for the events of a class and its subclasses. All handlers
+   * that match an event run, in the order in which they were added.
+   */
+  public <T extends E> DurableEffects<M, E, S> on(Class<T> event, Handler<M, T, S> handler) {
+    List<Rule<M, ?, S>> more = new ArrayList<>(rules);
+    more.add(
+        new Rule<>(
+            Objects.requireNonNull(event, "event"), Objects.requireNonNull(handler, "handler")));
+    return new DurableEffects<>(type, kind, more);
+  }
+
+  /** Returns the type of entity that has these effects. */
+  public EntityTypeKey<M> typeKey() {
+    return type;
+  }
+
+  /** Returns whether these effects were begun with {@link #ofEvents}. */
+  public boolean isOfEvents() {
+    return kind == Kind.EVENTS;
+  }
+
+  /** Returns whether these effects were begun with {@link #ofState}. */
+  public boolean isOfState() {
+    return kind == Kind.STATE;
+  }
+
+  /** Runs the handlers that match an event. Troupe calls this; a test may, too. */
+  public void handle(S state, E event, Outbox<M> out) {
+    for (Rule<M, ?, S> rule : rules) {
+      rule.apply(state, event, out);
+    }
+  }
+
+  /**
+   * Shows Troupe a persistent behavior that lies inside a supervisor or an interceptor: {@code
+   * Behaviors.supervise(DurableEffects.around(new Account(id)))}. In an actor that is no entity of
+   * a type with durable effects, as in a unit test, this changes nothing.
+   *
+   * <p>Interceptors and priority mailboxes do not recognise a command that has a key, or that comes
+   * from a send or a timer: it is in an envelope until the command handler gets it.
+   */
+  public static <M> Behavior<M> around(Behavior<M> persistent) {
+    return OnceBehaviors.around(persistent);
+  }
+}

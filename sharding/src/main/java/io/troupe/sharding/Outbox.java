@@ -1,0 +1,63 @@
+package io.troupe.sharding;
+
+import io.troupe.sharding.internal.pekko.JavaAndScala;
+import java.time.Duration;
+import java.time.Instant;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import scala.concurrent.duration.FiniteDuration;
+import scala.jdk.javaapi.DurationConverters;
+
+/**
+ * Takes the sends and timers that follow from an event. They are stored in the event's own write,
+ * so they exist exactly if the event does. See {@link DurableEffects}.
+ *
+ * <p>Commands are stored by their Pekko serializers, and must stay readable as events must. A
+ * command takes at most 64 KiB, a name or {@code TYPE|id} at most 1 KiB, and a write has at most
+ * 1,000 sends and changes of timers. Beyond these limits, and for a command without a serializer,
+ * the methods throw an {@link IllegalArgumentException}.
+ *
+ * @param <M> the commands of the entity that has written the event
+ */
+public interface Outbox<M> {
+
+  /** Returns the id of the entity that has written the event. */
+  String entityId();
+
+  /**
+   * Sends a command to an entity whose type is started with {@link DurableEffects}. The command
+   * takes effect once, after all earlier sends of this entity to that one. It is tried until its
+   * command handler persists or decides to persist nothing, through failovers and restarts.
+   */
+  <R> void send(EntityTypeKey<R> type, String entityId, R command);
+
+  /** Does the same as {@link #send(EntityTypeKey, String, Object)}, for Pekko's Scala API. */
+  default <R> void send(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<R> type,
+      String entityId,
+      R command) {
+    send(JavaAndScala.asJava(type), entityId, command);
+  }
+
+  /**
+   * Gives this entity a command after a delay, in place of its timer with that name. The timer
+   * starts the entity if need be, and takes effect once. It is never early by the clock of the
+   * shard's leader; after an outage it is late.
+   *
+   * @param delay from now; zero or less means at once
+   */
+  void schedule(String name, Duration delay, M command);
+
+  /** Does the same as {@link #schedule(String, Duration, Object)}, with Scala's duration. */
+  default void schedule(String name, FiniteDuration delay, M command) {
+    schedule(name, DurationConverters.toJava(delay), command);
+  }
+
+  /** Does the same as {@link #schedule(String, Duration, Object)}, for a time of day. */
+  void scheduleAt(String name, Instant time, M command);
+
+  /**
+   * Cancels this entity's timer with that name, if there is one. After this write the timer takes
+   * no effect, even if its command is already on its way.
+   */
+  void cancel(String name);
+}

@@ -1,0 +1,119 @@
+package io.troupe.sharding.internal.entity.hosting;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.entity.once.OnceHost;
+import io.troupe.sharding.internal.entity.once.Tickets;
+import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a {@link HostActor} with the {@link Tickets} of its commands. For a type without durable
+ * effects, it refuses commands with a key and does nothing else. Belongs to the host.
+ */
+final class KeyedCommands {
+  private static final Duration BETWEEN_EXPIRIES = Duration.ofSeconds(1);
+
+  private final String type;
+  private final HostTasks tasks;
+  private final Consumer<ToHost> accept;
+  private final @Nullable OnceHost host;
+  private boolean isExpiryDue;
+
+  /**
+   * @param askForResend has the host call {@link #resend} for an entity; called on any thread
+   * @param accept takes a message as if it had just come to the host
+   */
+  KeyedCommands(
+      HostActor.Setup setup,
+      HostTasks tasks,
+      Consumer<String> askForResend,
+      Consumer<ToHost> accept) {
+    this.type = setup.type().name();
+    this.tasks = tasks;
+    this.accept = accept;
+    this.host =
+        setup
+            .type()
+            .once()
+            .map(
+                once ->
+                    new OnceHost(
+                        once,
+                        setup.shard(),
+                        setup.term(),
+                        new Tickets(
+                            setup.run().clock(), setup.settings().maxUnconfirmed(), askForResend)))
+            .orElse(null);
+  }
+
+  Optional<OnceHost> host() {
+    return Optional.ofNullable(host);
+  }
+
+  /** Takes a command with a key. Returns whether it goes on to its entity. */
+  boolean admit(ToHost sent) {
+    if (host == null) {
+      KeyedAnswer.failed(
+              ("the type %s takes no keys, sends or timers: start it with init(entity,"
+                      + " DurableEffects.none(type)) on every node")
+                  .formatted(Printable.of(type)))
+          .sendFor(sent.message());
+      return false;
+    }
+    expireSoon(host.tickets());
+    return host.tickets().admit(sent);
+  }
+
+  private void expireSoon(Tickets tickets) {
+    if (!isExpiryDue) {
+      isExpiryDue = true;
+      tasks.schedule(
+          this,
+          BETWEEN_EXPIRIES,
+          () -> {
+            isExpiryDue = false;
+            tickets.expire().forEach(accept);
+            if (!tickets.isEmpty()) {
+              expireSoon(tickets);
+            }
+          });
+    }
+  }
+
+  /** Returns the answer of a round, once the used keys among its messages are answered. */
+  <T> CompletionStage<T> withLookUp(List<ToHost> messages, CompletionStage<T> answer) {
+    return host == null
+        ? answer
+        : answer.thenCombine(host.lookUp(messages), (confirmed, lookedUp) -> confirmed);
+  }
+
+  /** Returns whether a message has a key, and need not reach its entity any more. */
+  boolean isAnswered(ToHost sent) {
+    return host != null
+        && sent.message().content() instanceof Keyed
+        && !host.tickets().isWaiting(sent);
+  }
+
+  /** Returns what the entity gets for a command with a key, if anything. */
+  Optional<Object> envelopeOf(ToHost sent) {
+    return host == null ? Optional.empty() : host.tickets().deliver(sent);
+  }
+
+  void dropped(ToHost sent) {
+    if (host != null && sent.message().content() instanceof Keyed) {
+      host.tickets().dropped(sent);
+    }
+  }
+
+  /** Returns the commands that an entity must get again. */
+  List<ToHost> resend(String entityId) {
+    return host == null ? List.of() : host.tickets().resend(entityId);
+  }
+}

@@ -1,0 +1,112 @@
+package io.troupe.sharding.internal.entity.once;
+
+import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
+import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.pekko.CommandEffect;
+import io.troupe.sharding.internal.pekko.WrappedHandlers;
+import io.troupe.sharding.internal.plugins.journal.WithRows;
+import io.troupe.sharding.internal.proto.store.Serialized;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows each command of an entity from its envelope to its write. Pekko applies events before it
+ * writes them, so the reply and the effects are known in time. Belongs to the entity's actor.
+ */
+final class CommandWrapper implements WrappedHandlers.Wrapper {
+  private final OnceHost host;
+  private final String entityId;
+
+  // Of the present command. Every message clears them.
+  private @Nullable Envelope envelope;
+  private @Nullable CommandWrite write;
+  private int eventsToApply;
+  private boolean isAttached;
+
+  CommandWrapper(OnceHost host, String entityId) {
+    this.host = host;
+    this.entityId = entityId;
+  }
+
+  @Override
+  public Optional<Object> open(Object message) {
+    envelope = null;
+    write = null;
+    eventsToApply = 0;
+    isAttached = false;
+    if (!(message instanceof Envelope sealed)) {
+      return Optional.of(message);
+    } else if (!host.tickets().take(sealed)) {
+      return Optional.empty();
+    }
+    envelope = sealed;
+    Keyed keyed = sealed.ticket.keyed;
+    try {
+      return Optional.of(
+          keyed.isDelivery()
+              ? host.type().codec().deserialize((Serialized) keyed.command())
+              : keyed.command());
+    } catch (Exception e) { // serializers throw checked exceptions, too
+      host.tickets().fail(sealed, "the stored command cannot be deserialized: " + e);
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public boolean isPlain() {
+    return envelope == null && !host.type().hasEffects();
+  }
+
+  @Override
+  public void decided(@Nullable Object state, CommandEffect effect) {
+    Envelope keyed = envelope;
+    if (effect.kind() == CommandEffect.Kind.PERSIST || effect.kind() == CommandEffect.Kind.DELETE) {
+      write = new CommandWrite(host, entityId, keyed, effect);
+      eventsToApply = Math.max(1, effect.persisted().size());
+    } else if (keyed != null && effect.kind() == CommandEffect.Kind.STASH) {
+      host.tickets().stashed(keyed);
+    } else if (keyed != null && effect.kind() == CommandEffect.Kind.UNHANDLED) {
+      host.tickets().unhandled(keyed);
+    } else if (keyed != null) {
+      CommandWrite alone = new CommandWrite(host, entityId, keyed, effect);
+      alone.finish(state);
+      envelope = null;
+      host.writeAlone(entityId, alone);
+    }
+  }
+
+  @Override
+  public void applied(@Nullable Object state, Object event) {
+    if (write != null && eventsToApply > 0) {
+      write.add(state, event);
+      if (--eventsToApply == 0) {
+        write.finish(state);
+      }
+    }
+  }
+
+  /** The first event carries the rows, which are complete before Pekko sends the write. */
+  @Override
+  public Object toPlugin(Object adapted) {
+    if (write == null || isAttached) {
+      return adapted;
+    }
+    isAttached = true;
+    return new WithRows(Objects.requireNonNull(adapted, "an adapter has returned null"), write);
+  }
+
+  @Override
+  public Object deletion() {
+    isAttached = true;
+    return new WithRows(null, Objects.requireNonNull(write));
+  }
+
+  @Override
+  public void threw(Throwable thrown) {
+    if (envelope != null) {
+      host.tickets().threw(envelope, thrown.toString());
+    }
+    eventsToApply = 0;
+  }
+}

@@ -1,0 +1,145 @@
+package io.troupe.sharding.internal.entity.once;
+
+import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
+import io.troupe.sharding.internal.pekko.CommandEffect;
+import io.troupe.sharding.internal.plugins.journal.WithRows;
+import io.troupe.sharding.internal.proto.entity.Keying;
+import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.pekko.actor.ActorRef;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of one command: its receipt with the reply, and the sends and timers of its events. The
+ * entity's actor makes them; afterwards the plugin takes them, and says how the write has ended.
+ */
+final class CommandWrite implements WithRows.Source {
+  private final OnceHost host;
+  private final String entityId;
+  private final @Nullable Envelope envelope;
+  private final boolean persists;
+  private final Rows.Builder builder = Rows.newBuilder();
+  private final @Nullable Function<@Nullable Object, @Nullable Object> replyOfState;
+  private Rows rows = Rows.getDefaultInstance();
+  private @Nullable Object reply;
+  private @Nullable Throwable replyFailure;
+
+  /** Takes the reply to the asker out of the effect, so that it is made once, before the write. */
+  CommandWrite(OnceHost host, String entityId, @Nullable Envelope envelope, CommandEffect effect) {
+    this.host = host;
+    this.entityId = entityId;
+    this.envelope = envelope;
+    this.persists = effect.kind() != CommandEffect.Kind.NONE;
+    ActorRef asker = asker();
+    this.replyOfState =
+        asker == null ? null : effect.takeReply(asker, this::inPlaceOfReply).orElse(null);
+    builder.setTime(TimeUnit.MICROSECONDS.toMillis(host.type().plugins().run().currentMicros()));
+  }
+
+  private @Nullable ActorRef asker() {
+    return envelope == null || envelope.ticket.keyed.isDelivery()
+        ? null
+        : envelope.ticket.sent.message().sender();
+  }
+
+  /** Adds what follows from an event. */
+  void add(@Nullable Object state, Object event) {
+    OnceType type = host.type();
+    type.effects()
+        .handle(state, event, new WriteOutbox<>(entityId, type.codec()::serialize, builder));
+  }
+
+  /** Completes the rows, with the state after the command. */
+  void finish(@Nullable Object state) {
+    if (envelope != null) {
+      Keying keying = envelope.ticket.keyed.keying();
+      Receipt.Builder receipt =
+          Receipt.newBuilder()
+              .setFingerprint(keying.getFingerprint())
+              .setHasPersisted(persists)
+              .setExpires(builder.getTime() + host.type().retentionOf(keying.getKey()).toMillis());
+      makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);
+      builder.setKey(keying.getKey()).setReceipt(receipt);
+      if (keying.hasSeen()) {
+        builder.setSeen(keying.getSeen());
+      }
+    }
+    rows = builder.build();
+  }
+
+  /** A function that throws does so in its usual place, after the write. */
+  private Optional<Object> makeReply(@Nullable Object state) {
+    try {
+      if (replyOfState != null) {
+        reply = Objects.requireNonNull(replyOfState.apply(state), "a reply is null");
+      }
+    } catch (Exception thrown) { // Scala code throws checked exceptions, too
+      replyFailure = thrown;
+    }
+    return Optional.ofNullable(reply);
+  }
+
+  /** Without events, Pekko runs side effects at once. The reply then waits for the receipt. */
+  @SuppressWarnings("unchecked")
+  private <E extends Throwable> void inPlaceOfReply() throws E {
+    if (replyFailure != null) {
+      throw (E) replyFailure;
+    } else if (persists) {
+      sendReply();
+    }
+  }
+
+  private void sendReply() {
+    ActorRef asker = asker();
+    if (envelope != null && asker != null && reply != null) {
+      host.tickets().replied(envelope);
+      asker.tell(reply, ActorRef.noSender());
+    }
+  }
+
+  @Override
+  public Optional<Rows> begin() {
+    if (envelope != null && !host.tickets().beginWrite(envelope)) {
+      throw new IllegalStateException("the actor that has made this write has stopped");
+    }
+    return rows.hasKey() || rows.getSendsCount() + rows.getTimersCount() > 0
+        ? Optional.of(rows)
+        : Optional.empty();
+  }
+
+  @Override
+  public void stored() {
+    voidTimers();
+    if (envelope != null) {
+      host.tickets().stored(envelope, rows.getReceipt(), persists && replyOfState != null);
+    }
+    if (!persists) {
+      sendReply();
+    }
+  }
+
+  @Override
+  public void rejected(Throwable why) {
+    if (envelope != null) {
+      host.tickets().fail(envelope, "its write is refused: " + why);
+    }
+  }
+
+  @Override
+  public void failed(Throwable why) {
+    voidTimers();
+    if (envelope != null) {
+      host.tickets().writeFailed(envelope);
+    }
+  }
+
+  private void voidTimers() {
+    if (rows.getTimersCount() > 0) {
+      host.tickets().voidTimers(entityId, rows.getTimersList());
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package io.troupe.sharding.internal.entity.once;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Hashes a command, so that another command with the same key is noticed. The hash is the same in
+ * every JVM, which neither serialized bytes nor {@code hashCode} are. What a repeat may have anew,
+ * or what cannot be compared with certainty, is left out: a missed difference only gives a caller
+ * the first reply, whereas a false one refuses a true repeat.
+ */
+final class Fingerprints {
+  private static final int MAX_DEPTH = 6;
+  private static final long LEFT_OUT = 1;
+  private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+  private static final List<String> LIBRARIES =
+      List.of(
+          "java.",
+          "javax.",
+          "jdk.",
+          "sun.",
+          "scala.",
+          "org.apache.pekko.",
+          "io.troupe.sharding.internal.pekko.");
+
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return fieldsOf(type);
+        }
+      };
+
+  private Fingerprints() {}
+
+  static long of(Object command) {
+    return add(hash(nameOf(command)), hash(command, 0));
+  }
+
+  private static String nameOf(Object value) {
+    Class<?> type = value.getClass();
+    return type.isHidden() || type.isAnonymousClass() ? "" : type.getName();
+  }
+
+  private static long hash(@Nullable Object value, int depth) {
+    if (value == null || depth > MAX_DEPTH) {
+      return 0;
+    } else if (value instanceof String text) {
+      return text.contains("://") && text.contains("/temp/") ? LEFT_OUT : hash(text); // a replyTo
+    } else if (value instanceof Enum<?> constant) {
+      return hash(constant.name());
+    } else if (value instanceof scala.math.BigDecimal decimal) {
+      return hash(decimal.bigDecimal(), depth);
+    } else if (value instanceof BigDecimal decimal) {
+      return hash(decimal.stripTrailingZeros().toString());
+    } else if (isPlainValue(value)) {
+      return hash(value.toString());
+    } else if (value instanceof byte[] bytes) {
+      return Arrays.hashCode(bytes);
+    } else if (value.getClass().isArray()) {
+      return inOrder(
+          IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList(),
+          depth);
+    } else if (value instanceof Optional<?> optional) {
+      return hash(optional.orElse(null), depth + 1);
+    } else if (value instanceof List<?> list) {
+      return inOrder(list, depth);
+    } else if (value instanceof Collection<?> collection) {
+      return inAnyOrder(collection, depth);
+    } else if (value instanceof Map<?, ?> map) {
+      return inAnyOrder(map.entrySet(), depth);
+    } else if (value instanceof Map.Entry<?, ?> entry) {
+      return add(hash(entry.getKey(), depth), hash(entry.getValue(), depth));
+    } else if (value instanceof scala.collection.Seq<?> seq) {
+      return inOrder(CollectionConverters.asJava(seq), depth);
+    } else if (value instanceof scala.collection.Iterable<?> iterable) {
+      return inAnyOrder(CollectionConverters.asJava(iterable), depth);
+    } else if (value instanceof scala.Option<?> || value instanceof scala.Tuple2<?, ?>) {
+      return inOrder(
+          CollectionConverters.asJava(((scala.Product) value).productIterator().toList()), depth);
+    }
+    return isOfLibrary(value.getClass()) ? LEFT_OUT : hashFields(value, depth);
+  }
+
+  private static boolean isPlainValue(Object value) {
+    return isOfLibrary(value.getClass())
+        && (value instanceof Number
+            || value instanceof Boolean
+            || value instanceof Character
+            || value instanceof java.util.UUID
+            || value instanceof java.util.Currency
+            || value instanceof TemporalAmount
+            || (value instanceof TemporalAccessor && !(value instanceof Instant)));
+  }
+
+  private static boolean isOfLibrary(Class<?> type) {
+    return LIBRARIES.stream().anyMatch(type.getName()::startsWith);
+  }
+
+  private static long hashFields(Object value, int depth) {
+    long hash = hash(nameOf(value));
+    for (Field field : FIELDS.get(value.getClass())) {
+      try {
+        hash = add(hash, hash(field.get(value), depth + 1));
+      } catch (IllegalAccessException e) {
+        throw new AssertionError("a field cannot be read, although it is accessible", e);
+      }
+    }
+    return hash;
+  }
+
+  private static List<Field> fieldsOf(Class<?> type) {
+    List<Field> fields = new ArrayList<>();
+    for (Class<?> each = type; each != null && !isOfLibrary(each); each = each.getSuperclass()) {
+      Arrays.stream(each.getDeclaredFields())
+          .filter(field -> Modifier.isFinal(field.getModifiers()) && !field.isSynthetic())
+          .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+          .filter(Field::trySetAccessible)
+          .sorted(Comparator.comparing(Field::getName))
+          .forEach(fields::add);
+    }
+    return List.copyOf(fields);
+  }
+
+  private static long inOrder(Iterable<?> values, int depth) {
+    long hash = 0;
+    for (Object value : values) {
+      hash = add(hash, hash(value, depth + 1));
+    }
+    return hash;
+  }
+
+  private static long inAnyOrder(Iterable<?> values, int depth) {
+    long hash = 0;
+    for (Object value : values) {
+      hash += add(0, hash(value, depth + 1));
+    }
+    return hash;
+  }
+
+  private static long hash(String text) {
+    long hash = 0;
+    for (int i = 0; i < text.length(); i++) {
+      hash = add(hash, text.charAt(i));
+    }
+    return hash;
+  }
+
+  private static long add(long hash, long value) {
+    long mixed = (hash + value + 1) * MULTIPLIER;
+    return mixed ^ (mixed >>> 29);
+  }
+}

@@ -1,0 +1,110 @@
+package io.troupe.sharding.internal.entity.once;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.pekko.WrappedHandlers;
+import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the persistent behavior of an entity, and gives it a {@link CommandWrapper}. A supervisor
+ * may start the behavior again with any message or signal. So an interceptor around the whole
+ * entity shows {@link #around} which entity runs on the thread.
+ */
+public final class OnceBehaviors {
+  private static final ThreadLocal<@Nullable Running> RUNNING = new ThreadLocal<>();
+
+  private OnceBehaviors() {}
+
+  @SuppressWarnings("unchecked") // the interceptor passes each message on as it is
+  static <M> Behavior<M> wrap(OnceHost host, String entityId, Behavior<M> behavior) {
+    return (Behavior<M>)
+        Behaviors.intercept(() -> new Running(host, entityId), (Behavior<Object>) around(behavior));
+  }
+
+  /** Returns a behavior with its handlers wrapped, if it starts in an entity that needs that. */
+  public static <M> Behavior<M> around(Behavior<M> behavior) {
+    return Behaviors.setup(
+        context -> {
+          Running entity = RUNNING.get();
+          return entity != null && context.getSelf().equals(entity.self)
+              ? WrappedHandlers.wrap(behavior, context, entity::wrapperFor)
+              : behavior;
+        });
+  }
+
+  private static final class Running extends BehaviorInterceptor<Object, Object> {
+    private final OnceHost host;
+    private final String entityId;
+    private @Nullable Object self;
+    private boolean isFound;
+
+    private Running(OnceHost host, String entityId) {
+      super(Object.class);
+      this.host = host;
+      this.entityId = entityId;
+    }
+
+    /** A behavior that starts again has lost the commands in its stashes. */
+    private CommandWrapper wrapperFor(Found found) {
+      boolean isRestart = isFound;
+      isFound = true;
+      Optional<String> unfit = host.type().unfitness(found, entityId);
+      if (unfit.isPresent()) {
+        throw refused(unfit.get());
+      } else if (isRestart) {
+        host.tickets().interrupted(entityId);
+      }
+      return new CommandWrapper(host, entityId);
+    }
+
+    private IllegalStateException refused(String why) {
+      String message =
+          "an entity of type %s cannot have DurableEffects, as %s"
+              .formatted(Printable.of(host.type().name()), why);
+      host.tickets().failAll(entityId, message);
+      return new IllegalStateException(message);
+    }
+
+    @Override
+    public Behavior<Object> aroundStart(
+        TypedActorContext<Object> context, PreStartTarget<Object> target) {
+      self = context.asJava().getSelf();
+      Behavior<Object> started = run(() -> target.start(context));
+      if (!isFound && Behavior.isAlive(started)) {
+        throw refused(
+            "no EventSourcedBehavior or DurableStateBehavior was found when it started: inside"
+                + " supervise or an interceptor, write DurableEffects.around(behavior)");
+      }
+      return started;
+    }
+
+    @Override
+    public Behavior<Object> aroundReceive(
+        TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+      return run(() -> target.apply(context, message));
+    }
+
+    @Override
+    public Behavior<Object> aroundSignal(
+        TypedActorContext<Object> context, Signal signal, SignalTarget<Object> target) {
+      return run(() -> target.apply(context, signal));
+    }
+
+    private Behavior<Object> run(Supplier<Behavior<Object>> step) {
+      Running outer = RUNNING.get();
+      RUNNING.set(this);
+      try {
+        return step.get();
+      } finally {
+        RUNNING.set(outer);
+      }
+    }
+  }
+}

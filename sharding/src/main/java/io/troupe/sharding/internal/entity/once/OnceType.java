@@ -1,0 +1,144 @@
+package io.troupe.sharding.internal.entity.once;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.pekko.WrappedHandlers;
+import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.plugins.journal.Plugins;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.store.Serialized;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A type of entity that is started with {@link DurableEffects}. Thread-safe. */
+public final class OnceType {
+  private static final Logger LOG = LoggerFactory.getLogger(OnceType.class);
+
+  /** So many classes of replies that cannot be stored are logged. */
+  private static final int MAX_WARNINGS = 100;
+
+  private final DurableEffects<Object, Object, @Nullable Object> effects;
+  private final Config config;
+  private final Plugins plugins;
+  private final PayloadCodec codec;
+  private final Duration keyRetention;
+  private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @throws IllegalArgumentException if the type's name cannot be stored
+   * @throws TroupeConfigurationException if this version of Pekko does not fit
+   */
+  @SuppressWarnings("unchecked") // a handler casts its state, and gets only its own events
+  public OnceType(ActorSystem<?> system, DurableEffects<?, ?, ?> effects, Duration keyRetention) {
+    this.effects = (DurableEffects<Object, Object, @Nullable Object>) effects;
+    this.config = system.settings().config();
+    this.plugins = Plugins.get(system.classicSystem());
+    this.codec = new PayloadCodec(system.classicSystem());
+    this.keyRetention = keyRetention;
+    RowNames.persistenceId(name(), "id");
+    WrappedHandlers.misfit(system.deadLetters())
+        .ifPresent(
+            why -> {
+              throw new TroupeConfigurationException(
+                  ("the type %s cannot be started with DurableEffects, as Pekko %s does not fit"
+                          + " (%s): depend on pekko-persistence-typed, in a version that Troupe"
+                          + " supports")
+                      .formatted(Printable.of(name()), config.getString("pekko.version"), why));
+            });
+  }
+
+  String name() {
+    return effects.typeKey().name();
+  }
+
+  DurableEffects<Object, Object, @Nullable Object> effects() {
+    return effects;
+  }
+
+  /** Returns whether events may lead to sends or timers. */
+  boolean hasEffects() {
+    return effects.isOfEvents() || effects.isOfState();
+  }
+
+  Plugins plugins() {
+    return plugins;
+  }
+
+  PayloadCodec codec() {
+    return codec;
+  }
+
+  /** Returns how long the receipt of a key is kept. */
+  Duration retentionOf(CommandKey key) {
+    return key.hasGiven() ? keyRetention : RowLimits.SHORT_RETENTION;
+  }
+
+  /** Returns a reply as a receipt holds it; empty if it cannot be stored. */
+  Optional<Serialized> serializeReply(Object reply) {
+    String why;
+    try {
+      Serialized serialized = codec.serialize(reply);
+      if (serialized.getSerializedSize() <= RowLimits.MAX_OBJECT_BYTES) {
+        return Optional.of(serialized);
+      }
+      why = "takes more than " + RowLimits.MAX_OBJECT_BYTES + " bytes";
+    } catch (Exception e) { // serializers throw checked exceptions, too
+      why = "cannot be serialized (" + e + ")";
+    }
+    if (warnedOf.size() < MAX_WARNINGS && warnedOf.add(reply.getClass())) {
+      LOG.warn(
+          "a reply of {} from an entity of type {} is not stored, as it {}. A repeat of its command"
+              + " fails with AlreadyHandledException",
+          reply.getClass(),
+          Printable.of(name()),
+          Printable.of(why));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns why a behavior cannot have rows, with the fix; empty if it can. */
+  Optional<String> unfitness(Found found, String entityId) {
+    String persistenceId;
+    try {
+      persistenceId = RowNames.persistenceId(name(), entityId);
+    } catch (IllegalArgumentException refused) {
+      return Optional.ofNullable(refused.getMessage());
+    }
+    String own = "troupe.sharding." + (found.isEventSourced() ? "journal" : "durable-state");
+    String plugin =
+        found.plugin().isEmpty()
+            ? config.getString(
+                "pekko.persistence." + (found.isEventSourced() ? "journal" : "state") + ".plugin")
+            : found.plugin();
+    if (found.isReplicated()) {
+      return Optional.of("it uses Replicated Event Sourcing: start the type without them");
+    } else if (!found.persistenceId().equals(persistenceId)) {
+      return Optional.of(
+          "its persistence id is not TYPE|id: use PersistenceId.of(typeKey.name(), entityId)");
+    } else if (!classOf(plugin).equals(classOf(own))) {
+      return Optional.of("its plugin is \"" + plugin + "\": use " + own);
+    } else if (found.isEventSourced() ? effects.isOfState() : effects.isOfEvents()) {
+      return Optional.of(
+          found.isEventSourced()
+              ? "it is an EventSourcedBehavior: begin the effects with ofEvents"
+              : "it is a DurableStateBehavior: begin the effects with ofState");
+    }
+    return Optional.empty();
+  }
+
+  private String classOf(String plugin) {
+    return !plugin.isEmpty() && config.hasPath(plugin + ".class")
+        ? config.getString(plugin + ".class")
+        : "";
+  }
+}

@@ -1,0 +1,28 @@
+package io.troupe.sharding.internal.entity.routing;
+
+import io.troupe.sharding.internal.proto.entity.Keying;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+
+/**
+ * A command that must take effect once, as the content of an {@link EntityMessage}. The message's
+ * sender, if it has one, is the {@code replyTo} of the ask.
+ *
+ * @param command of a send or a timer, the {@code Serialized} that the shard has stored
+ */
+public record Keyed(Keying keying, Object command) implements NoSerializationVerificationNeeded {
+
+  /** Returns whether this is a send or a timer, whose sender needs no reply. */
+  public boolean isDelivery() {
+    return keying.getKey().hasSend() || keying.getKey().hasTimer();
+  }
+
+  public long timeoutNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(keying.getTimeoutMillis());
+  }
+
+  /** Returns the same for a host that must look whether an earlier copy was handled. */
+  Keyed repeated() {
+    return new Keyed(keying.toBuilder().setIsFirst(false).build(), command);
+  }
+}

@@ -1,0 +1,46 @@
+package io.troupe.sharding.internal.entity.routing;
+
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.proto.entity.KeyOutcome;
+import io.troupe.sharding.internal.proto.rows.Receipt;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.DeadLetterSuppression;
+
+/** A host's answer to a {@link Keyed} command, in place of the entity's. */
+public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
+  public static final KeyedAnswer KEY_REUSED =
+      new KeyedAnswer(KeyOutcome.newBuilder().setKind(KeyOutcome.Kind.KEY_REUSED).build());
+
+  /** Returns the answer to a command that was handled. */
+  public static KeyedAnswer handled(Receipt receipt) {
+    KeyOutcome.Builder outcome =
+        KeyOutcome.newBuilder()
+            .setKind(KeyOutcome.Kind.HANDLED)
+            .setHasPersisted(receipt.getHasPersisted());
+    return new KeyedAnswer(
+        (receipt.hasReply() ? outcome.setReply(receipt.getReply()) : outcome).build());
+  }
+
+  /** Returns the answer to a command that has taken no effect. */
+  public static KeyedAnswer failed(String why) {
+    return of(KeyOutcome.Kind.FAILED, why);
+  }
+
+  /** Returns the answer to a command whose outcome is unknown. */
+  public static KeyedAnswer interrupted(String why) {
+    return of(KeyOutcome.Kind.INTERRUPTED, why);
+  }
+
+  private static KeyedAnswer of(KeyOutcome.Kind kind, String why) {
+    String cut = why.substring(0, Math.min(why.length(), RowLimits.MAX_REASON_CHARS));
+    return new KeyedAnswer(KeyOutcome.newBuilder().setKind(kind).setWhy(cut).build());
+  }
+
+  /** Gives this answer to the sender of a message, if it has one. */
+  public void sendFor(EntityMessage message) {
+    ActorRef asker = message.sender();
+    if (asker != null) {
+      asker.tell(this, ActorRef.noSender());
+    }
+  }
+}
