@@ -122,9 +122,30 @@ final class Erasure {
   }
 
   private CompletionStage<Boolean> erase(String id) {
+    CompletableFuture<Boolean> wasKnown = new CompletableFuture<>();
+    erase(id, wasKnown);
+    return wasKnown;
+  }
+
+  /** Each command removes some rows. All complete one future: a chain would overflow the stack. */
+  private void erase(String id, CompletableFuture<Boolean> wasKnown) {
     Erase erase = Erase.newBuilder().setPersistenceId(id).build();
-    return write(shards.of(id), Command.newBuilder().setErase(erase))
-        .thenApply(reply -> reply.getDone().getNewest() == 1);
+    write(shards.of(id), Command.newBuilder().setErase(erase))
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure != null) {
+                wasKnown.completeExceptionally(failure);
+              } else if (!reply.getDone().getHasMoreRows()) {
+                wasKnown.complete(reply.getDone().getNewest() == 1);
+              } else if (steps.nowNanos() - deadlineNanos < 0) {
+                erase(id, wasKnown);
+              } else {
+                wasKnown.completeExceptionally(
+                    new IllegalStateException(
+                        "not all of the entity's receipts, sends and timers are erased yet: ask"
+                            + " for the erasure again"));
+              }
+            });
   }
 
   private CompletionStage<Reply> write(Shard shard, Command.Builder command) {

@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;
@@ -39,6 +40,7 @@ public final class ReplicaLink {
 
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
   private volatile @Nullable Runnable deliveryWatcher;
+  private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
   public ReplicaLink(LargeItems largeItems) {
     this.largeItems = largeItems;
@@ -89,6 +91,15 @@ public final class ReplicaLink {
     if (hasNew && told != null) {
       told.run();
     }
+  }
+
+  /** Returns the receipts of this node's replica. */
+  public StoredReceipts receipts() {
+    return receipts;
+  }
+
+  void publish(StoredReceipts now) {
+    receipts = now;
   }
 
   boolean isWatched() {

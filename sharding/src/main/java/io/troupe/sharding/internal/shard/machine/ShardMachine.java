@@ -30,6 +30,9 @@ import io.troupe.sharding.internal.shard.machine.records.StateIndex;
 import io.troupe.sharding.internal.shard.machine.records.States;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.records.Uploads;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
+import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -47,6 +50,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private static final Reply UPLOAD_LOST =
       Replies.refused(Refused.Reason.UPLOAD_LOST, "pieces of the command are missing");
 
+  private static final Reply DROPPED = Replies.done(1);
+
+  /** A refusal only for the session, which thereby answers a repeated drop as it did the first. */
+  private static final Reply NOT_WAITING =
+      Replies.refused(Refused.Reason.NOT_NEXT, "no such send or timer waits");
+
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Counters counters;
@@ -58,6 +67,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Events events;
   private final Snapshots snapshots;
   private final States states;
+  private final ShardRows rows;
   private final Remembered remembered;
   private final Uploads uploads;
   private final FreedSpace space;
@@ -108,6 +118,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
     this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
     this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent, changes);
+    this.rows =
+        new ShardRows(
+            keys, shards, database, overlay, counters, digest, streams, changes, cacheBytes);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
@@ -123,7 +136,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
                 keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge, streams));
     this.erasedEvents = new ErasedEventsPurge(keys, database, overlay, offsetIndex);
     this.erasedIds =
-        new ErasedIds(keys, overlay, events, snapshots, states, uploads, erasedEvents, changes);
+        new ErasedIds(
+            keys, overlay, events, snapshots, states, rows, uploads, erasedEvents, changes);
     this.reader =
         new ShardReader(
             keys,
@@ -160,10 +174,26 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     erasedEvents.read();
     changes.read();
     holds.read();
+    rows.read();
     applied = storedIndex();
     written = applied;
     purge.wake();
     publishStatus();
+    publishNoRows();
+    publishRows();
+  }
+
+  private void publishNoRows() {
+    link.publish(WaitingDeliveries.NONE, false);
+    link.publish(StoredReceipts.NONE);
+  }
+
+  /** Rows that a restore has loaded are neither delivered nor expire before the shard is opened. */
+  private void publishRows() {
+    if (!loading.isLoading() && rows.takeHasChanged()) {
+      link.publish(rows.storedReceipts());
+      link.publish(rows.waitingDeliveries(), rows.takeHasNewDelivery());
+    }
   }
 
   private void publishStatus() {
@@ -191,7 +221,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     if (!inner.hasCheckpoint() && !inner.hasDigestReport()) { // or a shard would never rest
       digest.decided(reply);
     }
-    return reply;
+    return inner.hasDropDelivery() && reply.getRefused().getReason() == Refused.Reason.NOT_NEXT
+        ? Replies.DONE
+        : reply;
   }
 
   private Reply carryOut(Command command, long index) {
@@ -202,14 +234,18 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case LOAD -> loading.apply(command.getLoad());
       case CLAIM -> events.claim(command.getClaim());
       case CLAIM_TYPE -> events.claim(command.getClaimType());
-      case APPEND -> events.append(command.getAppend());
+      case APPEND -> events.append(command.getAppend(), rows);
       case DELETE_EVENTS -> {
         purge.wake();
         yield events.delete(command.getDeleteEvents());
       }
       case SAVE_SNAPSHOT -> snapshots.save(command.getSaveSnapshot());
       case DELETE_SNAPSHOTS -> snapshots.delete(command.getDeleteSnapshots());
-      case CHANGE_STATE -> states.change(command.getChangeState());
+      case CHANGE_STATE -> states.change(command.getChangeState(), rows);
+      case WRITE_ROWS -> events.write(command.getWriteRows(), rows);
+      case END_ATTEMPTS -> rows.endAttempts(command.getEndAttempts());
+      case DROP_DELIVERY -> rows.drop(command.getDropDelivery()) ? DROPPED : NOT_WAITING;
+      case EXPIRE_RECEIPTS -> rows.expire(command.getExpireReceipts());
       case INDEX_STATES -> states.indexOlder();
       case PASS_OFFSET -> {
         counters.pass(command.getPassOffset().getOffset());
@@ -232,7 +268,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         digest.compare(command.getDigestReport());
         yield Replies.DONE;
       }
-      case WRITE_ROWS, END_ATTEMPTS, DROP_DELIVERY, BODY_NOT_SET ->
+      case BODY_NOT_SET ->
           throw new IllegalStateException(
               "a command of a later release of Troupe: upgrade this node");
     };
@@ -250,6 +286,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case CLAIM -> events.repeatedClaim(command.getClaim());
       case LOAD -> loading.status();
       case ERASE -> erasedIds.wasErased(command.getErase().getPersistenceId());
+      case DROP_DELIVERY -> DROPPED;
       default -> Replies.DONE;
     };
   }
@@ -274,7 +311,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     } else if (query.hasHold()) {
       return holds.status();
     } else if (!query.hasFreeSpace()) {
-      return reader.answer(query, link.largeItems());
+      return rows.answer(query).orElseGet(() -> reader.answer(query, link.largeItems()));
     }
     if (erasedEvents.hasWork()) {
       erasedEvents.step(this::write);
@@ -298,6 +335,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     }
     announceChanges();
     publishStatus();
+    publishRows();
   }
 
   private void announceChanges() {
@@ -316,6 +354,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       overlay.putLongs(keys.applied(), applied);
       overlay.write();
       written = applied;
+      rows.afterWrite();
     }
   }
 
@@ -333,6 +372,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     offsetIndex.reset();
     durability.begin();
     transfer.deleteAll();
+    rows.read();
+    publishNoRows();
   }
 
   @Override

@@ -136,6 +136,10 @@ public final class OneShard implements AutoCloseable {
     return compactions.sum();
   }
 
+  public ReplicaLink link() {
+    return link;
+  }
+
   public FrozenCuts cuts() {
     return link.cuts();
   }

@@ -22,6 +22,11 @@ import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
@@ -30,12 +35,14 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Topics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -245,6 +252,44 @@ class ShardFormatTest {
                     .setOpen(
                         Opening.newBuilder().setPassedOffset(1L << 40).setClockShift(1L << 36))),
             request(1, 7, 7, SECOND.append("a|1", 3, 3))));
+  }
+
+  @Test
+  void a_shard_at_level_3_answers_and_stores_rows_as_ever() throws IOException {
+    long first = Counters.ticksAt(RowCommands.TIME * 1_000) * OneShard.SHARDS + 7;
+    DeliveryId.Builder ofSender =
+        DeliveryId.newBuilder().setPersistenceId("a|1").setReceiver("b|1");
+    DeliveryId send = ofSender.setNumber(first + 2 * OneShard.SHARDS).build();
+    DeliveryId next = ofSender.setNumber(first + 3 * OneShard.SHARDS).build();
+    CommandKey automatic =
+        CommandKey.newBuilder().setAutomatic(ByteString.copyFrom(new byte[16])).build();
+    ExpireReceipts.Builder expiry = ExpireReceipts.newBuilder().setUpToOffset(Long.MAX_VALUE);
+    expiry.addBatchesBuilder().setSecond(1);
+    Rows.Builder received = RowCommands.received(send, OneShard.SHARDS, 5, 1_000);
+    expiry.addAnswersBuilder().setShard(received.getSeen().getShard()).setPassed(6);
+    List<Command> commands =
+        List.of(
+            Commands.cutStep(CutStep.Kind.HOLD, 11),
+            Commands.cutStep(CutStep.Kind.END, 11),
+            RowCommands.with(
+                FIRST.append("a|1", 1, 1),
+                RowCommands.keyed(RowCommands.given("key"), 2_000)
+                    .addAllSends(Collections.nCopies(4, RowCommands.send("b|1", "send")))
+                    .addSends(RowCommands.send("b|2", "send"))
+                    .addTimers(RowCommands.timer("timer", 3_000))),
+            RowCommands.with(putState("b|1", 1, 1, "state"), received),
+            RowCommands.delivered(List.of(Delivery.newBuilder().setId(send).build())),
+            RowCommands.failed(next, RowCommands.TIME + 1, "why"),
+            RowCommands.drop(ofSender.setNumber(first + 4 * OneShard.SHARDS).build()),
+            RowCommands.writeRows("b|1", RowCommands.keyed(automatic, 2_000)),
+            RowCommands.writeRows("b|1", RowCommands.received(next, OneShard.SHARDS, 5, 2_000)),
+            Command.newBuilder().setExpireReceipts(expiry).build(),
+            RowCommands.writeRows("b|1", received));
+    requireGolden(
+        "shard-level-3-rows.txt",
+        IntStream.range(0, commands.size())
+            .mapToObj(i -> request(1, i + 1, i + 1, commands.get(i)))
+            .toList());
   }
 
   private static Command load(long number, Load.Builder step) {

@@ -69,7 +69,8 @@ public final class Loading {
     return isLoading() && !query.hasLoadStatus() && !query.hasFreeSpace();
   }
 
-  private boolean isLoading() {
+  /** Returns whether a restore has begun, and has not opened the shard yet. */
+  public boolean isLoading() {
     return status.getStage() == LoadStatus.Stage.LOADING;
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
+import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
@@ -10,6 +11,7 @@ import io.troupe.sharding.internal.shard.machine.records.Replies;
 import io.troupe.sharding.internal.shard.machine.records.Snapshots;
 import io.troupe.sharding.internal.shard.machine.records.States;
 import io.troupe.sharding.internal.shard.machine.records.Uploads;
+import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 
@@ -23,6 +25,7 @@ public record ErasedIds(
     Events events,
     Snapshots snapshots,
     States states,
+    ShardRows rows,
     Uploads uploads,
     ErasedEventsPurge erasedEvents,
     ChangeIndex changes) {
@@ -32,10 +35,16 @@ public record ErasedIds(
     StreamRecord stream = events.stream(id);
     boolean hadSnapshots = snapshots.erase(id);
     boolean hadState = states.erase(id);
+    boolean hadRows = rows.eraseSome(id);
     boolean wasListed = changes.lists(id); // also after its last snapshot is deleted
     changes.erased(id);
     boolean hadRecord = !stream.equals(StreamRecord.getDefaultInstance());
-    if (!hadSnapshots && !hadState && !hadRecord && !wasListed && !isOfRememberedEntity(id)) {
+    if (!hadSnapshots
+        && !hadState
+        && !hadRows
+        && !hadRecord
+        && !wasListed
+        && !isOfRememberedEntity(id)) {
       return wasErased(id);
     }
     events.erase(id);
@@ -45,7 +54,7 @@ public record ErasedIds(
     }
     events.noteErased(id, stream.getNumber());
     uploads.dropAll();
-    return Replies.done(1);
+    return wasErased(id);
   }
 
   /**
@@ -62,9 +71,16 @@ public record ErasedIds(
         || changes.listsRemembered(type, entityId);
   }
 
-  /** Answers with 1 if anything of an id was ever erased, and else with 0. */
+  /**
+   * Answers with 1 if anything of an id was ever erased, and else with 0. The answer also says
+   * whether rows are left for a further command.
+   */
   public Reply wasErased(String id) {
-    return Replies.done(events.erasedNumber(id).isPresent() ? 1 : 0);
+    Done.Builder done =
+        Done.newBuilder()
+            .setNewest(events.erasedNumber(id).isPresent() ? 1 : 0)
+            .setHasMoreRows(rows.hasAny(id));
+    return Reply.newBuilder().setDone(done).build();
   }
 
   public Reply forget(EraseEntity entity) {

@@ -68,6 +68,11 @@ public final class ChangeIndex {
     change(persistenceId, entry -> entry.setStateIn(generation));
   }
 
+  /** An id gets a receipt, or a send or timer of it is stored or deleted. */
+  public void rowsChanged(String persistenceId) {
+    change(persistenceId, entry -> entry.setRowsIn(generation));
+  }
+
   /** An entity is remembered or forgotten. */
   void rememberedChanged(String type, String entityId) {
     if (generation > 0) {

@@ -102,11 +102,11 @@ public final class Counters {
   }
 
   /**
-   * Returns the offset of the next event.
+   * Returns the offset of the next event, change of a state, or row.
    *
    * @param clock of whoever wrote the event, in microseconds since 1970
    */
-  long nextOffset(long clock) {
+  public long nextOffset(long clock) {
     ticks = Math.max(ticks + 1, ticksAt(clock) + shift);
     return ticks * shards + keys.shard();
   }

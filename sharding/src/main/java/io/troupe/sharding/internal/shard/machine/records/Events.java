@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.rows.WriteRows;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.ClaimType;
@@ -159,7 +160,7 @@ public final class Events {
     return persistenceId + ": " + TAKEN_OVER;
   }
 
-  public Reply append(Append append) {
+  public Reply append(Append append, RowWriter rows) {
     String id = append.getPersistenceId();
     StreamRecord stream = stream(id);
     Optional<String> refusal = refusal(append, stream);
@@ -167,6 +168,11 @@ public final class Events {
       return isStored(append, stream)
           ? Replies.DONE
           : Replies.refused(Refused.Reason.NOT_NEXT, refusal.get());
+    }
+    Optional<Reply> refusedRows =
+        append.hasRows() ? rows.refusal(id, append.getRows()) : Optional.empty();
+    if (refusedRows.isPresent()) {
+      return refusedRows.get();
     }
     StreamRecord.Builder next = numbered(id, stream);
     for (int i = 0; i < append.getEventsCount(); i++) {
@@ -176,7 +182,27 @@ public final class Events {
     }
     put(id, next.setWriter(append.getWriter()).setIsClaimed(false));
     recent.add(counters.passed(), append, stream.getNumber() == 0);
+    if (append.hasRows()) {
+      rows.store(id, append.getRows());
+    }
     return Replies.DONE;
+  }
+
+  /** Stores the rows of a command that persists nothing, unless its entity could append nothing. */
+  public Reply write(WriteRows write, RowWriter rows) {
+    String id = write.getPersistenceId();
+    if (isOutdated(id, write.getTerm(), 0)) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, outdated(id));
+    } else if (isTakenOver(id, write.getRun())) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(id));
+    } else if (isErased(id)) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, "this persistence id was erased");
+    }
+    Optional<Reply> refusal = rows.refusal(id, write.getRows());
+    if (refusal.isEmpty()) {
+      rows.store(id, write.getRows());
+    }
+    return refusal.orElse(Replies.DONE);
   }
 
   private void put(long stream, Event event, long previous, Append append) {

@@ -15,10 +15,10 @@ import troupe.shaded.protobuf.ByteString;
  */
 public final class PageBuilder {
   /** The bytes of a page's items, with their ids and numbers: a reply between nodes holds them. */
-  static final int MAX_BYTES = 128 << 10;
+  public static final int MAX_BYTES = 128 << 10;
 
   /** Items of a page, however small they are. */
-  static final int MAX_ITEMS = 2_000;
+  public static final int MAX_ITEMS = 2_000;
 
   /** A piece has so many bytes even beside the longest id. */
   private static final int MIN_PIECE_BYTES = 64 << 10;

@@ -87,7 +87,16 @@ public final class ShardReader {
       case REMEMBERED -> reply(remembered(query.getRemembered(), page));
       case NEWEST -> newest(query.getNewest());
       case STATE_IDS -> reply(stateIds(query.getStateIds(), page));
-      case LOAD_STATUS, FREE_SPACE, CHANGES, HOLD, DUE, KEYS, DELIVERIES, BODY_NOT_SET ->
+      case LOAD_STATUS,
+          FREE_SPACE,
+          CHANGES,
+          HOLD,
+          DUE,
+          KEYS,
+          DELIVERIES,
+          EXPIRING,
+          WAITING_SENDS,
+          BODY_NOT_SET ->
           throw new IllegalArgumentException(
               "a query of a later release of Troupe: upgrade this node");
     };

@@ -47,7 +47,7 @@ public final class States {
     this.recent = recent;
   }
 
-  public Reply change(ChangeState change) {
+  public Reply change(ChangeState change, RowWriter rows) {
     byte[] key = keys.state(change.getPersistenceId());
     StateRecord newest =
         overlay.get(key, StateRecord.parser()).orElse(StateRecord.getDefaultInstance());
@@ -75,6 +75,11 @@ public final class States {
               + next
               + "; another writer was faster, or two actors use this persistence id");
     }
+    Optional<Reply> refusedRows =
+        change.hasRows() ? rows.refusal(id, change.getRows()) : Optional.empty();
+    if (refusedRows.isPresent()) {
+      return refusedRows.get();
+    }
     StateRecord.Builder record = recordOf(change, next);
     if (!change.hasState()) {
       overlay.freed(newest.getSerializedSize());
@@ -83,6 +88,9 @@ public final class States {
       }
     }
     put(id, newest, record);
+    if (change.hasRows()) {
+      rows.store(id, change.getRows());
+    }
     return Replies.DONE;
   }
 

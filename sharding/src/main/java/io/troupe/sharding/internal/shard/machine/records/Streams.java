@@ -37,6 +37,9 @@ public final class Streams {
     /** No snapshot of the id has a higher sequence number. */
     private long highestSnapshot = UNKNOWN;
 
+    /** A generation in which the {@link ChangeIndex} has a change of the id's rows. */
+    private long rowsChangedIn;
+
     private Cached(byte[] key, StreamRecord record) {
       super(key);
       this.record = record;
@@ -100,6 +103,9 @@ public final class Streams {
     }
     cachedBytes -= entry.memoryBytes();
     entry.record = record;
+    if (entry.rowsChangedIn != 0 && record.equals(ABSENT)) { // erased
+      entry.rowsChangedIn = 0;
+    }
     cachedBytes += entry.memoryBytes();
     overlay.put(entry);
   }
@@ -125,6 +131,17 @@ public final class Streams {
     if (entry != null) {
       entry.highestSnapshot = Math.max(entry.highestSnapshot, Math.max(0, sequenceNr));
     }
+  }
+
+  /**
+   * Notes that the rows of an id change. Returns false only if that was noted in this generation
+   * before, so that the {@link ChangeIndex} knows it.
+   */
+  public boolean noteChangeOfRows(String persistenceId, long generation) {
+    Cached entry = cached(persistenceId);
+    boolean isFirst = entry.rowsChangedIn != generation;
+    entry.rowsChangedIn = generation;
+    return isFirst;
   }
 
   private Cached cached(String persistenceId) {

@@ -75,6 +75,11 @@ public final class KeyFilter {
     return !isComplete || (words.length > 0 && (~words[word(hash)] & bits(hash)) == 0);
   }
 
+  /** Returns whether all stored keys have been read. */
+  public boolean isComplete() {
+    return isComplete;
+  }
+
   private void readMore() {
     int[] keys = {0};
     database.scan(

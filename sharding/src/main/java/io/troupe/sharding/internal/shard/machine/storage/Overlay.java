@@ -6,6 +6,7 @@ import io.troupe.persistence.database.StateDatabase.Changes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -30,6 +31,10 @@ public final class Overlay {
   public abstract static class Entry {
     private final byte[] key;
     private boolean isUnwritten;
+
+    /** Whether the database is known to lack the key. */
+    private boolean isNew;
+
     private int countedBytes;
 
     protected Entry(byte[] key) {
@@ -115,6 +120,7 @@ public final class Overlay {
         bytes -= before.countedBytes;
         before.isUnwritten = false;
       }
+      entry.isNew = before != null && before.isNew;
       entry.isUnwritten = true;
       entry.countedBytes = 0;
     }
@@ -125,6 +131,32 @@ public final class Overlay {
 
   public void delete(byte[] key) {
     put(new FixedEntry(key, null));
+  }
+
+  /** Puts a key that does not exist, so that {@link #remove} may spare the database both. */
+  public void add(byte[] key, byte[] value) {
+    int changesBefore = changed.size();
+    Entry entry = new FixedEntry(key, value);
+    put(entry);
+    entry.isNew |= changed.size() > changesBefore;
+  }
+
+  /**
+   * Deletes a key that exists. If it was {@linkplain #add added} after the last write, the database
+   * gets neither the key nor its deletion, which later scans would have to pass over.
+   *
+   * @param valueBytes count as {@link #freed} otherwise
+   */
+  public void remove(byte[] key, int valueBytes) {
+    Entry entry = changed.get(key);
+    if (entry != null && entry.isNew) {
+      changed.remove(key);
+      entry.isUnwritten = false;
+      bytes -= CHANGE_BYTES + key.length + entry.countedBytes;
+    } else {
+      delete(key);
+      freed(key.length + valueBytes);
+    }
   }
 
   /** Counts the bytes of a value that is deleted, and that the database's files still hold. */
@@ -192,6 +224,61 @@ public final class Overlay {
           return belongs && !isCurrent;
         });
     return firsts.stream().min(Arrays::compareUnsigned);
+  }
+
+  /**
+   * Passes on the entries with a prefix from a key on, until the visitor has enough. The visitor
+   * must change nothing.
+   */
+  public void scan(byte[] from, byte[] prefix, StateDatabase.Visitor visitor) {
+    Merge merge = new Merge(changed.tailMap(from).values().iterator(), prefix, visitor);
+    database.scan(from, merge);
+    while (merge.goesOn && merge.next != null) {
+      merge.visitChange(merge.next);
+    }
+  }
+
+  /** Takes the entries of the database, and puts the changes in their places. */
+  private static final class Merge implements StateDatabase.Visitor {
+    private final Iterator<Entry> changes;
+    private final byte[] prefix;
+    private final StateDatabase.Visitor visitor;
+    private @Nullable Entry next;
+    private boolean goesOn = true;
+
+    private Merge(Iterator<Entry> changes, byte[] prefix, StateDatabase.Visitor visitor) {
+      this.changes = changes;
+      this.prefix = prefix;
+      this.visitor = visitor;
+      advance();
+    }
+
+    @Override
+    public boolean visit(byte[] key, ByteBuffer value) {
+      if (!ShardKeys.hasPrefix(key, prefix)) {
+        return false;
+      }
+      boolean isChanged = false;
+      while (goesOn && next != null && Arrays.compareUnsigned(next.key, key) <= 0) {
+        isChanged = Arrays.equals(next.key, key);
+        visitChange(next);
+      }
+      if (goesOn && !isChanged) {
+        goesOn = visitor.visit(key, value);
+      }
+      return goesOn;
+    }
+
+    private void visitChange(Entry change) {
+      byte[] value = change.value();
+      goesOn = value == null || visitor.visit(change.key, ByteBuffer.wrap(value));
+      advance();
+    }
+
+    private void advance() {
+      Entry entry = changes.hasNext() ? changes.next() : null;
+      next = entry != null && ShardKeys.hasPrefix(entry.key, prefix) ? entry : null;
+    }
   }
 
   /** Returns all entries as they are now, without writing any. Close it. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * tells the kind. Numbers are big-endian, so that the order of keys is that of numbers.
  */
 public record ShardKeys(int shard) {
-  private static final int PREFIX_BYTES = Integer.BYTES + 1;
+  static final int PREFIX_BYTES = Integer.BYTES + 1;
 
   /** Returns what all keys of the shard begin with. */
   public byte[] all() {
@@ -36,10 +36,10 @@ public record ShardKeys(int shard) {
 
   /**
    * Returns the prefixes of which a shard that was never used has no key: of streams, states,
-   * snapshots, remembered entities, cuts, erased ids and owners of types.
+   * snapshots, remembered entities, cuts, erased ids, owners of types and counts of rows.
    */
   public Stream<byte[]> kindsOfData() {
-    return Stream.of('s', 'd', 'p', 'r', 'b', 'z', 'T').map(kind -> of(kind, 0).array());
+    return Stream.of('s', 'd', 'p', 'r', 'b', 'z', 'T', 'C').map(kind -> of(kind, 0).array());
   }
 
   /** The number of {@code Counters#shift}. */
@@ -308,7 +308,7 @@ public record ShardKeys(int shard) {
     return ByteBuffer.wrap(key).getLong(key.length - 2 * Long.BYTES);
   }
 
-  private ByteBuffer of(char kind, int moreBytes) {
+  ByteBuffer of(char kind, int moreBytes) {
     return ByteBuffer.allocate(PREFIX_BYTES + moreBytes).putInt(shard).put((byte) kind);
   }
 
@@ -318,7 +318,7 @@ public record ShardKeys(int shard) {
   }
 
   /** The length stands before the text, so that no text is the beginning of another's key. */
-  private ByteBuffer sized(char kind, String text, int moreBytes) {
+  ByteBuffer sized(char kind, String text, int moreBytes) {
     byte[] bytes = text.getBytes(UTF_8);
     return of(kind, Integer.BYTES + bytes.length + moreBytes).putInt(bytes.length).put(bytes);
   }

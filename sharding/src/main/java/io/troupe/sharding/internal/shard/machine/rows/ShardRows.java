@@ -1,0 +1,339 @@
+package io.troupe.sharding.internal.shard.machine.rows;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.DropDelivery;
+import io.troupe.sharding.internal.proto.rows.EndAttempts;
+import io.troupe.sharding.internal.proto.rows.EntityKey;
+import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
+import io.troupe.sharding.internal.proto.rows.KeyState;
+import io.troupe.sharding.internal.proto.rows.KeyStates;
+import io.troupe.sharding.internal.proto.rows.NewSend;
+import io.troupe.sharding.internal.proto.rows.ReadKeys;
+import io.troupe.sharding.internal.proto.rows.ReadWaitingSends;
+import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.rows.WaitingSends;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.records.Replies;
+import io.troupe.sharding.internal.shard.machine.records.RowWriter;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Carries out the commands and answers the queries of {@code rows.proto}. */
+public final class ShardRows implements RowWriter {
+  /** The filter of receipts takes at most one part in so many of the size of the cache. */
+  private static final int SHARE_OF_RECEIPTS = 2;
+
+  /** The same for the filter of timers, and for that of pairs. */
+  private static final int SHARE_OF_DELIVERIES = 4;
+
+  /** The most that a key state's field tag and length take in an answer. */
+  private static final int OVERHEAD_BYTES = 8;
+
+  private final int shard;
+  private final Counters counters;
+  private final Streams streams;
+  private final ChangeIndex changes;
+  private final RowCounts counts;
+  private final Receipts receipts;
+  private final DueIndex due;
+  private final WaitingRows waiting;
+
+  /**
+   * @param shards how many there are in all
+   * @param cacheBytes bounds the memory of the filters, which grow with the rows
+   */
+  public ShardRows(
+      ShardKeys shardKeys,
+      int shards,
+      StateDatabase database,
+      Overlay overlay,
+      Counters counters,
+      Digest digest,
+      Streams streams,
+      ChangeIndex changes,
+      int cacheBytes) {
+    RowKeys keys = new RowKeys(shardKeys);
+    this.shard = shardKeys.shard();
+    this.counters = counters;
+    this.streams = streams;
+    this.changes = changes;
+    this.counts = new RowCounts(keys, overlay);
+    this.receipts =
+        new Receipts(
+            keys, shards, database, overlay, digest, counts, cacheBytes / SHARE_OF_RECEIPTS);
+    this.due = new DueIndex(keys, overlay, counts);
+    this.waiting =
+        new WaitingRows(
+            keys,
+            database,
+            overlay,
+            counters,
+            digest,
+            counts,
+            due,
+            cacheBytes / SHARE_OF_DELIVERIES);
+  }
+
+  /** Takes from the database what is kept in memory, too. The overlay must be empty. */
+  public void read() {
+    counts.read();
+    receipts.reset();
+    due.reset();
+    waiting.reset();
+  }
+
+  /** Call it each time the overlay has been written. */
+  public void afterWrite() {
+    receipts.afterWrite();
+    waiting.afterWrite();
+  }
+
+  @Override
+  public Optional<Reply> refusal(String id, Rows rows) {
+    return RowSizes.excess(id, rows)
+        .or(() -> rows.hasKey() ? refusalOfKey(id, rows) : Optional.empty())
+        .map(
+            why ->
+                Replies.refused(
+                    Refused.Reason.NOT_NEXT, "a write of " + id + " is refused: " + why));
+  }
+
+  private Optional<String> refusalOfKey(String id, Rows rows) {
+    CommandKey key = rows.getKey();
+    if (key.getKindCase() == CommandKey.KindCase.KIND_NOT_SET) {
+      return Optional.of("its key is empty");
+    } else if (stateOf(id, key).getIsUsed()) {
+      return Optional.of(
+          key.hasTimer()
+              ? "the timer of its command has fired before, or was cancelled or replaced"
+              : "a command with the same key was handled before");
+    } else if (key.hasSend() && receipts.mayHaveExpired(key.getSend(), rows.getSeen())) {
+      return Optional.of(
+          "its command is a send that was read long ago, and may have been handled before. If it"
+              + " still waits, it is delivered again");
+    }
+    return Optional.empty();
+  }
+
+  private KeyState stateOf(String id, CommandKey key) {
+    KeyState.Builder state = KeyState.newBuilder();
+    switch (key.getKindCase()) {
+      case GIVEN, AUTOMATIC, SEND ->
+          receipts.get(id, key).ifPresent(receipt -> state.setIsUsed(true).setReceipt(receipt));
+      case TIMER ->
+          state.setIsUsed(
+              waiting
+                  .timer(id, key.getTimer().getName())
+                  .filter(timer -> timer.getId().getNumber() == key.getTimer().getNumber())
+                  .isEmpty());
+      case KIND_NOT_SET -> state.setIsUsed(true);
+    }
+    return state.build();
+  }
+
+  @Override
+  public void store(String id, Rows rows) {
+    long clock = TimeUnit.MILLISECONDS.toMicros(Math.max(0, rows.getTime()));
+    CommandKey key = rows.getKey();
+    if (key.hasTimer()) {
+      cancel(id, key.getTimer().getName());
+    } else if (rows.hasKey()) {
+      receipts.add(
+          id,
+          key,
+          rows.getReceipt().toBuilder()
+              .setOffset(counters.nextOffset(clock))
+              .setSenderToken(key.hasSend() ? Receipts.tokenOf(key.getSend().getSender()) : 0));
+    }
+    for (NewSend send : rows.getSendsList()) {
+      waiting.add(
+          Delivery.newBuilder()
+              .setId(newId(id, clock).setReceiver(send.getReceiver()))
+              .setCommand(send.getCommand())
+              .setDue(rows.getTime())
+              .build());
+    }
+    for (TimerChange timer : rows.getTimersList()) {
+      cancel(id, timer.getName());
+      if (timer.hasCommand()) {
+        waiting.add(
+            Delivery.newBuilder()
+                .setId(newId(id, clock).setTimer(timer.getName()))
+                .setCommand(timer.getCommand())
+                .setDue(timer.getDue())
+                .build());
+      }
+    }
+    if (rows.hasKey() || rows.getSendsCount() > 0 || rows.getTimersCount() > 0) {
+      noteChange(id);
+    }
+  }
+
+  private DeliveryId.Builder newId(String id, long clock) {
+    return DeliveryId.newBuilder().setPersistenceId(id).setNumber(counters.nextOffset(clock));
+  }
+
+  private void cancel(String id, String timer) {
+    waiting.timer(id, timer).ifPresent(waiting::remove);
+  }
+
+  /** Backups need neither the failures of attempts nor the expiry of receipts. */
+  private void noteChange(String id) {
+    if (changes.generation() > 0 && streams.noteChangeOfRows(id, changes.generation())) {
+      changes.rowsChanged(id);
+    }
+  }
+
+  /** Only the write of its command deletes a timer, so one that is named as delivered stays. */
+  public Reply endAttempts(EndAttempts attempts) {
+    for (DeliveryId id : attempts.getDeliveredList()) {
+      if (id.hasReceiver()) {
+        waiting.get(id).ifPresent(this::delete);
+      }
+    }
+    attempts.getFailedList().forEach(waiting::fail);
+    return Replies.DONE;
+  }
+
+  /** Returns whether the send or timer was waiting. */
+  public boolean drop(DropDelivery drop) {
+    Optional<Delivery> found = waiting.find(drop.getPersistenceId(), drop.getNumber());
+    found.ifPresent(this::delete);
+    return found.isPresent();
+  }
+
+  private void delete(Delivery delivery) {
+    waiting.remove(delivery);
+    noteChange(delivery.getId().getPersistenceId());
+  }
+
+  public Reply expire(ExpireReceipts command) {
+    return Replies.done(receipts.expire(command));
+  }
+
+  /**
+   * Removes a bounded number of an id's rows, and returns whether there were any. The caller notes
+   * the erasure in the {@link ChangeIndex}.
+   */
+  public boolean eraseSome(String id) {
+    boolean hadDeliveries = waiting.removeSome(id);
+    boolean hadReceipts = receipts.removeSome(id);
+    return hadDeliveries || hadReceipts;
+  }
+
+  /** Returns whether an id has a receipt, a send or a timer. */
+  public boolean hasAny(String id) {
+    return waiting.hasAny(id) || receipts.hasAny(id);
+  }
+
+  /**
+   * Stores a receipt of a backup with its offset, in place of any other of its key.
+   *
+   * @param key as {@link RowKeys#entityKeyIn} returns it
+   * @param receipt as it was stored; that of a send has the token of its sender
+   */
+  public void load(EntityKey key, Receipt receipt) {
+    receipts.remove(key.getPersistenceId(), key.getKey());
+    receipts.add(key.getPersistenceId(), key.getKey(), receipt.toBuilder());
+  }
+
+  /**
+   * Stores a send or a timer of a backup with its number, in place of the same send or of a timer
+   * with the same name. The sends of a pair cost least in the order of their numbers.
+   */
+  public void load(Delivery delivery) {
+    DeliveryId id = delivery.getId();
+    if (id.hasTimer()) {
+      cancel(id.getPersistenceId(), id.getTimer());
+    } else {
+      waiting.get(id).ifPresent(waiting::remove);
+    }
+    waiting.add(delivery);
+  }
+
+  /** Deletes all sends and timers of an id, as an increment of a backup lists them anew. */
+  public void unloadDeliveries(String id) {
+    boolean hadAny = true;
+    while (hadAny) {
+      hadAny = waiting.removeSome(id);
+    }
+  }
+
+  /** Returns the answer to a query about rows; empty for any other query. Writes nothing. */
+  public Optional<Reply> answer(Query query) {
+    Reply.Builder reply =
+        switch (query.getBodyCase()) {
+          case DUE ->
+              Reply.newBuilder().setDue(due.read(query.getDue()).setPassed(counters.passed()));
+          case KEYS -> Reply.newBuilder().setKeys(read(query.getKeys()));
+          case DELIVERIES -> Reply.newBuilder().setDeliveries(waiting.read(query.getDeliveries()));
+          case EXPIRING -> Reply.newBuilder().setExpiring(receipts.read(query.getExpiring()));
+          case WAITING_SENDS -> Reply.newBuilder().setWaitingSends(read(query.getWaitingSends()));
+          default -> null;
+        };
+    return reply == null ? Optional.empty() : Optional.of(reply.build());
+  }
+
+  private KeyStates.Builder read(ReadKeys query) {
+    KeyStates.Builder answer = KeyStates.newBuilder();
+    int bytes = 0;
+    for (EntityKey key : query.getKeysList()) {
+      KeyState state = stateOf(key.getPersistenceId(), key.getKey());
+      bytes += state.getSerializedSize() + OVERHEAD_BYTES;
+      if (bytes > PageBuilder.MAX_BYTES && answer.getStatesCount() > 0) {
+        break;
+      }
+      answer.addStates(state);
+    }
+    return answer;
+  }
+
+  private WaitingSends.Builder read(ReadWaitingSends query) {
+    return WaitingSends.newBuilder()
+        .setShard(shard)
+        .setPassed(counters.passed())
+        .addAllNumbers(query.getNumbersList().stream().filter(waiting::hasSend).toList());
+  }
+
+  /**
+   * Returns whether rows were changed or read after the last call; never if there never were any.
+   */
+  public boolean takeHasChanged() {
+    return counts.takeHasChanged();
+  }
+
+  /** Returns whether {@code ReadDue} may have gained a send or a timer after the last call. */
+  public boolean takeHasNewDelivery() {
+    return due.takeHasNew();
+  }
+
+  public WaitingDeliveries waitingDeliveries() {
+    return new WaitingDeliveries(
+        counts.get(Count.SENDS),
+        counts.get(Count.TIMERS),
+        counts.get(Count.FAILING),
+        due.oldestDue(),
+        due.nextAttempt());
+  }
+
+  public StoredReceipts storedReceipts() {
+    return receipts.summary();
+  }
+}

@@ -1,0 +1,236 @@
+package io.troupe.sharding.internal.shard.machine.rows;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.proto.rows.Deliveries;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.FailedAttempt;
+import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The sends and timers of a shard. */
+final class WaitingRows {
+  /** The most that a delivery's field tag and length take in an answer. */
+  private static final int OVERHEAD_BYTES = 8;
+
+  private final RowKeys keys;
+  private final Overlay overlay;
+  private final Counters counters;
+  private final Digest digest;
+  private final RowCounts counts;
+  private final DueIndex due;
+  private final FilteredKeys timers;
+  private final FilteredKeys lastsOfPairs;
+  private final Pairs pairs;
+  private final Sweep sweep;
+
+  /**
+   * @param filterBytes of memory for each of two filters
+   */
+  WaitingRows(
+      RowKeys keys,
+      StateDatabase database,
+      Overlay overlay,
+      Counters counters,
+      Digest digest,
+      RowCounts counts,
+      DueIndex due,
+      int filterBytes) {
+    this.keys = keys;
+    this.overlay = overlay;
+    this.counters = counters;
+    this.digest = digest;
+    this.counts = counts;
+    this.due = due;
+    this.timers =
+        new FilteredKeys(
+            database,
+            overlay,
+            keys.allDeliveries(),
+            filterBytes,
+            () -> counts.get(Count.SENDS) + counts.get(Count.TIMERS));
+    this.lastsOfPairs =
+        new FilteredKeys(
+            database, overlay, keys.allPairs(), filterBytes, () -> counts.get(Count.SENDS));
+    this.pairs = new Pairs(keys, overlay, lastsOfPairs);
+    this.sweep = new Sweep(overlay);
+  }
+
+  /** Forgets everything, because the state is replaced. The overlay must be empty. */
+  void reset() {
+    timers.reset();
+    lastsOfPairs.reset();
+    sweep.reset();
+  }
+
+  void afterWrite() {
+    timers.afterWrite();
+    lastsOfPairs.afterWrite();
+  }
+
+  /** Returns the timer with a name, whatever its number is. */
+  Optional<Delivery> timer(String persistenceId, String name) {
+    return timers
+        .get(keys.timer(persistenceId, name))
+        .map(value -> Overlay.parse(value, Delivery.parser()));
+  }
+
+  /** Returns a send or a timer, if it waits with this number. */
+  Optional<Delivery> get(DeliveryId id) {
+    return overlay
+        .get(keys.delivery(id), Delivery.parser())
+        .filter(found -> found.getId().getNumber() == id.getNumber());
+  }
+
+  /** Looks through all deliveries of an id. Only an operator names one by its number alone. */
+  Optional<Delivery> find(String persistenceId, long number) {
+    List<Delivery> found = new ArrayList<>(1);
+    byte[] prefix = keys.deliveries(persistenceId);
+    overlay.scan(
+        prefix,
+        prefix,
+        (key, value) -> {
+          Delivery delivery = Overlay.parse(value, Delivery.parser());
+          if (delivery.getId().getNumber() == number) {
+            found.add(delivery);
+          }
+          return found.isEmpty();
+        });
+    return found.stream().findFirst();
+  }
+
+  boolean hasSend(long number) {
+    return counts.get(Count.SENDS) > 0 && pairs.has(number);
+  }
+
+  /** Stores a send that does not exist, or a timer whose name is free. */
+  void add(Delivery delivery) {
+    DeliveryId id = delivery.getId();
+    byte[] key = keys.delivery(id);
+    byte[] value = delivery.toByteArray();
+    digest.add(value);
+    sweep.added(key);
+    if (id.hasTimer()) {
+      timers.add(key, value);
+      counts.add(Count.TIMERS, 1);
+      due.add(delivery, key);
+      return;
+    }
+    overlay.add(key, value);
+    counts.add(Count.SENDS, 1);
+    Pairs.Neighbours neighbours = pairs.add(id);
+    if (neighbours.previous() == Pairs.NONE) {
+      due.add(delivery, key);
+      if (neighbours.next() != Pairs.NONE) {
+        due.remove(inSamePair(id, neighbours.next()));
+      }
+    }
+  }
+
+  /** Deletes a send or a timer, which must be given as it is stored. */
+  void remove(Delivery delivery) {
+    DeliveryId id = delivery.getId();
+    byte[] key = keys.delivery(id);
+    digest.add(key);
+    overlay.remove(key, delivery.getSerializedSize());
+    if (id.hasTimer()) {
+      counts.add(Count.TIMERS, -1);
+      due.remove(delivery);
+      return;
+    }
+    counts.add(Count.SENDS, -1);
+    counters.pass(counters.passed() + 1); // see Horizons
+    Pairs.Neighbours neighbours = pairs.remove(id);
+    if (neighbours.previous() == Pairs.NONE) {
+      due.remove(delivery);
+      if (neighbours.next() != Pairs.NONE) {
+        Delivery next = inSamePair(id, neighbours.next());
+        due.add(next, keys.delivery(next.getId()));
+      }
+    }
+  }
+
+  private Delivery inSamePair(DeliveryId send, long number) {
+    return overlay
+        .get(keys.send(send.getPersistenceId(), send.getReceiver(), number), Delivery.parser())
+        .orElseThrow(() -> keys.shard().missing("send " + number));
+  }
+
+  /** Notes a failure, unless the delivery waits no more or is not its pair's first. */
+  void fail(FailedAttempt attempt) {
+    DeliveryId id = attempt.getId();
+    Delivery before = get(id).orElse(null);
+    if (before == null || (!id.hasTimer() && !pairs.isFirst(id.getNumber()))) {
+      return;
+    }
+    String why = attempt.getWhy();
+    Delivery after =
+        before.toBuilder()
+            .setFailures(Math.min(before.getFailures(), Integer.MAX_VALUE - 1) + 1)
+            .setNextAttempt(attempt.getNextAttempt())
+            .setLastFailure(why.substring(0, Math.min(why.length(), RowLimits.MAX_REASON_CHARS)))
+            .build();
+    byte[] key = keys.delivery(id);
+    byte[] value = after.toByteArray();
+    digest.add(value);
+    overlay.put(key, value);
+    due.remove(before);
+    due.add(after, key);
+  }
+
+  /** Deletes the first few deliveries of an id, and returns whether there were any. */
+  boolean removeSome(String persistenceId) {
+    if (isEmpty()) {
+      return false;
+    }
+    List<Map.Entry<byte[], ByteBuffer>> some = sweep.next(keys.deliveries(persistenceId));
+    some.forEach(entry -> remove(Overlay.parse(entry.getValue(), Delivery.parser())));
+    return !some.isEmpty();
+  }
+
+  boolean hasAny(String persistenceId) {
+    return !isEmpty() && sweep.hasAny(keys.deliveries(persistenceId));
+  }
+
+  private boolean isEmpty() {
+    return counts.get(Count.SENDS) == 0 && counts.get(Count.TIMERS) == 0;
+  }
+
+  Deliveries read(ReadDeliveries query) {
+    byte[] prefix = keys.deliveries(query.getPersistenceId());
+    byte[] from = prefix;
+    if (query.hasAfter()) {
+      byte[] after =
+          keys.delivery(
+              query.getAfter().toBuilder().setPersistenceId(query.getPersistenceId()).build());
+      from = Arrays.copyOf(after, after.length + 1);
+    }
+    Deliveries.Builder answer = Deliveries.newBuilder().setIsEnd(true);
+    int[] bytes = {0};
+    overlay.scan(
+        from,
+        prefix,
+        (key, value) -> {
+          bytes[0] += value.remaining() + OVERHEAD_BYTES;
+          if (bytes[0] > PageBuilder.MAX_BYTES && answer.getDeliveriesCount() > 0) {
+            answer.setIsEnd(false);
+          } else {
+            answer.addDeliveries(Overlay.parse(value, Delivery.parser()));
+          }
+          return answer.getIsEnd();
+        });
+    return answer.build();
+  }
+}
