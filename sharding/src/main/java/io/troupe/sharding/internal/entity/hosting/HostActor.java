@@ -332,6 +332,7 @@ final class HostActor implements ConfirmationRounds.Host {
   /** A message in the present round starts its entity again, and does not remember it again. */
   private void onTerminated(String entityId) {
     boolean isErased = entities.isErased(entityId); // then the shard has forgotten it
+    keyed.stopped(entityId);
     resend(entityId);
     Ending ending = forget(entityId);
     if (!setup.settings().remembersEntities()) {

@@ -112,6 +112,12 @@ final class KeyedCommands {
     }
   }
 
+  void stopped(String entityId) {
+    if (host != null) {
+      host.tickets().stopped(entityId);
+    }
+  }
+
   /** Returns the commands that an entity must get again. */
   List<ToHost> resend(String entityId) {
     return host == null ? List.of() : host.tickets().resend(entityId);

@@ -59,7 +59,7 @@ public final class OnceBehaviors {
       if (unfit.isPresent()) {
         throw refused(unfit.get());
       } else if (isRestart) {
-        host.tickets().interrupted(entityId);
+        host.tickets().restarted(entityId);
       }
       return new CommandWrapper(host, entityId);
     }

@@ -148,9 +148,23 @@ public final class Tickets {
     }
   }
 
+  /** The entity's actor has stopped, so it finishes nothing. Call {@link #resend} next. */
+  public synchronized void stopped(String entityId) {
+    for (Ticket ticket : ticketsOf(entityId)) {
+      if (ticket.stage == Stage.STORED) {
+        answerFromReceipt(ticket);
+      } else if (ticket.stage == Stage.WRITING) {
+        ticket.isOrphan = true;
+      } else if (ticket.stage == Stage.HANDLING) {
+        ticket.stage = Stage.DELIVERED;
+        ticket.envelope = null;
+      }
+    }
+  }
+
   /**
    * Returns the commands that an entity must get again, in order, because its actor has stopped or
-   * restarted, or a write has failed. Those that it has got before count no more.
+   * restarted, or a write has failed. The envelopes that it has got for them count no more.
    */
   public synchronized List<ToHost> resend(String entityId) {
     OfEntity entity = entities.get(entityId);
@@ -160,13 +174,9 @@ public final class Tickets {
     entity.awaitsResend = false;
     List<Ticket> again = new ArrayList<>();
     for (Ticket ticket : List.copyOf(entity.open.values())) {
-      if (ticket.stage == Stage.STORED) {
-        answerFromReceipt(ticket);
-      } else if (ticket.stage == Stage.WRITING) {
-        ticket.isOrphan = true;
-      } else if (ticket.isStashed && ticket.keyed.isDelivery()) {
+      if (ticket.isStashed && ticket.keyed.isDelivery()) {
         close(ticket); // its sender has an answer, and tries again
-      } else if (ticket.stage != Stage.WAITING) {
+      } else if (ticket.stage == Stage.DELIVERED) {
         again.add(ticket);
       }
     }
@@ -285,8 +295,13 @@ public final class Tickets {
     }
   }
 
-  /** The entity may have lost commands. */
-  synchronized void interrupted(String entityId) {
+  /** The entity's behavior has started again, and has lost what it had begun or stashed. */
+  synchronized void restarted(String entityId) {
+    stopped(entityId);
+    awaitResend(entityId);
+  }
+
+  private void awaitResend(String entityId) {
     OfEntity entity = entities.get(entityId);
     if (entity != null && !entity.awaitsResend) {
       entity.awaitsResend = true;
@@ -339,7 +354,7 @@ public final class Tickets {
       ticket.stage = Stage.DELIVERED;
       ticket.envelope = null;
       ticket.isOrphan = false;
-      interrupted(ticket.entityId());
+      awaitResend(ticket.entityId());
     }
   }
 

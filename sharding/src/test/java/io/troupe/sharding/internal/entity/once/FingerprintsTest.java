@@ -1,0 +1,64 @@
+package io.troupe.sharding.internal.entity.once;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import scala.jdk.javaapi.CollectionConverters;
+
+class FingerprintsTest {
+  private record Order(Object content) {}
+
+  private record Refund(Object content) {}
+
+  private static long of(Object content) {
+    return Fingerprints.of(new Order(content));
+  }
+
+  @Test
+  void commands_with_other_values_differ() {
+    List<Object> contents =
+        List.of(
+            30,
+            300,
+            "a",
+            "b",
+            true,
+            List.of(1, 2),
+            List.of(2, 1),
+            Map.of("a", 1),
+            Map.of("a", 2),
+            new byte[] {1},
+            new long[] {7},
+            new Order(1),
+            new Refund(1),
+            scala.Option.apply(9),
+            LocalDate.EPOCH,
+            LocalDate.MAX,
+            CollectionConverters.asScala(List.of(5, 6)).toList());
+
+    assertThat(contents.stream().map(FingerprintsTest::of)).doesNotHaveDuplicates();
+    assertThat(Fingerprints.of(new Refund(30))).isNotEqualTo(of(30));
+  }
+
+  @Test
+  void what_a_repeat_has_anew_makes_no_difference() {
+    assertThat(of(Instant.EPOCH)).isEqualTo(of(Instant.MAX));
+    assertThat(of("pekko://a@b:1/temp/$a")).isEqualTo(of("pekko://a@b:1/temp/$b"));
+    assertThat(of(new BigDecimal("1.50"))).isEqualTo(of(new BigDecimal("1.5")));
+    assertThat(of(new Object())).isEqualTo(of(new Object()));
+    assertThat(of(new LinkedHashSet<>(List.of(1, 2))))
+        .isEqualTo(of(new LinkedHashSet<>(List.of(2, 1))));
+  }
+
+  /** Receipts hold fingerprints, so a later release must compute the same. */
+  @Test
+  void the_hash_never_changes() {
+    assertThat(of(Map.of("a", List.of(1L, new Refund("b"))))).isEqualTo(-1986188591314666205L);
+  }
+}
