@@ -140,9 +140,13 @@ final class BatchedTraffic {
         : Optional.of("node " + node + " does not take them fast enough");
   }
 
-  /** Returns whether a message that was dropped for this reason can never be sent. */
-  static boolean isForGood(String why) {
-    return why.equals(NOT_SERIALIZABLE) || why.equals(TOO_LARGE);
+  /** Returns what is wrong with a message that was dropped for a reason; empty if nothing is. */
+  static Optional<String> faultOfMessage(String why) {
+    return switch (why) {
+      case NOT_SERIALIZABLE -> Optional.of("its serializer has thrown; this node's log says what");
+      case TOO_LARGE -> Optional.of("it is too large for " + ARTERY + "maximum-frame-size");
+      default -> Optional.empty();
+    };
   }
 
   private Remote remote(Link link) {

@@ -364,7 +364,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   }
 
   private void refuseKeyed(EntityMessage message, String why) {
-    KeyedAnswer.failed(why).sendFor(message);
+    KeyedAnswer.refused((Keyed) message.content(), why).sendFor(message);
     backlog.drop(message, why);
   }
 
@@ -394,8 +394,9 @@ final class RegionActor extends AbstractBehavior<Object> {
   /** Questions and answers need no report: the route asks again. */
   private void drop(RegionMessage message, String why) {
     if (message instanceof ToHost sent) {
-      if (sent.message().content() instanceof Keyed && BatchedTraffic.isForGood(why)) {
-        refuseKeyed(sent.message(), why);
+      Optional<String> fault = BatchedTraffic.faultOfMessage(why);
+      if (sent.message().content() instanceof Keyed && fault.isPresent()) {
+        refuseKeyed(sent.message(), fault.get());
       } else {
         backlog.drop(sent.message(), why);
       }

@@ -7,12 +7,20 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.EntityMessageSerializer.Reply;
 import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.rows.SendKey;
+import io.troupe.sharding.internal.proto.rows.SendSeen;
+import io.troupe.sharding.internal.proto.store.Serialized;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
@@ -94,6 +102,51 @@ class EntityMessageSerializerTest {
       assertThat(((Batch) serializer.fromBinary(bytes, "B")).content().getEnvelopesList())
           .map(serializer::fromPart)
           .containsExactly(SENT, reply);
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void a_command_with_a_key_and_its_answer_keep_their_bytes() throws IOException {
+    ActorTestKit kit = ActorTestKit.create();
+    try (InputStream golden = getClass().getResourceAsStream("/golden/entity-keys-level-3.txt")) {
+      EntityMessageSerializer serializer =
+          new EntityMessageSerializer((ExtendedActorSystem) Adapter.toClassic(kit.system()));
+      Serialized stored = Serialized.newBuilder().setSerializerId(99).setManifest("x").build();
+      Keying.Builder ask =
+          Keying.newBuilder()
+              .setKey(CommandKey.newBuilder().setGiven("k"))
+              .setFingerprint(6)
+              .setTimeoutMillis(7)
+              .setIsRepeat(true);
+      Keying.Builder send =
+          Keying.newBuilder()
+              .setKey(
+                  CommandKey.newBuilder()
+                      .setSend(SendKey.newBuilder().setSender("t|s").setNumber(8)))
+              .setSeen(SendSeen.newBuilder().setShard(1).setPassed(9));
+      List<Object> messages =
+          List.of(
+              SENT.withContent(new Keyed(ask.build(), "m")),
+              SENT.withContent(new Keyed(send.build(), stored)),
+              KeyedAnswer.handled(
+                  Receipt.newBuilder().setReply(stored).setHasPersisted(true).build()),
+              KeyedAnswer.failed("why"));
+
+      assertThat(
+              messages.stream()
+                  .map(
+                      it ->
+                          serializer.manifest(it)
+                              + " "
+                              + HexFormat.of().formatHex(serializer.toBinary(it))))
+          .containsExactlyElementsOf(new String(golden.readAllBytes(), UTF_8).lines().toList());
+      for (Object message : messages) {
+        assertThat(
+                serializer.fromBinary(serializer.toBinary(message), serializer.manifest(message)))
+            .isEqualTo(message);
+      }
     } finally {
       kit.shutdownTestKit();
     }

@@ -40,6 +40,12 @@ public record EntityType(
   /** Returns the type of an entity of the typed API. */
   public static <M> EntityType typed(
       Entity<M, ?> entity, ActorSystem<?> system, Optional<OnceType> once) {
+    if (once.isPresent()
+        && !Adapter.props(Behaviors::empty, entity.entityProps())
+            .mailbox()
+            .equals(Adapter.props(Behaviors::empty).mailbox())) {
+      once.get().noteUnseenEnvelopes();
+    }
     return new EntityType(
         entity.typeKey().name(),
         (entityId, host, keys) ->

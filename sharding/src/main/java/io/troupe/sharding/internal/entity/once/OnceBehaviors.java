@@ -25,17 +25,25 @@ public final class OnceBehaviors {
   @SuppressWarnings("unchecked") // the interceptor passes each message on as it is
   static <M> Behavior<M> wrap(OnceHost host, String entityId, Behavior<M> behavior) {
     return (Behavior<M>)
-        Behaviors.intercept(() -> new Running(host, entityId), (Behavior<Object>) around(behavior));
+        Behaviors.intercept(
+            () -> new Running(host, entityId), (Behavior<Object>) wrapped(behavior, false));
   }
 
   /** Returns a behavior with its handlers wrapped, if it starts in an entity that needs that. */
   public static <M> Behavior<M> around(Behavior<M> behavior) {
+    return wrapped(behavior, true);
+  }
+
+  private static <M> Behavior<M> wrapped(Behavior<M> behavior, boolean isNested) {
     return Behaviors.setup(
         context -> {
           Running entity = RUNNING.get();
-          return entity != null && context.getSelf().equals(entity.self)
-              ? WrappedHandlers.wrap(behavior, context, entity::wrapperFor)
-              : behavior;
+          if (entity == null || !context.getSelf().equals(entity.self)) {
+            return behavior;
+          } else if (isNested) {
+            entity.host.type().noteUnseenEnvelopes();
+          }
+          return WrappedHandlers.wrap(behavior, context, entity::wrapperFor);
         });
   }
 

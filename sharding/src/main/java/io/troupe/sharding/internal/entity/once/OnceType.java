@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ public final class OnceType {
   private final Plugins plugins;
   private final PayloadCodec codec;
   private final Duration keyRetention;
+  private final AtomicBoolean hasNotedEnvelopes = new AtomicBoolean();
   private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
 
   /**
@@ -104,6 +106,17 @@ public final class OnceType {
           Printable.of(why));
     }
     return Optional.empty();
+  }
+
+  /** Says once that something which lies before the command handler cannot read envelopes. */
+  public void noteUnseenEnvelopes() {
+    if (!hasNotedEnvelopes.getAndSet(true)) {
+      LOG.info(
+          "entities of type {} have a supervisor, an interceptor or a mailbox of their own."
+              + " Interceptors and priority mailboxes do not recognise commands with a key, sends"
+              + " and timers: these are in an envelope until the command handler gets them",
+          Printable.of(name()));
+    }
   }
 
   /** Returns why a behavior cannot have rows, with the fix; empty if it can. */

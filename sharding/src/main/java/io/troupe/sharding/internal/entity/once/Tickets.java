@@ -286,11 +286,13 @@ public final class Tickets {
     }
   }
 
-  /** The entity can handle no command with a key. */
+  /** The entity can handle no command with a key, now or when one reaches it. */
   synchronized void failAll(String entityId, String why) {
     for (Ticket ticket : ticketsOf(entityId)) {
-      if (ticket.stage == Stage.WAITING || ticket.stage == Stage.DELIVERED) {
+      if (ticket.stage == Stage.DELIVERED) {
         answerAll(ticket, KeyedAnswer.failed(why));
+      } else if (ticket.stage == Stage.WAITING) {
+        answerAll(ticket, KeyedAnswer.refused(ticket.keyed, why));
       }
     }
   }

@@ -23,6 +23,6 @@ public record Keyed(Keying keying, Object command) implements NoSerializationVer
 
   /** Returns the same for a host that must look whether an earlier copy was handled. */
   Keyed repeated() {
-    return new Keyed(keying.toBuilder().setIsFirst(false).build(), command);
+    return new Keyed(keying.toBuilder().setIsFirst(false).setIsRepeat(true).build(), command);
   }
 }

@@ -26,6 +26,11 @@ public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
     return of(KeyOutcome.Kind.FAILED, why);
   }
 
+  /** Returns the answer to a command that is refused before its key was looked up. */
+  public static KeyedAnswer refused(Keyed command, String why) {
+    return command.keying().getIsRepeat() ? interrupted(why) : failed(why);
+  }
+
   /** Returns the answer to a command whose outcome is unknown. */
   public static KeyedAnswer interrupted(String why) {
     return of(KeyOutcome.Kind.INTERRUPTED, why);

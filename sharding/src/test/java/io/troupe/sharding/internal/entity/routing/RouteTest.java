@@ -4,9 +4,12 @@ import static io.troupe.sharding.internal.entity.routing.RegionMessage.NO_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.pekko.OpenAsks;
+import io.troupe.sharding.internal.proto.entity.Keying;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,11 +21,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The messages of one node reach an entity in order, whatever its hosts do (I31). */
 class RouteTest {
+  private static final ActorTestKit KIT = ActorTestKit.create();
   private static final NodeId OLD = new NodeId("old");
   private static final NodeId NEXT = new NodeId("next");
   private static final Duration LONGEST = Duration.ofSeconds(30);
@@ -245,6 +252,81 @@ class RouteTest {
     answer(OLD, 2);
 
     assertThat(route.isBusy()).isFalse();
+  }
+
+  @Test
+  void a_plain_ask_fails_only_when_its_node_is_unreachable_and_another_leads() {
+    OpenAsks.Made made = OpenAsks.in(KIT.system());
+    route.send(new EntityMessage("a", "ask", ++lastNumber, 0, null, null, false, made.ask()));
+
+    reachable.remove(OLD);
+    route.leaderIs(Optional.empty());
+    route.checkAnswers(0);
+    assertThat(made.ask().isOver()).as("without another leader").isFalse();
+    reachable.add(OLD);
+    route.leaderIs(Optional.of(NEXT));
+    route.checkAnswers(0);
+    assertThat(made.ask().isOver()).as("with a node that is only slow").isFalse();
+    reachable.remove(OLD);
+    route.checkAnswers(0);
+
+    assertThat(made.answer())
+        .failsWithin(LONGEST)
+        .withThrowableThat()
+        .withCauseInstanceOf(AskInterruptedException.class);
+    assertThat(gotBy(NEXT)).isEmpty();
+  }
+
+  @Test
+  void asks_with_keys_go_to_the_next_host_once_and_in_order_however_long_they_are_held() {
+    sendKeyed("k-1");
+    sendKeyed("k-2");
+    route.onReturned(sentTo(OLD).get(sentTo(OLD).size() - 1).returned());
+    reachable.remove(OLD);
+    route.leaderIs(Optional.empty());
+    clock.addAndGet(2 * LONGEST.toNanos());
+    sendKeyed("k-3");
+
+    route.leaderIs(Optional.of(NEXT));
+    answer(NEXT, 2);
+    route.onReturned(sentTo(OLD).get(sentTo(OLD).size() - 2).returned());
+
+    assertThat(sentTo(NEXT))
+        .map(sent -> sent.message().message())
+        .containsExactly("k-1", "k-2", "k-3");
+    assertThat(gotBy(NEXT))
+        .map(it -> ((Keyed) it).keying().getIsFirst())
+        .containsExactly(false, false, true);
+  }
+
+  @Test
+  void an_ask_with_a_key_finds_the_next_host_on_the_same_node_without_a_further_message() {
+    sendKeyed("k-1");
+
+    route.checkAnswers(1);
+    answer(OLD, 2);
+
+    assertThat(sentTo(OLD)).filteredOn(sent -> sent.host() == 2).hasSize(1);
+  }
+
+  private void sendKeyed(String text) {
+    Keyed keyed =
+        new Keyed(Keying.newBuilder().setIsFirst(true).setTimeoutMillis(300_000).build(), text);
+    route.send(
+        new EntityMessage(
+            "k",
+            keyed,
+            ++lastNumber,
+            clock.get(),
+            Adapter.toClassic(KIT.system().ignoreRef()),
+            null,
+            false,
+            OpenAsks.in(KIT.system()).ask()));
+  }
+
+  @AfterAll
+  static void stop() {
+    KIT.shutdownTestKit();
   }
 
   private void failOver() {

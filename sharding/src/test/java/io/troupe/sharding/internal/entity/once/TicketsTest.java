@@ -1,0 +1,119 @@
+package io.troupe.sharding.internal.entity.once;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
+import io.troupe.sharding.internal.entity.routing.EntityMessage;
+import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.Keying;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.KeyState;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.rows.TimerKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TicketsTest {
+  private static final KeyState USED = KeyState.newBuilder().setIsUsed(true).build();
+
+  private final AtomicLong clock = new AtomicLong();
+  private final List<String> resends = new ArrayList<>();
+  private final Tickets tickets = new Tickets(clock::get, 3, resends::add);
+
+  private static ToHost command(CommandKey.Builder key) {
+    Keying keying =
+        Keying.newBuilder().setKey(key).setTimeoutMillis(1_000).setIsFirst(true).build();
+    return new ToHost(
+        new Origin("type", 0, new NodeId("n"), 1),
+        1,
+        new EntityMessage("a", new Keyed(keying, "m"), 0, 0));
+  }
+
+  private static ToHost command(String key) {
+    return command(CommandKey.newBuilder().setGiven(key));
+  }
+
+  private Envelope deliver(ToHost sent) {
+    assertThat(tickets.admit(sent)).isTrue();
+    return (Envelope) tickets.deliver(sent).orElseThrow();
+  }
+
+  @Test
+  void a_commit_that_the_entity_sees_as_a_failure_is_looked_up_before_later_commands_run() {
+    ToHost first = command("1");
+    ToHost second = command("2");
+    Envelope failing = deliver(first);
+    Envelope behind = deliver(second);
+    tickets.take(failing);
+    tickets.beginWrite(failing);
+
+    tickets.writeFailed(failing);
+
+    assertThat(tickets.take(behind)).isFalse();
+    assertThat(resends).containsExactly("a");
+    assertThat(tickets.toLookUp(tickets.resend("a"))).containsExactly(first, second);
+    tickets.lookedUp(first, USED);
+    assertThat(tickets.deliver(first)).isEmpty();
+    assertThat(tickets.take(behind)).isFalse();
+    assertThat(tickets.take((Envelope) tickets.deliver(second).orElseThrow())).isTrue();
+  }
+
+  @Test
+  void the_failed_receipt_of_one_command_leaves_the_write_of_the_next_alone() {
+    Envelope failing = deliver(command("1"));
+    Envelope next = deliver(command("2"));
+    tickets.take(failing);
+    tickets.beginWrite(failing);
+    tickets.take(next);
+
+    tickets.writeFailed(failing);
+
+    assertThat(tickets.resend("a")).hasSize(1);
+    assertThat(tickets.beginWrite(next)).isTrue();
+  }
+
+  @Test
+  void the_write_of_an_actor_that_has_stopped_does_not_begin_beside_its_repeat() {
+    Envelope envelope = deliver(command("1"));
+    tickets.take(envelope);
+
+    tickets.stopped("a");
+
+    assertThat(tickets.resend("a")).hasSize(1);
+    assertThat(tickets.beginWrite(envelope)).isFalse();
+  }
+
+  @Test
+  void a_write_that_changes_a_timer_voids_that_timer_only() {
+    Envelope changed =
+        deliver(command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t"))));
+    Envelope other =
+        deliver(command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("u"))));
+
+    tickets.voidTimers("a", List.of(TimerChange.newBuilder().setName("t").build()));
+
+    assertThat(tickets.take(changed)).isFalse();
+    assertThat(tickets.take(other)).isTrue();
+  }
+
+  @Test
+  void tickets_are_bounded_and_a_repeat_takes_the_place_of_a_command_that_was_lost() {
+    Envelope lost = deliver(command("1"));
+    ToHost repeat = command("1");
+    assertThat(tickets.admit(repeat)).isFalse();
+    deliver(command("2"));
+    assertThat(tickets.admit(command("3"))).isFalse();
+
+    clock.set(Duration.ofSeconds(2).toNanos());
+
+    assertThat(tickets.expire()).containsExactly(repeat);
+    assertThat(tickets.isEmpty()).isTrue();
+    assertThat(tickets.take(lost)).isFalse();
+  }
+}
