@@ -68,6 +68,8 @@ public final class DeliveryActor {
   }
 
   /**
+   * Returns the actor's behavior.
+   *
    * @param regions finds this node's region for a type
    */
   public static Behavior<Step> create(

@@ -244,7 +244,8 @@ final class HostActor implements ConfirmationRounds.Host {
     for (ToHost message : messages) {
       if (keyed.isAnswered(message)) {
         continue;
-      } else if (setup.lease().hasEnded()) {
+      }
+      if (setup.lease().hasEnded()) {
         drop(message, "this node lost their shard while it was delivering them");
       } else if (entities.deliver(message)) {
         delivered++;

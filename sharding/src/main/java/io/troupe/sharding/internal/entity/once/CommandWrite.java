@@ -47,6 +47,7 @@ final class CommandWrite implements WithRows.Source {
   }
 
   /** Adds what follows from an event. */
+  @SuppressWarnings("NullAway") // a state is null only for handlers that expect that
   void add(@Nullable Object state, Object event) {
     OnceType type = host.type();
     type.effects()

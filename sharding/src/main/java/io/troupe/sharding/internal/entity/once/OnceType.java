@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +27,7 @@ public final class OnceType {
   /** So many classes of replies that cannot be stored are logged. */
   private static final int MAX_WARNINGS = 100;
 
-  private final DurableEffects<Object, Object, @Nullable Object> effects;
+  private final DurableEffects<Object, Object, Object> effects;
   private final Config config;
   private final Plugins plugins;
   private final PayloadCodec codec;
@@ -37,12 +36,14 @@ public final class OnceType {
   private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
 
   /**
+   * Checks that the type can have rows.
+   *
    * @throws IllegalArgumentException if the type's name cannot be stored
    * @throws TroupeConfigurationException if this version of Pekko does not fit
    */
   @SuppressWarnings("unchecked") // a handler casts its state, and gets only its own events
   public OnceType(ActorSystem<?> system, DurableEffects<?, ?, ?> effects, Duration keyRetention) {
-    this.effects = (DurableEffects<Object, Object, @Nullable Object>) effects;
+    this.effects = (DurableEffects<Object, Object, Object>) effects;
     this.config = system.settings().config();
     this.plugins = Plugins.get(system.classicSystem());
     this.codec = new PayloadCodec(system.classicSystem());
@@ -63,7 +64,7 @@ public final class OnceType {
     return effects.typeKey().name();
   }
 
-  DurableEffects<Object, Object, @Nullable Object> effects() {
+  DurableEffects<Object, Object, Object> effects() {
     return effects;
   }
 

@@ -53,6 +53,8 @@ public final class Tickets {
   private int commands;
 
   /**
+   * Makes the tickets of a host that has just started.
+   *
    * @param maxCommands that may wait, repeats included
    * @param askForResend has the host call {@link #resend} for an entity, on the host's thread
    */

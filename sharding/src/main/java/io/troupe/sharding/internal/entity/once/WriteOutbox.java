@@ -26,6 +26,8 @@ public final class WriteOutbox<M> implements Outbox<M> {
   private final Rows.Builder rows;
 
   /**
+   * Makes the outbox of one entity.
+   *
    * @param rows gets the sends and timers, and has the time of the write
    */
   public WriteOutbox(String entityId, Function<Object, Serialized> serializer, Rows.Builder rows) {
@@ -51,7 +53,7 @@ public final class WriteOutbox<M> implements Outbox<M> {
     long millis =
         delay.isNegative()
             ? 0
-            : delay.getSeconds() > LATEST / 1000 ? LATEST : delay.plusNanos(999_999).toMillis();
+            : delay.toSeconds() > LATEST / 1000 ? LATEST : delay.plusNanos(999_999).toMillis();
     set(name, rows.getTime() + millis, command);
   }
 
