@@ -96,6 +96,7 @@ public final class ShardReader {
           DELIVERIES,
           EXPIRING,
           WAITING_SENDS,
+          STUCK,
           BODY_NOT_SET ->
           throw new IllegalArgumentException(
               "a query of a later release of Troupe: upgrade this node");

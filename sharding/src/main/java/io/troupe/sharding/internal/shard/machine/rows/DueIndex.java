@@ -1,17 +1,22 @@
 package io.troupe.sharding.internal.shard.machine.rows;
 
+import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
+import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.rows.TimeIndex.Place;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
@@ -58,7 +63,7 @@ final class DueIndex {
   void add(Delivery delivery, byte[] key) {
     indexOf(delivery).add(placeOf(delivery), RowKeys.shortened(key));
     if (delivery.getFailures() != 0) {
-      failing.add(firstPlaceOf(delivery), ByteString.EMPTY);
+      failing.add(firstPlaceOf(delivery), RowKeys.shortened(key));
     }
     hasNew = true;
   }
@@ -123,10 +128,7 @@ final class DueIndex {
       if (time > query.getNow() || answer.getDeliveriesCount() >= limit) {
         return answer.setNextDue(time);
       }
-      ByteBuffer value =
-          overlay
-              .get(keys.delivery(first.getValue()))
-              .orElseThrow(() -> keys.shard().missing("a send or a timer"));
+      ByteBuffer value = deliveryAt(first);
       bytes += value.remaining() + OVERHEAD_BYTES;
       if (bytes > PageBuilder.MAX_BYTES && answer.getDeliveriesCount() > 0) {
         return answer.setNextDue(time);
@@ -139,6 +141,54 @@ final class DueIndex {
       }
     }
     return answer;
+  }
+
+  /**
+   * Merges the three indexes by their times. One that has failed is in two of them, and comes first
+   * where it has the earlier time.
+   */
+  Deliveries.Builder read(ReadStuck query) {
+    long limit = Math.min(Integer.toUnsignedLong(query.getLimit()), PageBuilder.MAX_ITEMS);
+    PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparing(Cursor::place));
+    Cursor.after(failing, Place.BEFORE_ALL, Long.MAX_VALUE).ifPresent(cursors::add);
+    Cursor.after(untried, Place.BEFORE_ALL, query.getDueBy()).ifPresent(cursors::add);
+    Cursor.after(timed, Place.BEFORE_ALL, query.getDueBy()).ifPresent(cursors::add);
+    Set<Long> given = new HashSet<>();
+    Deliveries.Builder answer = Deliveries.newBuilder();
+    int bytes = 0;
+    while (!cursors.isEmpty()) {
+      Cursor first = cursors.remove();
+      if (given.add(first.place().number())) {
+        ByteBuffer value = deliveryAt(first.entry());
+        bytes += value.remaining() + OVERHEAD_BYTES;
+        if (given.size() > limit || (bytes > PageBuilder.MAX_BYTES && given.size() > 1)) {
+          return answer;
+        }
+        answer.addDeliveries(Overlay.parse(value, Delivery.parser()));
+      }
+      Cursor.after(first.index(), first.place(), first.lastTime()).ifPresent(cursors::add);
+    }
+    return answer.setIsEnd(true);
+  }
+
+  /** The next entry of an index that is read up to a time. */
+  private record Cursor(TimeIndex index, Map.Entry<Place, ByteString> entry, long lastTime) {
+    static Optional<Cursor> after(TimeIndex index, Place place, long lastTime) {
+      return index
+          .after(place)
+          .filter(next -> next.getKey().time() <= lastTime)
+          .map(next -> new Cursor(index, next, lastTime));
+    }
+
+    Place place() {
+      return entry.getKey();
+    }
+  }
+
+  private ByteBuffer deliveryAt(Map.Entry<Place, ByteString> entry) {
+    return overlay
+        .get(keys.delivery(entry.getValue()))
+        .orElseThrow(() -> keys.shard().missing("a send or a timer"));
   }
 
   private static Map.@Nullable Entry<Place, ByteString> next(

@@ -284,6 +284,7 @@ public final class ShardRows implements RowWriter {
               Reply.newBuilder().setDue(due.read(query.getDue()).setPassed(counters.passed()));
           case KEYS -> Reply.newBuilder().setKeys(read(query.getKeys()));
           case DELIVERIES -> Reply.newBuilder().setDeliveries(waiting.read(query.getDeliveries()));
+          case STUCK -> Reply.newBuilder().setDeliveries(due.read(query.getStuck()));
           case EXPIRING -> Reply.newBuilder().setExpiring(receipts.read(query.getExpiring()));
           case WAITING_SENDS -> Reply.newBuilder().setWaitingSends(read(query.getWaitingSends()));
           default -> null;

@@ -35,10 +35,12 @@ import io.troupe.sharding.internal.proto.cut.ChangeRecord;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
+import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
@@ -207,6 +209,43 @@ class RowsTest {
     assertThat(commands(dueAt(50))).containsExactly("c", "a");
     assertThat(shard.link().deliveries()).isEqualTo(new WaitingDeliveries(0, 2, 0, 40, 40));
     assertThat(shard.link().receipts().count()).isZero();
+  }
+
+  private Deliveries stuck(long dueBy, int limit) {
+    ReadStuck.Builder query = ReadStuck.newBuilder().setDueBy(dueBy).setLimit(limit);
+    return shard.machine().query(Query.newBuilder().setStuck(query).build()).getDeliveries();
+  }
+
+  @Test
+  void the_stuck_ones_have_failed_or_are_overdue_and_come_once_each_with_the_oldest_first() {
+    write(
+        writeRows(
+            ANNA,
+            rows()
+                .addSends(send("b", "failing"))
+                .addSends(send("b", "behind"))
+                .addSends(send("c", "untried"))
+                .addTimers(timer("old", TIME - 5))
+                .addTimers(timer("later", TIME + 50))));
+    write(failed(deliveriesOf(shard, ANNA).get(0).getId(), TIME + 20, "why"));
+
+    assertThat(commands(stuck(0, 9).getDeliveriesList())).containsExactly("failing");
+    assertThat(commands(stuck(TIME + 30, 9).getDeliveriesList()))
+        .containsExactly("old", "failing", "untried");
+    assertThat(stuck(TIME + 30, 3).getIsEnd()).isTrue();
+    assertThat(stuck(TIME + 50, 3).getIsEnd()).isFalse();
+    assertThat(commands(stuck(TIME + 50, 1).getDeliveriesList())).containsExactly("old");
+  }
+
+  @Test
+  void the_stuck_ones_fit_into_a_message() {
+    String large = "x".repeat(RowLimits.MAX_OBJECT_BYTES);
+    for (String receiver : List.of("b", "c", "d")) {
+      write(writeRows(ANNA, rows().addSends(send(receiver, large))));
+    }
+
+    assertThat(stuck(TIME, 9).getDeliveriesCount()).isOne();
+    assertThat(stuck(TIME, 9).getIsEnd()).isFalse();
   }
 
   @Test
