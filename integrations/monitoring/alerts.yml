@@ -69,6 +69,14 @@ groups:
           summary: "Asks to {{ $labels.type }} in {{ $labels.job }} are refused"
           description: "Send less, or add nodes."
 
+      - alert: TroupeDeliveriesStuck
+        expr: max by (job) (troupe_deliveries_oldest_due_seconds) > 300
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "A send or a timer in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
+          description: "`troupe deliveries` shows which, and why it fails."
+
       - alert: TroupeLeadersUnstable
         expr: sum by (job) (increase(troupe_elections_total[10m])) > 2 * max by (job) (troupe_shards)
         for: 30m

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -307,5 +308,25 @@ public final class ShardingAdmin implements Extension {
         Objects.requireNonNull(entityId),
         List.copyOf(persistenceIds),
         Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Deletes a send or a timer that waits, so that it is not tried again. The sends behind a dropped
+   * one go on. Refused if the entity has none with this number, as after an earlier drop, and below
+   * compatibility level 3.
+   *
+   * <p><b>A dropped send may still take effect</b>, once, if it is on its way or in the receiver's
+   * stash; it may then come after later sends. It may also have taken effect just before. A dropped
+   * timer stores nothing. If its command is on its way or stashed, the command handler may still
+   * get it; the write is then refused, which stops the entity as any failed write does.
+   *
+   * @param type of the sender, or of the entity that has the timer
+   * @param number as {@code troupe entity} and {@code troupe deliveries} show it, or a {@link
+   *     io.troupe.sharding.spi.StoredDelivery#number}
+   */
+  public CompletionStage<AdminResult<Done>> dropDelivery(
+      String type, String entityId, long number) {
+    return data.dropDelivery(
+        Objects.requireNonNull(type), Objects.requireNonNull(entityId), number);
   }
 }

@@ -4,6 +4,8 @@ import io.troupe.cli.client.Program;
 import io.troupe.cli.console.CommandLines;
 import io.troupe.cli.data.BackupCommand;
 import io.troupe.cli.data.CopyCommand;
+import io.troupe.cli.data.DeliveriesCommand;
+import io.troupe.cli.data.DropDeliveryCommand;
 import io.troupe.cli.data.EntityCommand;
 import io.troupe.cli.data.EraseCommand;
 import io.troupe.cli.data.ExportCommand;
@@ -60,6 +62,8 @@ public final class OperatorCommand implements Program {
           ReplaceCommand.class,
           RecoverCommand.class,
           EntityCommand.class,
+          DeliveriesCommand.class,
+          DropDeliveryCommand.class,
           GroupCommand.class,
           BackupCommand.class,
           RestoreCommand.class,

@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -23,6 +24,9 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 final class NotesNode implements AutoCloseable {
   private static final String TOKEN = "the-token-of-this-test";
   private static final EntityTypeKey<Add> TYPE = EntityTypeKey.create(Add.class, "Notes");
+
+  /** Never started, so a text that begins with "mail " makes a send that is stuck. */
+  private static final EntityTypeKey<String> MAIL = EntityTypeKey.create(String.class, "Mail");
 
   private final TestCluster cluster;
   private final String address;
@@ -72,7 +76,16 @@ final class NotesNode implements AutoCloseable {
             .formatted(port, TOKEN, locations);
     cluster = TestCluster.in(data).size(1).settings(config + settings).start();
     ReplicatedSharding.get(cluster.system("node-1"))
-        .init(Entity.of(TYPE, entity -> new Notes(entity.getEntityId())));
+        .init(
+            Entity.of(TYPE, entity -> new Notes(entity.getEntityId())),
+            DurableEffects.ofEvents(TYPE, String.class, String.class)
+                .on(
+                    String.class,
+                    (state, text, out) -> {
+                      if (text.startsWith("mail ")) {
+                        out.send(MAIL, out.entityId(), text);
+                      }
+                    }));
     until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
   }
 

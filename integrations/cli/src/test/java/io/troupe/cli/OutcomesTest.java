@@ -77,6 +77,32 @@ class OutcomesTest {
   }
 
   @Test
+  void an_entity_is_shown_by_a_node_that_knows_no_sends_or_timers() {
+    node.on("/entity", 200, "{'persistenceId':'A|a','shard':4,'lastSequenceNr':1}")
+        .on("/entity/events", 200, "{'events':[{'sequenceNr':1,'payload':{'text':'one'}}]}")
+        .on("/entity/snapshots", 200, "{'snapshots':[]}");
+
+    assertThat(run("entity A a").done()).contains("one").doesNotContain("timers");
+  }
+
+  @Test
+  void timers_are_listed_in_pages_and_a_list_that_lacks_a_shard_says_so() {
+    node.on("/entity", 200, "{'persistenceId':'A|a','shard':4,'lastSequenceNr':0}")
+        .on("/entity/events", 200, "{'events':[]}")
+        .on("/entity/snapshots", 200, "{'snapshots':[]}")
+        .on("/entity/deliveries", 200, "{'deliveries':[{'number':7,'timer':'x'}],'next':'P'}")
+        .on("/entity/deliveries", 200, "{'deliveries':[{'number':8,'timer':'y'}],'next':null}")
+        .on("/deliveries", 200, "{'deliveries':[],'more':false,'silentShards':[4]}");
+
+    Ran list = run("deliveries");
+
+    assertThat(run("entity A a").done()).contains("7: timer 'x'", "8: timer 'y'");
+    assertThat(node.requests()).anyMatch(request -> request.contains("from=P&"));
+    assertThat(list.failed(1)).contains("lacks the shards [4]");
+    assertThat(list.out()).isEmpty();
+  }
+
+  @Test
   void a_change_whose_answer_is_lost_goes_to_no_other_node() {
     node.on("/erase", ScriptedServer.HANG_UP, "");
     try (ScriptedServer other = new ScriptedServer()) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,6 +80,36 @@ class RealNodeTest {
     assertThat(shown + json).matches("[ -~ü\n]*");
     assertThat(new ObjectMapper().readTree(json).at("/events/0/payload/text").asText())
         .isEqualTo(text);
+  }
+
+  @Test
+  void a_stuck_send_is_found_without_its_entity_and_dropped_and_stays_text() throws IOException {
+    String id = "@carl\u001b[2J";
+    node.add(id, "mail one\u0007", "mail two");
+
+    String stuck = until("it fails", () -> node.run("deliveries").out(), it -> it.contains("Mail"));
+    String entity = node.run("entity", "Notes", id).done();
+    List<String> numbers =
+        new ObjectMapper()
+            .readTree(node.run("entity", "Notes", id, "--json").done())
+            .findValuesAsText("number");
+
+    assertThat(stuck)
+        .contains(numbers.get(0) + " of Notes|@carl\\u001b[2J: send to Mail|@carl")
+        .contains("command: mail one\\u0007", "last failure: the type Mail is not started")
+        .doesNotContain("mail two");
+    assertThat(entity).contains("wait: 2 shown\n", numbers.get(1) + ": send to Mail|");
+    assertThat(stuck + entity).matches("[ -~\n]*");
+    assertThat(node.run("entity", "Notes", id, "--limit", "1").done()).contains("higher --limit");
+    assertThat(node.run("drop-delivery", "Notes", id, numbers.get(0)).failed(2)).contains("--yes");
+    assertThat(node.run("drop-delivery", "Notes", id, "one", "--yes").failed(2)).contains("NUMBER");
+    assertThat(node.run("drop-delivery", "Notes", id, "1", "--yes").failed(1))
+        .contains("no send or timer with the number 1");
+    for (String number : numbers) {
+      assertThat(node.run("drop-delivery", "Notes", id, number, "--yes").done())
+          .contains("dropped", "may still take effect");
+    }
+    assertThat(node.run("deliveries").done()).contains("no send or timer");
   }
 
   @Test

@@ -185,6 +185,11 @@ class RoutesTest {
           GET;  /troupe/entity/state?type=A&id=1;         '';  404; A|1 has no durable state
           GET;  /troupe/entity/events?type=A&id=1&limit=0; ''; 400; from 1 to 1000
           GET;  /troupe/entity/events?type=A&id=1&from=x; '';  400; from=x is invalid
+          GET;  /troupe/entity/deliveries?type=A&id=1&from=1; ''; 400; of an earlier page
+          GET;  /troupe/deliveries?limit=251;             '';  400; from 1 to 250
+          GET;  /troupe/deliveries/drop;                  '';  405; use POST
+          POST; /troupe/deliveries/drop; {"type": "A", "id": "1"}; 400; "number" must be a whole
+          POST; /troupe/deliveries/drop; {"type": "A", "id": "1", "number": 1.5}; 400; above 0
           POST; /troupe/nodes/a%20b/drain;                '';  400; a b
           PUT;  /troupe/groups/ring/members;              '';  400; exactly one of
           PUT;  /troupe/groups/ring/members?voters=a,b;   '';  409; even=yes

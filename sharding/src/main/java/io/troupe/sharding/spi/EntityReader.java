@@ -5,6 +5,10 @@ import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.rows.Deliveries;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -19,6 +23,7 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,6 +72,14 @@ public final class EntityReader {
    * @param next the number at which the next page begins; empty on the last
    */
   public record StoredPage(List<Stored> items, OptionalLong next) {}
+
+  /**
+   * A page of sends and timers. It may have fewer than were asked for, and still not be the last.
+   *
+   * @param next names the place at which the next page begins, with characters that are safe in a
+   *     URL; empty on the last
+   */
+  public record DeliveryPage(List<StoredDelivery> items, Optional<String> next) {}
 
   private EntityReader(ActorSystem<?> system, RingView ring, Shard shard, String id) {
     this.id = id;
@@ -145,6 +158,51 @@ public final class EntityReader {
                 first(page, StateRecord.parser()).filter(StateRecord::hasState).map(this::state));
   }
 
+  /**
+   * Returns up to {@code limit} of the entity's sends and timers that wait: first the sends, by
+   * receiver and in their order, and then the timers. Below compatibility level 3 there are none.
+   *
+   * @param from a {@link DeliveryPage#next}; empty for the first page
+   * @throws IllegalArgumentException if {@code from} is no such text
+   */
+  public CompletionStage<DeliveryPage> deliveries(Optional<String> from, int limit) {
+    ReadDeliveries.Builder which = ReadDeliveries.newBuilder().setPersistenceId(id);
+    from.map(EntityReader::placeIn).ifPresent(which::setAfter);
+    if (!shard.storesRows()) {
+      return CompletableFuture.completedStage(new DeliveryPage(List.of(), Optional.empty()));
+    }
+    return shard
+        .readRows(Query.newBuilder().setDeliveries(which))
+        .thenApply(
+            reply -> {
+              Deliveries page = reply.getDeliveries();
+              List<Delivery> shown = page.getDeliveriesList().stream().limit(limit).toList();
+              boolean isLast = page.getIsEnd() && shown.size() == page.getDeliveriesCount();
+              return new DeliveryPage(
+                  shown.stream().map(it -> StoredDelivery.of(it, codec)).toList(),
+                  isLast || shown.isEmpty()
+                      ? Optional.empty()
+                      : Optional.of(placeAfter(shown.get(shown.size() - 1))));
+            });
+  }
+
+  private static String placeAfter(Delivery last) {
+    byte[] place = last.getId().toBuilder().clearPersistenceId().build().toByteArray();
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(place);
+  }
+
+  private static DeliveryId placeIn(String text) {
+    try {
+      DeliveryId place = DeliveryId.parseFrom(Base64.getUrlDecoder().decode(text));
+      if (place.getNumber() > 0 && (place.hasReceiver() || place.hasTimer())) {
+        return place;
+      }
+    } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
+      // The error below says all that the caller can use.
+    }
+    throw Names.refused("from", text, "is invalid: give the `next` of an earlier page");
+  }
+
   private CompletionStage<StoredPage> snapshots(long from, int limit, List<Stored> found) {
     Criteria.Builder criteria =
         Criteria.newBuilder().setMaxSequenceNr(from).setMaxTimestamp(Long.MAX_VALUE);
@@ -175,19 +233,20 @@ public final class EntityReader {
   private Stored event(Item item) {
     Event event = parse(item, EventRecord.parser()).getEvent();
     return stored(
-        event.getSequenceNr(), event.getTimestamp(), event.getTagsList(), event.getEvent());
+        event.getSequenceNr(), event.getTimestamp(), event.getTagsList(), event.getEvent(), codec);
   }
 
   private Stored snapshot(Snapshot it) {
-    return stored(it.getSequenceNr(), it.getTimestamp(), List.of(), it.getState());
+    return stored(it.getSequenceNr(), it.getTimestamp(), List.of(), it.getState(), codec);
   }
 
   private Stored state(StateRecord it) {
     List<String> tags = it.getTag().isEmpty() ? List.of() : List.of(it.getTag());
-    return stored(it.getRevision(), it.getTimestamp(), tags, it.getState());
+    return stored(it.getRevision(), it.getTimestamp(), tags, it.getState(), codec);
   }
 
-  private Stored stored(long number, long timestamp, List<String> tags, Serialized value) {
+  static Stored stored(
+      long number, long timestamp, List<String> tags, Serialized value, PayloadCodec codec) {
     return new Stored(
         number,
         timestamp,

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.ring.Placement;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -121,6 +122,7 @@ public final class StoreMetrics implements Extension {
             .flatMap(now -> now.nodes().stream())
             .filter(node -> !host.isReachable(node))
             .collect(Collectors.toSet());
+    WaitingDeliveries led = access.ledDeliveries();
     return new StoreReading(
         placement,
         leaders,
@@ -128,7 +130,9 @@ public final class StoreMetrics implements Extension {
         lag,
         measurements.entities(),
         measurements.heldMessages(),
-        backups.ageOfLastGood());
+        backups.ageOfLastGood(),
+        new DeliveryLevels(
+            led.sends(), led.timers(), led.failing(), led.oldestAge(run.currentMillis())));
   }
 
   private Map<NodeId, Long> lagOf(Shard shard) {

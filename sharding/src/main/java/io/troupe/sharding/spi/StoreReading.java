@@ -18,6 +18,7 @@ import java.util.Set;
  * @param entities in memory on this node, for each type that was started here
  * @param heldMessages that wait on this node for their shard's leader, for the same types
  * @param backupAge of the cluster's last good backup; empty if there was none
+ * @param deliveries the sends and timers of the shards that this node leads
  */
 public record StoreReading(
     Optional<Placement> placement,
@@ -26,12 +27,33 @@ public record StoreReading(
     Map<NodeId, Long> lag,
     Map<String, Integer> entities,
     Map<String, Integer> heldMessages,
-    Optional<Duration> backupAge) {
+    Optional<Duration> backupAge,
+    DeliveryLevels deliveries) {
   public StoreReading {
     leaders = Map.copyOf(leaders);
     unreachable = Set.copyOf(unreachable);
     lag = Map.copyOf(lag);
     entities = Map.copyOf(entities);
     heldMessages = Map.copyOf(heldMessages);
+  }
+
+  /** Creates the levels of a node that has no sends or timers. */
+  public StoreReading(
+      Optional<Placement> placement,
+      Map<Integer, NodeId> leaders,
+      Set<NodeId> unreachable,
+      Map<NodeId, Long> lag,
+      Map<String, Integer> entities,
+      Map<String, Integer> heldMessages,
+      Optional<Duration> backupAge) {
+    this(
+        placement,
+        leaders,
+        unreachable,
+        lag,
+        entities,
+        heldMessages,
+        backupAge,
+        DeliveryLevels.NONE);
   }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.TroupeManagement;
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -55,8 +57,8 @@ class DashboardEntityTest {
 
   /** Stores markup as twelve events and their tag. */
   private static final class Markup extends EventSourcedBehavior<ActorRef<String>, String, String> {
-    private Markup() {
-      super(PersistenceId.of(MARKUP, MARKUP));
+    private Markup(String type) {
+      super(PersistenceId.of(type, MARKUP));
     }
 
     @Override
@@ -110,23 +112,68 @@ class DashboardEntityTest {
     assertThat(browser.errors()).isEmpty();
   }
 
+  @Test
+  void the_page_counts_and_lists_a_stuck_send_and_a_timer_and_shows_their_markup_as_text()
+      throws IOException {
+    EntityTypeKey<ActorRef<String>> type = typeKey("Sender");
+    EntityTypeKey<String> neverStarted = EntityTypeKey.create(String.class, MARKUP + "!");
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(
+        Entity.of(type, context -> new Markup("Sender")),
+        DurableEffects.ofEvents(type, String.class, String.class)
+            .on(
+                String.class,
+                (state, event, out) -> {
+                  out.send(neverStarted, MARKUP, MARKUP);
+                  out.schedule(MARKUP, Duration.ofDays(1), system.ignoreRef());
+                }));
+    sharding.entityRefOnce(type, MARKUP).tell(system.ignoreRef());
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+
+    browser.await("#deliveries", "12sends waiting1timers waiting1failing[1-9]\\d* soldest");
+    browser.await("#problems", "has been due for over 1 s");
+    browser.click("#stuck");
+    browser.await("#token-field", "token");
+    browser.type("#token", TOKEN);
+    browser.click("#stuck");
+    browser.await("#found", "Send to .*number \\d+ of Sender.*Failed \\d+ time.*is not started");
+
+    assertThat(browser.text(".delivery pre")).isEqualTo(MARKUP);
+    assertThat(browser.text(".delivery bdi").lines())
+        .hasSize(3)
+        .allMatch(it -> it.contains("<img"));
+    assertThat(browser.count("main img")).isZero();
+    browser.checkLayouts("stuck");
+    browser.type("#entity-type", "Sender");
+    browser.type("#entity-id", MARKUP);
+    browser.click("#look button");
+    browser.await("#found", "Send to .*More sends or timers wait.*Event 12");
+    assertThat(browser.count(".delivery")).isEqualTo(10);
+    assertThat(browser.errors()).isEmpty();
+  }
+
   @SuppressWarnings("unchecked")
+  private static EntityTypeKey<ActorRef<String>> typeKey(String name) {
+    return EntityTypeKey.create((Class<ActorRef<String>>) (Class<?>) ActorRef.class, name);
+  }
+
   private URI startNodeWithMarkup() {
     String settings =
         """
         pekko.persistence.journal.plugin = troupe.sharding.journal
         pekko.management.http.port = 0
         troupe.sharding.shards = 3
+        troupe.sharding.entities.overdue-after = 1s
         troupe.management { token = %s, trust-loopback = off }
         """
             .formatted(TOKEN);
     system =
         ActorSystem.create(
             Behaviors.empty(), "markup", ConfigFactory.load(ConfigFactory.parseString(settings)));
-    EntityTypeKey<ActorRef<String>> type =
-        EntityTypeKey.create((Class<ActorRef<String>>) (Class<?>) ActorRef.class, MARKUP);
+    EntityTypeKey<ActorRef<String>> type = typeKey(MARKUP);
     ClusterSharding sharding = ReplicatedSharding.get(system);
-    sharding.init(Entity.of(type, context -> new Markup()));
+    sharding.init(Entity.of(type, context -> new Markup(MARKUP)));
     sharding
         .entityRefFor(type, MARKUP)
         .<String>ask(replyTo -> replyTo, Program.TIMEOUT)

@@ -3,6 +3,7 @@ package io.troupe.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.troupe.cli.client.Answer;
 import io.troupe.cli.client.ConnectionOptions;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "entity",
     mixinStandardHelpOptions = true,
     description = {
-      "Show where an entity lives, and its events, newest snapshot and state.",
+      "Show where an entity lives, and its events, newest snapshot, state, sends and timers.",
       "",
       "It does not start the entity. Exits with 1 if nothing is stored. Write -- before a TYPE and"
           + " an ID if one begins with a dash."
@@ -63,7 +64,9 @@ public final class EntityCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "COUNT",
       defaultValue = "50",
-      description = "Show at most so many events. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Show at most so many events, and so many sends and timers. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int limit;
 
   @Option(names = "--json", description = "Print JSON.")
@@ -92,8 +95,12 @@ public final class EntityCommand implements Callable<Integer> {
     Request state = Request.get("/entity/state?" + query);
     Answer answer = client.answerTo(state);
     entity.set("state", answer.status() == 404 ? null : answer.orFail(state));
+    readDeliveries(client, query, entity);
     print(entity);
-    if (last == 0 && !entity.hasNonNull("snapshot") && !entity.hasNonNull("state")) {
+    if (last == 0
+        && entity.path("deliveries").isEmpty()
+        && !entity.hasNonNull("snapshot")
+        && !entity.hasNonNull("state")) {
       throw new CommandFailure(
           ExitCode.NO,
           "nothing is stored under the persistence id '%s'. If the entity has another one, give --persistence-id"
@@ -138,5 +145,25 @@ public final class EntityCommand implements Callable<Integer> {
       next = following > next ? following : 0;
     }
     entity.put("next", next > 0 ? Long.valueOf(next) : null);
+  }
+
+  /** Adds {@code deliveries}, and as {@code moreDeliveries} whether any are left out. */
+  private void readDeliveries(NodeClient client, String query, ObjectNode entity)
+      throws CommandFailure {
+    ArrayNode deliveries = entity.putArray("deliveries");
+    String start = "";
+    boolean hasMore = true;
+    while (hasMore && deliveries.size() < limit) {
+      int count = Math.min(PAGE, limit - deliveries.size());
+      Request request =
+          Request.get("/entity/deliveries?limit=%d%s&%s".formatted(count, start, query));
+      Answer answer = client.answerTo(request);
+      // A node of an earlier release has no such route, and its store has no sends or timers.
+      JsonNode page = answer.status() == 404 ? MissingNode.getInstance() : answer.orFail(request);
+      page.path("deliveries").forEach(deliveries::add);
+      hasMore = page.hasNonNull("next") && !page.path("deliveries").isEmpty();
+      start = "&from=" + Request.encoded(page.path("next").asText());
+    }
+    entity.put("moreDeliveries", hasMore);
   }
 }

@@ -40,6 +40,39 @@ final class EntityText {
       out.line("state, at revision " + state.path("revision").asLong() + ":");
       out.line("  " + value(state.path("payload")));
     }
+    JsonNode deliveries = entity.path("deliveries");
+    if (!deliveries.isEmpty()) {
+      boolean hasMore = entity.path("moreDeliveries").asBoolean();
+      out.line(
+          "sends and timers that wait: %d shown%s"
+              .formatted(deliveries.size(), hasMore ? "; more with a higher --limit" : ""));
+      deliveries.forEach(delivery -> printDelivery(delivery, "", out));
+    }
+  }
+
+  /**
+   * Prints a send or a timer.
+   *
+   * @param owner stands after the number
+   */
+  static void printDelivery(JsonNode delivery, String owner, Printer out) {
+    out.line(
+        "  %d%s: %s, due %s"
+            .formatted(
+                delivery.path("number").asLong(),
+                owner,
+                Json.text(delivery.path("timer"))
+                    .map(name -> "timer '" + name + "'")
+                    .orElseGet(() -> "send to " + delivery.path("receiver").asText()),
+                delivery.path("due").asText()));
+    out.line("    command: " + value(delivery.path("payload")));
+    int failures = delivery.path("failures").asInt();
+    if (failures > 0) {
+      out.line(
+          "    failures: %d; next attempt %s"
+              .formatted(failures, delivery.path("nextAttempt").asText()));
+      out.line("    last failure: " + delivery.path("lastFailure").asText());
+    }
   }
 
   private static String stored(JsonNode item) {

@@ -17,6 +17,7 @@ import java.util.List;
  * @param refusesHopelessAsks whether asks that would time out in an overload fail at once
  * @param interruptsAsks whether a plain ask fails at once when its node has died
  * @param keyRetention how long the receipt of a caller's key is kept
+ * @param overdueAfter how long a send or a timer may be due before health names it
  * @param leases whether the leaders of shards have leases
  * @param underLease the entity types whose messages wait only for the lease, not for a quorum
  * @param quickTakeover the daemon processes whose workers do not wait for their predecessors
@@ -28,6 +29,7 @@ public record EntitySettings(
     boolean refusesHopelessAsks,
     boolean interruptsAsks,
     Duration keyRetention,
+    Duration overdueAfter,
     boolean leases,
     List<String> underLease,
     List<String> quickTakeover) {
@@ -58,6 +60,7 @@ public record EntitySettings(
         store.flag("entities.refuse-hopeless-asks"),
         store.flag("entities.interrupt-asks"),
         store.duration("entities.key-retention", RowLimits.SHORT_RETENTION, Duration.ofDays(366)),
+        store.duration("entities.overdue-after", Duration.ofSeconds(1), Duration.ofDays(366)),
         leases,
         underLease,
         ConfigLists.strings(system, store.pathOf("entities.quick-takeover")));

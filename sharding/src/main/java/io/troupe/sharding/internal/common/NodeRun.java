@@ -52,6 +52,11 @@ public final class NodeRun {
     return TimeUnit.MILLISECONDS.toMicros(surroundings.currentTimeMillis());
   }
 
+  /** Returns the time of day, in milliseconds since 1970. */
+  public long currentMillis() {
+    return surroundings.currentTimeMillis();
+  }
+
   /** Returns a monotonic clock, as {@link System#nanoTime}. */
   public LongSupplier clock() {
     return clock;

@@ -7,6 +7,11 @@ public final class RowLimits {
   /** The level of compatibility from which shards store rows. */
   public static final int LEVEL = 3;
 
+  /** The refusal of an operator who asks for sends or timers below that level. */
+  public static final String NO_DELIVERIES_BELOW_LEVEL =
+      "this store has no sends or timers, as they need compatibility level 3: upgrade all nodes,"
+          + " and do not set troupe.compatibility.max-level below 3";
+
   /** The longest key, name of a timer, or {@code TYPE|id}, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 1 << 10;
 

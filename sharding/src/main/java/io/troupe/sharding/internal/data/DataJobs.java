@@ -35,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +88,18 @@ public final class DataJobs {
           Predicate<NodeId> isReachable = ReplicaHost.get(system)::isReachable;
           return new Erasure(job, store.ring().client(), shards, isReachable, steps)
               .run(type, entityId, persistenceIds);
+        });
+  }
+
+  public CompletionStage<AdminResult<Done>> dropDelivery(
+      String type, String entityId, long number) {
+    return runner.run(
+        JobKind.DROP,
+        "drop the send or timer",
+        progress -> {},
+        (job, shards) -> {
+          requireNoRestore();
+          return new DeliveryDrop(type, entityId, number).run(job, shards);
         });
   }
 

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,15 @@ public final class ShardAccess {
   /** Returns the shards, or empty as long as they are not placed. */
   public Optional<Shards> placedNow() {
     return Optional.ofNullable(placed.getNow(null));
+  }
+
+  /** Returns the sends and timers of the shards that this node leads, so that each counts once. */
+  public WaitingDeliveries ledDeliveries() {
+    return placedNow().stream()
+        .flatMap(shards -> shards.all().stream())
+        .filter(shard -> shard.leader().equals(Optional.of(shared.self())))
+        .map(shard -> shard.link().deliveries())
+        .reduce(WaitingDeliveries.NONE, WaitingDeliveries::plus);
   }
 
   /** Returns the gate that keeps the shards closed until a backup is restored. */

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.cluster.placement.PlacementActor;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
+import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -23,6 +24,8 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.ring.Placement;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -106,6 +109,8 @@ public final class StoreNode implements Extension {
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("the database", database::problems);
     health.problems().add("erasure", maintenance::problems);
+    Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
+    health.problems().add("the sends and timers", () -> overdue(overdueAfter));
     StoreParts.start(system, this);
     health.start(system);
     Departure.register(system, host, ring::placement);
@@ -153,6 +158,15 @@ public final class StoreNode implements Extension {
   /** Returns whether this node holds shards or may get some, and so may lead them. */
   public boolean mayHoldShards() {
     return self.holds();
+  }
+
+  /** The line names no entity, as health is open to callers without credentials. */
+  private List<String> overdue(Duration limit) {
+    return shards.ledDeliveries().oldestAge(run.currentMillis()).compareTo(limit) > 0
+        ? List.of(
+            "a send or a timer has been due for over %d s: `troupe deliveries` shows which, and why"
+                .formatted(limit.toSeconds()))
+        : List.of();
   }
 
   private void followCluster() {

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.troupe.management.internal.metrics.Metric;
 import io.troupe.management.internal.metrics.Sample;
+import io.troupe.sharding.spi.DeliveryLevels;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,20 @@ final class Figures {
       double dropped,
       double refused) {}
 
+  /** The sends and timers of the shards that this node leads. */
+  record Deliveries(long sends, long timers, long failing, long oldestDueMillis) {
+    static Deliveries of(DeliveryLevels it) {
+      return new Deliveries(it.sends(), it.timers(), it.failing(), it.oldestDueAge().toMillis());
+    }
+  }
+
   /** The newest numbers; those of the disk are null until they are known. */
   record Now(
-      Point point, List<Type> types, @Nullable Double dataBytes, @Nullable Double freeBytes) {}
+      Point point,
+      List<Type> types,
+      Deliveries deliveries,
+      @Nullable Double dataBytes,
+      @Nullable Double freeBytes) {}
 
   private final MeterRegistry registry;
   private final ArrayDeque<Totals> recent = new ArrayDeque<>();
@@ -92,7 +104,11 @@ final class Figures {
                         totals.counts(Metric.REFUSED_ASKS).getOrDefault(type, 0.0)))
             .toList();
     return new Now(
-        point, types, level(Metric.DATA).orElse(null), level(Metric.DISK_FREE).orElse(null));
+        point,
+        types,
+        Deliveries.of(sample.reading().deliveries()),
+        level(Metric.DATA).orElse(null),
+        level(Metric.DISK_FREE).orElse(null));
   }
 
   private static double sum(Map<String, Double> byType) {

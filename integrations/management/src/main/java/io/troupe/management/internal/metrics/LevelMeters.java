@@ -26,6 +26,10 @@ final class LevelMeters {
     gauge(
         Metric.BACKUP_AGE,
         now -> now.reading().backupAge().map(age -> age.toMillis() / 1e3).orElse(Double.NaN));
+    gauge(Metric.SENDS, now -> now.reading().deliveries().sends());
+    gauge(Metric.TIMERS, now -> now.reading().deliveries().timers());
+    gauge(Metric.FAILING, now -> now.reading().deliveries().failing());
+    gauge(Metric.OLDEST_DUE, now -> now.reading().deliveries().oldestDueAge().toMillis() / 1e3);
     gauge(Metric.NODES, now -> now.nodes().size());
     gauge(Metric.NODES_UNREACHABLE, now -> now.reading().unreachable().size());
     gauge(Metric.SHARDS, Sample::shards);

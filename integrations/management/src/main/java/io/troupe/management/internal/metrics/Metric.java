@@ -13,6 +13,12 @@ public enum Metric {
   ASK_TIMEOUTS("ask.timeouts", "Asks that had no answer in time"),
   REFUSED_ASKS("refused.asks", "Asks that were not sent because of an overload"),
   ENTITIES("entities", "Entities in memory"),
+  SENDS("sends.waiting", "Durable sends that wait in the shards that are led here"),
+  TIMERS("timers.waiting", "Durable timers, due or not, in the shards that are led here"),
+  FAILING("deliveries.failing", "Sends and timers led here whose last attempt has failed"),
+  OLDEST_DUE(
+      "deliveries.oldest.due.seconds",
+      "Time that the oldest send or timer led here has been due, or 0"),
   ELECTIONS("elections", "Times that this node has become the leader of a shard"),
   LAG("replica.lag.entries", "Committed entries that a peer lacks in the shards that are led here"),
   SYNC("journal.sync", "Time to write and sync one batch of the journal"),

@@ -81,6 +81,14 @@ final class Body {
     }
   }
 
+  long positiveNumber(String name) {
+    String kind = "a whole number above 0";
+    return field(
+            name, it -> it.isIntegralNumber() && it.canConvertToLong() && it.asLong() > 0, kind)
+        .map(JsonNode::asLong)
+        .orElseThrow(() -> wrong(name, kind));
+  }
+
   /** Returns false if it is absent. */
   boolean flag(String name) {
     return field(name, JsonNode::isBoolean, "true or false").map(JsonNode::asBoolean).orElse(false);

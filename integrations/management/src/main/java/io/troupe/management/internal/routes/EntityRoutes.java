@@ -1,6 +1,5 @@
 package io.troupe.management.internal.routes;
 
-import io.troupe.actors.spi.Stages;
 import io.troupe.management.internal.server.Timeouts;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Call;
@@ -15,28 +14,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** One entity's place, events, snapshots and durable state. */
+/** One entity's place, events, snapshots, durable state, sends and timers. */
 public final class EntityRoutes {
   private static final int MAX_LIMIT = 1000;
-
-  /** Each may hold a value as large as {@code troupe.sharding.max-object-bytes}. */
-  private static final int MAX_READS = 8;
 
   /** The place is shown even if the shard does not answer, which is when it is needed most. */
   private static final long PLACE_WAIT_SECONDS = 5;
 
   private final ActorSystem<?> system;
   private final Store store;
-  private final Semaphore reads = new Semaphore(MAX_READS);
+  private final DataReads reads;
 
   record PlaceView(
       String persistenceId,
@@ -54,9 +47,12 @@ public final class EntityRoutes {
 
   record StateView(long revision, String timestamp, List<String> tags, PayloadView payload) {}
 
-  public EntityRoutes(ActorSystem<?> system, Store store) {
+  record DeliveriesView(List<DeliveryView> deliveries, @Nullable String next) {}
+
+  public EntityRoutes(ActorSystem<?> system, Store store, DataReads reads) {
     this.system = system;
     this.store = store;
+    this.reads = reads;
   }
 
   public void addTo(Router router) {
@@ -64,6 +60,7 @@ public final class EntityRoutes {
     router.get("/troupe/entity/events", Access.DATA, this::events);
     router.get("/troupe/entity/snapshots", Access.DATA, this::snapshots);
     router.get("/troupe/entity/state", Access.DATA, this::state);
+    router.get("/troupe/entity/deliveries", Access.DATA, this::deliveries);
   }
 
   private CompletionStage<HttpResponse> place(Call call) {
@@ -114,44 +111,33 @@ public final class EntityRoutes {
                 .orElseGet(none::toResponse));
   }
 
-  /** The view runs the application's serializers, so it gets none of Troupe's threads. */
+  private CompletionStage<HttpResponse> deliveries(Call call) {
+    Optional<String> from = call.parameter("from");
+    int limit = (int) call.number("limit", 1, MAX_LIMIT, 100);
+    return read(
+        call,
+        reader -> {
+          try {
+            return reader.deliveries(from, limit);
+          } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(String.valueOf(e.getMessage())).raised();
+          }
+        },
+        page ->
+            Json.ok(new DeliveriesView(DeliveryView.of(page.items()), page.next().orElse(null))));
+  }
+
   private <T> CompletionStage<HttpResponse> read(
       Call call, Function<EntityReader, CompletionStage<T>> read, Function<T, HttpResponse> view) {
     EntityReader reader = reader(call);
-    if (!reads.tryAcquire()) {
-      return new Problem(429, "Too many reads", MAX_READS + " reads are under way: ask again.")
-          .toStage();
-    }
-    return CompletableFuture.completedStage(reader)
-        .thenCompose(read)
-        .handleAsync(
-            (value, failure) -> failure == null ? view.apply(value) : notRead(reader, failure),
-            system.dispatchers().lookup(DispatcherSelector.blocking()))
-        .whenComplete((response, failure) -> reads.release());
-  }
-
-  private static HttpResponse notRead(EntityReader reader, Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
-    return new Problem(
-            503,
-            "Not read",
-            "Shard %d could not be read; /troupe/health may say why: %s"
-                .formatted(reader.shard(), cause.getMessage()))
-        .toResponse();
+    return reads.run("Shard " + reader.shard(), () -> read.apply(reader), view);
   }
 
   private EntityReader reader(Call call) {
     String id = persistenceId(call);
     store.placed();
     try {
-      return EntityReader.of(system, id)
-          .orElseThrow(
-              () ->
-                  new Problem(
-                          503,
-                          "Store not open",
-                          "The shards are starting, or wait for a restore: see /troupe/ready.")
-                      .raised());
+      return EntityReader.of(system, id).orElseThrow(DataReads.NOT_OPEN::raised);
     } catch (IllegalArgumentException e) {
       throw Problem.badRequest(String.valueOf(e.getMessage())).raised();
     }

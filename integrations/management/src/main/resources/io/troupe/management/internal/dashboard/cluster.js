@@ -1,6 +1,6 @@
-// Shows the nodes, the problems, what has changed, and the entity types.
+// Shows the nodes, the problems, what has changed, the entity types, and the counts of sends and timers.
 
-import {byId, bytes, clock, colorOf, count, el, plural} from './dom.js';
+import {age, byId, bytes, clock, colorOf, count, el, plural} from './dom.js';
 import {pointAt} from './ring.js';
 
 const rows = new Map();
@@ -86,4 +86,11 @@ export function showTypes(now) {
     byId('type-names').replaceChildren(...names.map(name => new Option(name, name)));
     if (names.length === 1 && byId('entity-type').value === '') byId('entity-type').value = names[0];
   }
+}
+
+export function showDeliveries(now) {
+  const figure = (label, text, isBad) => el('span', '', el('strong', isBad ? 'bad' : '', text), el('span', 'note', label));
+  byId('deliveries').replaceChildren(
+    figure('sends waiting', count(now.sends)), figure('timers waiting', count(now.timers)),
+    figure('failing', count(now.failing), now.failing > 0), figure('oldest is due for', age(now.oldestDueMillis)));
 }

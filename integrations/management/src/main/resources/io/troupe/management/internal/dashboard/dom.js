@@ -41,6 +41,11 @@ export function millis(ms) {
   return ms < 1000 ? `${ms.toLocaleString('en', digits)} ms` : `${(ms / 1000).toLocaleString('en', digits)} s`;
 }
 
+export function age(ms) {
+  const [size, unit] = [[86_400_000, 'd'], [3_600_000, 'h'], [60_000, 'min']].find(([size]) => ms >= 2 * size) ?? [1000, 's'];
+  return `${count(Math.floor(ms / size))} ${unit}`;
+}
+
 export function bytes(n) {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, n)) / 10));

@@ -1,8 +1,10 @@
-// Looks up one entity: where it is, its newest events, its newest snapshot and its durable state.
+// Looks up one entity: where it is, its newest events, its newest snapshot, its durable state, and its sends
+// and timers. Also lists the stuck sends and timers of all entities.
 
 import {byId, count, el, plural} from './dom.js';
 
 const PAGE_EVENTS = 10;
+const MAX_DELIVERIES = 10;
 const TIMEOUT_MILLIS = 15_000;
 
 const found = byId('found');
@@ -10,11 +12,11 @@ let lastLook = 0;
 
 class NeedsToken extends Error {}
 
-/** Returns the answer of a route below entity; null for 404 if that may be. The token stays in its field. */
+/** Returns the answer of a route; null for 404 if that may be. The token stays in its field. */
 async function ask(route, query, mayLack) {
   const token = byId('token').value.trim();
   if (!/^[ -~]*$/.test(token)) throw new NeedsToken();
-  const response = await fetch(`entity${route}?${new URLSearchParams(query)}`, {
+  const response = await fetch(`${route}?${new URLSearchParams(query)}`, {
     headers: token === '' ? {} : {Authorization: `Bearer ${token}`},
     signal: AbortSignal.timeout(TIMEOUT_MILLIS),
   }).catch(() => { throw new Error('The node does not answer.'); });
@@ -25,12 +27,36 @@ async function ask(route, query, mayLack) {
   return answer;
 }
 
+const localTime = time => new Date(time).toLocaleString('sv');
+
 function record(title, timestamp, payload, tags = []) {
   const text = payload.text === null ? payload.problem : payload.text + (payload.truncated ? ' …' : '');
   return el('li', 'record',
     el('p', '', el('strong', '', title), ...tags.map(tag => el('span', 'tag', tag)),
-      el('span', 'note', timestamp ? new Date(timestamp).toLocaleString('sv') : '')),
+      el('span', 'note', timestamp ? localTime(timestamp) : '')),
     el('pre', payload.text === null ? 'bad' : '', text));
+}
+
+function delivery(it, namesEntity) {
+  const item = record(it.timer === null ? 'Send to' : 'Timer', it.due, it.payload);
+  item.classList.add('delivery');
+  item.querySelector('strong').append(' ', el('bdi', '', it.timer ?? it.receiver));
+  item.append(el('p', 'note facts-of', `number ${it.number}`, ...(namesEntity ? [' of ', el('bdi', '', it.persistenceId)] : [])));
+  if (it.failures > 0) {
+    item.append(el('p', 'bad facts-of', `Failed ${plural(it.failures, 'time')}; next attempt at ${localTime(it.nextAttempt)}. Last failure: `,
+      el('bdi', '', it.lastFailure)));
+  }
+  return item;
+}
+
+async function listStuck() {
+  const {deliveries, more, silentShards} = await ask('deliveries', {limit: MAX_DELIVERIES});
+  return [
+    deliveries.length > 0
+      ? el('ol', 'records', ...deliveries.map(it => delivery(it, true)))
+      : el('p', 'note', 'No send or timer was found that fails or is overdue.'),
+    ...(more ? [el('p', 'note', 'These are the oldest: ', el('code', '', 'troupe deliveries'), ' lists more.')] : []),
+    ...(silentShards.length > 0 ? [el('p', 'bad', `${plural(silentShards.length, 'shard')} did not answer.`)] : [])];
 }
 
 /** Adds the events up to a sequence number, the newest first, and a button for those before. */
@@ -38,7 +64,7 @@ async function addEvents(list, which, last) {
   const from = Math.max(1, last - PAGE_EVENTS + 1);
   const events = [];
   for (let next = from; next !== null && next <= last;) {
-    const page = await ask('/events', {...which, from: next, limit: last - next + 1});
+    const page = await ask('entity/events', {...which, from: next, limit: last - next + 1});
     events.push(...page.events.filter(event => event.sequenceNr <= last));
     next = page.next;
   }
@@ -55,9 +81,12 @@ async function addEvents(list, which, last) {
 }
 
 async function describe(which) {
-  const place = await ask('', which);
-  const [{snapshots}, state] = await Promise.all([ask('/snapshots', {...which, limit: 1}), ask('/state', which, true)]);
+  const place = await ask('entity', which);
+  const [{snapshots}, state, waiting] = await Promise.all([
+    ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, true), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
   const list = el('ol', 'records',
+    ...waiting.deliveries.map(it => delivery(it, false)),
+    ...(waiting.next === null ? [] : [el('li', 'note', 'More sends or timers wait: ', el('code', '', 'troupe entity'), ' lists them.')]),
     ...(state ? [record(`State, revision ${count(state.revision)}`, null, state.payload)] : []),
     ...snapshots.map(it => record(`Snapshot at ${count(it.sequenceNr)}`, it.timestamp, it.payload)));
   await addEvents(list, which, place.lastSequenceNr);
@@ -76,10 +105,16 @@ function failed(failure) {
   return wasAsked ? el('p', 'bad', 'The node does not accept this token.') : '';
 }
 
-byId('look').addEventListener('submit', async event => {
-  event.preventDefault();
+/** Shows the answer to the last question only. */
+async function show(answer) {
   const look = ++lastLook;
   found.replaceChildren(el('p', 'note', 'Asking …'));
-  const shown = await describe({type: byId('entity-type').value, id: byId('entity-id').value}).catch(failure => [failed(failure)]);
+  const shown = await answer.catch(failure => [failed(failure)]);
   if (look === lastLook) found.replaceChildren(...shown);
+}
+
+byId('look').addEventListener('submit', event => {
+  event.preventDefault();
+  show(describe({type: byId('entity-type').value, id: byId('entity-id').value}));
 });
+byId('stuck').addEventListener('click', () => show(listStuck()));

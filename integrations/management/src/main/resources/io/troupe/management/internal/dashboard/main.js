@@ -1,7 +1,7 @@
 // Keeps what the node has told, and hands it to the parts of the page.
 
 import {showCharts} from './charts.js';
-import {showChanges, showNodes, showProblems, showTypes} from './cluster.js';
+import {showChanges, showDeliveries, showNodes, showProblems, showTypes} from './cluster.js';
 import {byId, clock, colorOf, plural, setText} from './dom.js';
 import './entity.js';
 import {showRing} from './ring.js';
@@ -53,6 +53,7 @@ function onMessage(message, isFirst) {
   points = merged(points, message.points).filter(point => point.time > message.now.point.time - KEPT_MILLIS);
   showCharts(points);
   showTypes(message.now);
+  showDeliveries(message.now.deliveries);
 }
 
 function onLost(reason) {

@@ -14,7 +14,10 @@ public enum JobKind {
   /** An import, or a copy into other plugins. */
   COPY(JobKind.TRANSFER, "What was written stays, and a repetition goes on from there"),
 
-  ERASURE("", "Ask for it again");
+  ERASURE("", "Ask for it again"),
+
+  /** The deletion of a send or a timer. */
+  DROP("", "`troupe entity TYPE ID` shows whether it still waits");
 
   private static final String TRANSFER = "an export, import or copy";
 

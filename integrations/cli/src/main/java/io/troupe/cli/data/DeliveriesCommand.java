@@ -1,0 +1,79 @@
+package io.troupe.cli.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.cli.client.ConnectionOptions;
+import io.troupe.cli.client.Json;
+import io.troupe.cli.client.Request;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Printer;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code troupe deliveries}. */
+@Command(
+    name = "deliveries",
+    mixinStandardHelpOptions = true,
+    description = {
+      "List the sends and timers of all entities that fail or are overdue, the oldest first.",
+      "",
+      "Of the sends from one entity to another it lists only the first, which holds up the others."
+          + " Exits with 1 if a shard does not answer."
+    })
+public final class DeliveriesCommand implements Callable<Integer> {
+  private static final int MAX_LIMIT = 250;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(
+      names = "--limit",
+      paramLabel = "COUNT",
+      defaultValue = "20",
+      description = "Show at most so many. Default: ${DEFAULT-VALUE}.")
+  private int limit;
+
+  @Option(names = "--json", description = "Print JSON.")
+  private boolean isJson;
+
+  @Override
+  public Integer call() throws CommandFailure {
+    if (limit < 1 || limit > MAX_LIMIT) {
+      throw CommandFailure.usage("--limit lies between 1 and " + MAX_LIMIT);
+    }
+    JsonNode stuck = connection.client().send(Request.get("/deliveries?limit=" + limit));
+    List<String> silent = Json.texts(stuck.path("silentShards"));
+    try (Printer out = new Printer(spec)) {
+      if (isJson) {
+        out.json(stuck);
+      } else if (!stuck.path("deliveries").isEmpty()) {
+        print(stuck, out);
+      } else if (silent.isEmpty()) {
+        out.line("no send or timer fails or is overdue");
+      }
+    }
+    if (!silent.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.NO,
+          "the list lacks the shards %s, which do not answer: see `troupe status`"
+              .formatted(silent));
+    }
+    return ExitCode.OK;
+  }
+
+  private static void print(JsonNode stuck, Printer out) {
+    JsonNode deliveries = stuck.path("deliveries");
+    out.line(
+        "sends and timers that fail or are overdue: %d shown%s"
+            .formatted(
+                deliveries.size(), stuck.path("more").asBoolean() ? "; there are more" : ""));
+    for (JsonNode delivery : deliveries) {
+      EntityText.printDelivery(delivery, " of " + delivery.path("persistenceId").asText(), out);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.sharding.spi.StoredDelivery;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link StoredDelivery}, with null for what that leaves empty. */
+record DeliveryView(
+    String persistenceId,
+    long number,
+    @Nullable String receiver,
+    @Nullable String timer,
+    String due,
+    int failures,
+    @Nullable String nextAttempt,
+    @Nullable String lastFailure,
+    PayloadView payload) {
+
+  /** Runs the application's serializers. */
+  static List<DeliveryView> of(List<StoredDelivery> deliveries) {
+    return deliveries.stream().map(DeliveryView::of).toList();
+  }
+
+  private static DeliveryView of(StoredDelivery it) {
+    return new DeliveryView(
+        it.persistenceId(),
+        it.number(),
+        it.receiver().orElse(null),
+        it.timer().orElse(null),
+        it.due().toString(),
+        it.failures(),
+        it.nextAttempt().map(Instant::toString).orElse(null),
+        it.lastFailure().orElse(null),
+        PayloadView.of(it.command()));
+  }
+}

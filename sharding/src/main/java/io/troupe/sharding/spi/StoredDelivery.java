@@ -1,0 +1,50 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.spi.EntityReader.Stored;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A send or a timer that waits.
+ *
+ * @param persistenceId of the sender, or of the entity that has the timer
+ * @param number no other send or timer of the store has it
+ * @param receiver the persistence id to which a send goes; empty for a timer
+ * @param timer the name of a timer; empty for a send
+ * @param due the time of a send's write, or the time for which a timer is set
+ * @param failures the number of attempts that have failed. A send is not attempted while an earlier
+ *     one of its sender to its receiver waits
+ * @param nextAttempt empty unless an attempt has failed, as {@code lastFailure} is
+ * @param command with this number, and {@code due} as its timestamp
+ */
+public record StoredDelivery(
+    String persistenceId,
+    long number,
+    Optional<String> receiver,
+    Optional<String> timer,
+    Instant due,
+    int failures,
+    Optional<Instant> nextAttempt,
+    Optional<String> lastFailure,
+    Stored command) {
+
+  static StoredDelivery of(Delivery delivery, PayloadCodec codec) {
+    DeliveryId id = delivery.getId();
+    Optional<Delivery> failed = Optional.of(delivery).filter(it -> it.getFailures() > 0);
+    return new StoredDelivery(
+        id.getPersistenceId(),
+        id.getNumber(),
+        id.hasReceiver() ? Optional.of(id.getReceiver()) : Optional.empty(),
+        id.hasTimer() ? Optional.of(id.getTimer()) : Optional.empty(),
+        Instant.ofEpochMilli(delivery.getDue()),
+        delivery.getFailures(),
+        failed.map(it -> Instant.ofEpochMilli(it.getNextAttempt())),
+        failed.map(Delivery::getLastFailure),
+        EntityReader.stored(
+            id.getNumber(), delivery.getDue(), List.of(), delivery.getCommand(), codec));
+  }
+}
