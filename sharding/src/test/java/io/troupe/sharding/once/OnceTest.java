@@ -338,6 +338,19 @@ class OnceTest {
   }
 
   @Test
+  void more_senders_than_an_entity_takes_at_once_all_get_through() {
+    List<String> senders = IntStream.range(0, 100).mapToObj(i -> "many" + i).toList();
+    senders.forEach(
+        id ->
+            on("node-1")
+                .entityRefFor(Purse.TYPE, id)
+                .tell(Command.of("x", send("popular", Command.of(id)))));
+
+    untilAsserted(
+        () -> assertThat(eventsOf("popular")).containsExactlyInAnyOrderElementsOf(senders));
+  }
+
+  @Test
   void a_stuck_send_says_why_and_blocks_only_its_pair() {
     run(
         "j",

@@ -134,7 +134,7 @@ final class CommandWrite implements WithRows.Source {
   public void failed(Throwable why) {
     voidTimers();
     if (envelope != null) {
-      host.tickets().writeFailed(envelope);
+      host.tickets().writeFailed(envelope, why.toString());
     }
   }
 

@@ -44,6 +44,7 @@ public final class Tickets {
     private boolean awaitsResend;
 
     private int fruitlessStops;
+    private @Nullable Arrivals arrivals;
   }
 
   private final LongSupplier clock;
@@ -72,7 +73,7 @@ public final class Tickets {
 
   /**
    * Takes a message whose content is {@link Keyed}. Returns whether it has a ticket of its own, and
-   * so goes on to its entity.
+   * goes on to its entity now.
    */
   public synchronized boolean admit(ToHost sent) {
     if (commands >= maxCommands) {
@@ -84,9 +85,13 @@ public final class Tickets {
     OfEntity entity = entities.computeIfAbsent(sent.message().entityId(), id -> new OfEntity());
     Ticket ticket = entity.open.get(keyed.keying().getKey());
     if (ticket == null) {
-      entity.open.put(keyed.keying().getKey(), new Ticket(sent, clock.getAsLong()));
+      Ticket opened = new Ticket(sent, clock.getAsLong());
+      entity.open.put(opened.key(), opened);
       commands++;
-      return true;
+      if (keyed.isDelivery() && entity.arrivals == null) {
+        entity.arrivals = new Arrivals();
+      }
+      return !keyed.isDelivery() || Objects.requireNonNull(entity.arrivals).add(opened);
     } else if (ticket.stage == Stage.STORED) {
       Ticket.answer(ticket.receipt, sent).sendFor(sent.message());
     } else if (ticket.isStashed && keyed.isDelivery()) {
@@ -162,17 +167,30 @@ public final class Tickets {
         ticket.envelope = null;
       }
     }
+    OfEntity entity = entities.get(entityId);
+    if (entity != null) {
+      entity.awaitsResend = true;
+    }
   }
 
   /**
    * Returns the commands that an entity must get again, in order, because its actor has stopped or
-   * restarted, or a write has failed. The envelopes that it has got for them count no more.
+   * restarted, or a write has failed. The envelopes that it has got for them count no more. Sends
+   * and timers for which it has room again follow.
    */
   public synchronized List<ToHost> resend(String entityId) {
     OfEntity entity = entities.get(entityId);
     if (entity == null) {
       return List.of();
     }
+    List<Ticket> next = new ArrayList<>(entity.awaitsResend ? takeBack(entity) : List.of());
+    if (entity.arrivals != null) {
+      next.addAll(entity.arrivals.admitMore());
+    }
+    return next.stream().map(ticket -> ticket.sent).toList();
+  }
+
+  private List<Ticket> takeBack(OfEntity entity) {
     entity.awaitsResend = false;
     List<Ticket> again = new ArrayList<>();
     for (Ticket ticket : List.copyOf(entity.open.values())) {
@@ -196,7 +214,7 @@ public final class Tickets {
       ticket.isStashed = false;
       ticket.needsLookUp = true;
     }
-    return again.stream().map(ticket -> ticket.sent).toList();
+    return again;
   }
 
   /**
@@ -260,6 +278,7 @@ public final class Tickets {
         ticket.deadlineNanos = clock.getAsLong() + RowLimits.SHORT_RETENTION.toNanos();
         STASHED.sendFor(ticket.sent.message());
         answerRepeats(ticket, copy -> STASHED);
+        makeRoom(ticket);
       }
     }
   }
@@ -301,8 +320,8 @@ public final class Tickets {
 
   /** The entity's behavior has started again, and has lost what it had begun or stashed. */
   synchronized void restarted(String entityId) {
-    stopped(entityId);
     awaitResend(entityId);
+    stopped(entityId);
   }
 
   private void awaitResend(String entityId) {
@@ -351,10 +370,17 @@ public final class Tickets {
     }
   }
 
-  /** The command's write may be stored or not. A look-up will tell. */
-  synchronized void writeFailed(Envelope envelope) {
+  /**
+   * The command's write may be stored or not. A look-up will tell. A send or a timer is left to its
+   * next attempt, which comes from a new read of its shard.
+   */
+  synchronized void writeFailed(Envelope envelope, String why) {
     Ticket ticket = envelope.ticket;
-    if (ticket.stage == Stage.WRITING && envelope.equals(ticket.envelope)) {
+    if (ticket.stage != Stage.WRITING || !envelope.equals(ticket.envelope)) {
+      return;
+    } else if (ticket.keyed.isDelivery()) {
+      answerAll(ticket, KeyedAnswer.interrupted("its write has failed: " + why));
+    } else {
       ticket.stage = Stage.DELIVERED;
       ticket.envelope = null;
       ticket.isOrphan = false;
@@ -405,7 +431,15 @@ public final class Tickets {
     ticket.repeats.clear();
   }
 
+  private void makeRoom(Ticket ticket) {
+    Arrivals arrivals = entityOf(ticket).arrivals;
+    if (arrivals != null && arrivals.remove(ticket)) {
+      askForResend.accept(ticket.entityId());
+    }
+  }
+
   private void close(Ticket ticket) {
+    makeRoom(ticket);
     OfEntity entity = entityOf(ticket);
     ticket.stage = Stage.CLOSED;
     commands -= 1 + ticket.repeats.size();

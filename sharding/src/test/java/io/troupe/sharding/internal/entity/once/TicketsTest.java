@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TicketsTest {
@@ -53,7 +54,7 @@ class TicketsTest {
     tickets.take(failing);
     tickets.beginWrite(failing);
 
-    tickets.writeFailed(failing);
+    tickets.writeFailed(failing, "timeout");
 
     assertThat(tickets.take(behind)).isFalse();
     assertThat(resends).containsExactly("a");
@@ -72,7 +73,7 @@ class TicketsTest {
     tickets.beginWrite(failing);
     tickets.take(next);
 
-    tickets.writeFailed(failing);
+    tickets.writeFailed(failing, "timeout");
 
     assertThat(tickets.resend("a")).hasSize(1);
     assertThat(tickets.beginWrite(next)).isTrue();
@@ -100,6 +101,30 @@ class TicketsTest {
 
     assertThat(tickets.take(changed)).isFalse();
     assertThat(tickets.take(other)).isTrue();
+  }
+
+  @Test
+  void an_entity_gets_a_flood_of_timers_in_parts_and_asks_pass_them() {
+    Tickets roomy = new Tickets(clock::get, 1_000, resends::add);
+    List<ToHost> timers =
+        IntStream.range(0, 100)
+            .mapToObj(
+                i ->
+                    command(
+                        CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i))))
+            .toList();
+    List<ToHost> admitted = new ArrayList<>(timers.stream().filter(roomy::admit).toList());
+    assertThat(admitted).hasSize(Arrivals.MAX_ADMITTED);
+    assertThat(roomy.admit(command("ask"))).isTrue();
+
+    for (int done = 0; done < admitted.size(); done++) {
+      roomy.lookedUp(admitted.get(done), USED);
+      resends.forEach(entity -> admitted.addAll(roomy.resend(entity)));
+      resends.clear();
+      assertThat(admitted.size() - done - 1).isLessThanOrEqualTo(Arrivals.MAX_ADMITTED);
+    }
+
+    assertThat(admitted).isEqualTo(timers);
   }
 
   @Test
