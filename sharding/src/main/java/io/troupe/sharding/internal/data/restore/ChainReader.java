@@ -115,6 +115,9 @@ final class ChainReader {
       case STATE -> record.getState().getPersistenceId();
       case REMEMBERED ->
           record.getRemembered().getType() + "|" + record.getRemembered().getEntityId();
+      case RECEIPT -> record.getReceipt().getPersistenceId();
+      case DELIVERY -> record.getDelivery().getId().getPersistenceId();
+      case ENDED_DELIVERIES -> record.getEndedDeliveries().getPersistenceId();
       case ERASED, BODY_NOT_SET -> throw new IllegalArgumentException("a record without an id");
     };
   }

@@ -18,6 +18,11 @@ public record ClusterShards(Shards known, int maxCommandBytes) implements Destin
   }
 
   @Override
+  public CompletionStage<?> awaitRows() {
+    return known.all().get(0).awaitRows();
+  }
+
+  @Override
   public CompletionStage<LoadStatus> status(int shard) {
     return known.all().get(shard).loadStatus();
   }

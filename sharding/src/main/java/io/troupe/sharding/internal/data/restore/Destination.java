@@ -14,6 +14,9 @@ public interface Destination {
   /** Returns the size of the largest command. */
   int maxCommandBytes();
 
+  /** Completes when the shards store rows, and fails if they do not in time. */
+  CompletionStage<?> awaitRows();
+
   CompletionStage<LoadStatus> status(int shard);
 
   /** Has a step carried out if it fits, and returns the status after it. */

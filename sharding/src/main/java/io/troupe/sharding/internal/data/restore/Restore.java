@@ -5,6 +5,7 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.node.RestoreGate;
@@ -74,6 +75,9 @@ public final class Restore {
     if (begun.isPresent()) {
       requireSame(backup, begun.get());
     }
+    if (backup.getHasRows()) {
+      requireRows(backup);
+    }
     List<Manifest> later = catalog.lastSince(backup);
     opening(backup, later); // refuses now what could not be opened
     ChainReader records = ChainReader.verified(catalog, backup, job::report);
@@ -94,6 +98,15 @@ public final class Restore {
     }
     open(backup, opening(backup, later));
     return Manifests.describe(backup);
+  }
+
+  private void requireRows(Manifest backup) {
+    if (!Blocking.await(destination.awaitRows().handle((done, failure) -> failure == null))) {
+      throw new Refusal(
+          ("backup %s has keys, sends or timers, which need compatibility level %d: upgrade all"
+                  + " nodes, and do not set troupe.compatibility.max-level below %d")
+              .formatted(Manifests.describe(backup).id(), RowLimits.LEVEL, RowLimits.LEVEL));
+    }
   }
 
   private List<LoadStatus> statuses() {

@@ -133,7 +133,16 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             digest,
             recent,
             new LoadedRecords(
-                keys, overlay, counters, digest, events, offsetIndex, stateIndex, purge, streams));
+                keys,
+                overlay,
+                counters,
+                digest,
+                events,
+                offsetIndex,
+                stateIndex,
+                purge,
+                streams,
+                rows));
     this.erasedEvents = new ErasedEventsPurge(keys, database, overlay, offsetIndex);
     this.erasedIds =
         new ErasedIds(

@@ -74,8 +74,9 @@ public final class Cut implements AutoCloseable {
   }
 
   /**
-   * Returns all records of a shard: first the histories, then snapshots, durable states and
-   * remembered entities. The histories of one id follow each other, in the order of their events.
+   * Returns all records of a shard: first the histories, then snapshots, durable states, remembered
+   * entities, receipts, and sends and timers. The histories of one id follow each other, in the
+   * order of their events.
    */
   public Pages records(int shard) {
     return new Pages(request(shard, Optional.empty()));

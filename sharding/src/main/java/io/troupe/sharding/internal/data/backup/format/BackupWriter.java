@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecords;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.backup.Piece;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.util.Arrays;
@@ -40,11 +41,17 @@ public final class BackupWriter {
   private final BackupId.Attempt attempt;
   private final Pending records = new Pending(false);
   private final Pending erasures = new Pending(true);
+  private final boolean buildsOnRows;
   private Stage stage = Stage.WRITING;
 
   private BackupWriter(
-      BackupTarget target, BackupId id, ByteString parent, RandomGenerator random) {
+      BackupTarget target,
+      BackupId id,
+      ByteString parent,
+      boolean buildsOnRows,
+      RandomGenerator random) {
     this.target = target;
+    this.buildsOnRows = buildsOnRows;
     this.catalog = new Catalog(target);
     this.attempt = new BackupId.Attempt(id, HexFormat.of().toHexDigits(random.nextLong()));
     this.manifest =
@@ -53,6 +60,7 @@ public final class BackupWriter {
             .setChain(id.chain())
             .setNumber(id.number())
             .setParent(parent)
+            .setHasRows(buildsOnRows)
             .setAttempt(attempt.name());
   }
 
@@ -65,20 +73,23 @@ public final class BackupWriter {
       throws IOException {
     NavigableSet<BackupId> ids = new Catalog(target).ids(BackupId.prefixOf(store));
     int chain = ids.isEmpty() ? 1 : ids.last().chain() + 1;
-    return new BackupWriter(target, new BackupId(store, chain, 0), ByteString.EMPTY, random);
+    return new BackupWriter(
+        target, new BackupId(store, chain, 0), ByteString.EMPTY, /* buildsOnRows= */ false, random);
   }
 
   /** Begins the backup that follows another one in its chain. */
   public static BackupWriter increment(
       BackupTarget target, Manifest parent, RandomGenerator random) {
     BackupId id = BackupId.of(parent).withNumber(parent.getNumber() + 1);
-    return new BackupWriter(target, id, Manifests.hash(parent), random);
+    return new BackupWriter(target, id, Manifests.hash(parent), parent.getHasRows(), random);
   }
 
   /** Adds a record, and stores a piece if that is full. */
   public synchronized void add(BackupRecord record) throws IOException {
     begin();
-    (record.hasErased() ? erasures : records).add(record);
+    if (buildsOnRows || !record.hasEndedDeliveries()) { // else the chain has none that could end
+      (record.hasErased() ? erasures : records).add(record);
+    }
     stage = Stage.WRITING;
   }
 
@@ -173,6 +184,7 @@ public final class BackupWriter {
     private byte[] object = new byte[0];
     private int bytes;
     private int count;
+    private boolean hasRows;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -191,13 +203,14 @@ public final class BackupWriter {
           .writeMessage(BackupRecords.RECORDS_FIELD_NUMBER, record);
       bytes += size;
       count++;
+      hasRows |= RowRecords.includes(record);
     }
 
     private void store() throws IOException {
       if (bytes == 0) {
         return;
       }
-      int checksum = Envelope.writeAround(object, bytes);
+      int checksum = Envelope.writeAround(object, bytes, hasRows);
       int length = Envelope.OWN_BYTES + bytes;
       String name = attempt.piece(manifest.getPiecesCount());
       if (!create(name, object, length)) {
@@ -209,8 +222,10 @@ public final class BackupWriter {
               .setChecksum(checksum)
               .setRecords(count)
               .setHasErasures(hasErasures));
+      manifest.setHasRows(manifest.getHasRows() || hasRows);
       bytes = 0;
       count = 0;
+      hasRows = false;
     }
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.BackupRecords;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Piece;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.InputStream;
@@ -235,6 +236,10 @@ public final class Catalog {
       if (record.getBodyCase() == BackupRecord.BodyCase.BODY_NOT_SET) {
         throw new UnreadableBackupException(
             name, "has a record that this release does not know: use a later release of Troupe");
+      } else if (RowRecords.includes(record)
+          && !(manifest.getHasRows() && RowRecords.isWellFormed(record))) {
+        throw new UnreadableBackupException(
+            name, "is damaged: it has an impossible receipt, send or timer");
       }
     }
     return records;

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.backup.format;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.troupe.sharding.internal.proto.backup.Manifest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -13,24 +14,33 @@ import troupe.shaded.protobuf.Parser;
 
 /** The bytes around the content of each object. They are the same in all versions of the format. */
 final class Envelope {
-  static final int VERSION = 1;
+  private static final int FIRST_VERSION = 1;
+
+  /** Only what has rows, or builds on them, gets it: earlier releases must read all the rest. */
+  private static final int VERSION_OF_ROWS = 2;
+
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
   static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
 
   private Envelope() {}
 
-  static byte[] wrap(MessageLite content) throws IOException {
+  static byte[] wrap(Manifest manifest) throws IOException {
+    return wrap(manifest, manifest.getHasRows());
+  }
+
+  static byte[] wrap(MessageLite content, boolean hasRows) throws IOException {
     int length = content.getSerializedSize();
     byte[] object = new byte[OWN_BYTES + length];
     content.writeTo(CodedOutputStream.newInstance(object, HEADER_BYTES, length));
-    writeAround(object, length);
+    writeAround(object, length, hasRows);
     return object;
   }
 
   /** Completes an object whose content stands after {@link #HEADER_BYTES}. Returns its checksum. */
-  static int writeAround(byte[] object, int contentLength) {
-    ByteBuffer bytes = ByteBuffer.wrap(object).put(MAGIC).putInt(VERSION).putInt(contentLength);
+  static int writeAround(byte[] object, int contentLength, boolean hasRows) {
+    int version = hasRows ? VERSION_OF_ROWS : FIRST_VERSION;
+    ByteBuffer bytes = ByteBuffer.wrap(object).put(MAGIC).putInt(version).putInt(contentLength);
     int checksum = computeChecksum(object, contentLength);
     bytes.putInt(HEADER_BYTES + contentLength, checksum);
     return checksum;
@@ -51,13 +61,15 @@ final class Envelope {
       throw new UnreadableBackupException(name, "is damaged: its checksum is wrong");
     }
     int version = bytes.getInt(MAGIC.length);
-    if (version != VERSION) {
+    if (version != FIRST_VERSION && version != VERSION_OF_ROWS) {
       throw new UnreadableBackupException(
           name,
           "has format "
               + version
-              + ", but this release reads format "
-              + VERSION
+              + ", but this release reads formats "
+              + FIRST_VERSION
+              + " and "
+              + VERSION_OF_ROWS
               + ": use the release of Troupe that wrote it, or a later one");
     }
     try {

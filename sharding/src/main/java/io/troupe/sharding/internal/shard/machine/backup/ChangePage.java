@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenShard.Batch;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenShard.Entry;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Optional;
 import troupe.shaded.protobuf.ByteString;
@@ -27,6 +28,7 @@ final class ChangePage {
   private final RecordPage page;
   private final long base;
   private final long baseOffset;
+  private final ChangedRows rows;
 
   /**
    * @param base the generation that the base began
@@ -38,6 +40,7 @@ final class ChangePage {
     this.page = page;
     this.base = base;
     this.baseOffset = baseOffset;
+    this.rows = new ChangedRows(new RowKeys(keys), state, page, baseOffset);
   }
 
   /** Adds the records from a cursor on. */
@@ -47,6 +50,9 @@ final class ChangePage {
 
   private Optional<CutCursor> addChange(Entry entry, CutCursor at) {
     ChangeRecord change = Overlay.parse(entry.value(), ChangeRecord.parser());
+    if (at.getPart() == Section.RECEIPTS || at.getPart() == Section.DELIVERIES) {
+      return rows.add(change.getPersistenceId(), at);
+    }
     if (change.getErasedIn() >= base && at.getPart() == Section.HISTORIES && at.getNumber() == 0) {
       ByteString hash = ByteString.copyFrom(ShardKeys.hashIn(entry.key()));
       page.add(BackupRecord.newBuilder().setErased(Erased.newBuilder().setHash(hash)));
@@ -71,7 +77,7 @@ final class ChangePage {
     if (change.getStateIn() >= base) {
       page.addState(id, state.require(keys.state(id), StateRecord.parser()));
     }
-    return Optional.empty();
+    return change.getRowsIn() >= base ? rows.add(id, at) : Optional.empty();
   }
 
   private void addRemembered(RememberedEntity entity) {

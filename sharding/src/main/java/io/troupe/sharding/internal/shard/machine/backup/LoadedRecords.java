@@ -19,6 +19,7 @@ import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.StateIndex;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -41,6 +42,7 @@ public final class LoadedRecords {
   private final StateIndex stateIndex;
   private final DeletedEventsPurge purge;
   private final Streams streams;
+  private final ShardRows rows;
 
   public LoadedRecords(
       ShardKeys keys,
@@ -51,7 +53,8 @@ public final class LoadedRecords {
       OffsetIndex offsetIndex,
       StateIndex stateIndex,
       DeletedEventsPurge purge,
-      Streams streams) {
+      Streams streams,
+      ShardRows rows) {
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -61,6 +64,7 @@ public final class LoadedRecords {
     this.stateIndex = stateIndex;
     this.purge = purge;
     this.streams = streams;
+    this.rows = rows;
   }
 
   /**
@@ -73,6 +77,9 @@ public final class LoadedRecords {
       case DELETED_SNAPSHOTS -> load(record.getDeletedSnapshots());
       case STATE -> load(record.getState(), replacesNothing);
       case REMEMBERED -> load(record.getRemembered());
+      case RECEIPT -> rows.load(record.getReceipt());
+      case DELIVERY -> rows.load(record.getDelivery());
+      case ENDED_DELIVERIES -> rows.load(record.getEndedDeliveries());
       case ERASED, BODY_NOT_SET ->
           throw new IllegalStateException(
               "a record of a later release of Troupe: upgrade this node");

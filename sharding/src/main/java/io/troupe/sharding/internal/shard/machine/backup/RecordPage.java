@@ -8,12 +8,15 @@ import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutCursor.Section;
 import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenShard.Batch;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenShard.Entry;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Arrays;
 import java.util.Optional;
@@ -30,12 +33,14 @@ final class RecordPage {
   private static final int FULL_BYTES = 96 << 10;
 
   private final ShardKeys keys;
+  private final RowKeys rowKeys;
   private final FrozenShard state;
   private final CutPage.Builder page;
   private long bytes;
 
   RecordPage(ShardKeys keys, FrozenShard state, CutPage.Builder page) {
     this.keys = keys;
+    this.rowKeys = new RowKeys(keys);
     this.state = state;
     this.page = page;
   }
@@ -48,13 +53,21 @@ final class RecordPage {
           case SNAPSHOTS -> addEach(from, keys.allContents(), this::addIfLatestSnapshot);
           case STATES -> addEach(from, keys.state(""), this::addState);
           case REMEMBERED -> addEach(from, keys.allRemembered(), this::addRemembered);
+          case RECEIPTS -> addEach(from, rowKeys.allReceipts(), this::addReceipt);
+          case DELIVERIES -> addEach(from, rowKeys.allDeliveries(), this::addDelivery);
           case UNRECOGNIZED ->
               throw new IllegalArgumentException(
                   "a query of a later release of Troupe: upgrade this node");
         };
-    if (isAtEnd && from.getSection() != Section.REMEMBERED) {
+    if (isAtEnd && !isLast(from.getSection())) {
       page.setNext(CutCursor.newBuilder().setSectionValue(from.getSectionValue() + 1));
     }
+  }
+
+  /** Below level 3 a shard has no rows, and a node may not know their sections. */
+  private boolean isLast(Section section) {
+    return section == Section.DELIVERIES
+        || (section == Section.REMEMBERED && state.get(rowKeys.counts()).isEmpty());
   }
 
   /** Adds histories of one group of streams, and returns whether those were the last of all. */
@@ -131,6 +144,14 @@ final class RecordPage {
 
   private void addState(Entry entry) {
     addState(ShardKeys.idInState(entry.key()), Overlay.parse(entry.value(), StateRecord.parser()));
+  }
+
+  private void addReceipt(Entry entry) {
+    add(RowRecords.of(entry.key(), Overlay.parse(entry.value(), Receipt.parser())));
+  }
+
+  private void addDelivery(Entry entry) {
+    add(RowRecords.of(Overlay.parse(entry.value(), Delivery.parser())));
   }
 
   private void addRemembered(Entry entry) {

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.shard.machine.rows;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
+import io.troupe.sharding.internal.proto.backup.SavedReceipt;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
@@ -13,7 +15,6 @@ import io.troupe.sharding.internal.proto.rows.KeyStates;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
 import io.troupe.sharding.internal.proto.rows.ReadWaitingSends;
-import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.rows.WaitingSends;
@@ -243,15 +244,10 @@ public final class ShardRows implements RowWriter {
     return waiting.hasAny(id) || receipts.hasAny(id);
   }
 
-  /**
-   * Stores a receipt of a backup with its offset, in place of any other of its key.
-   *
-   * @param key as {@link RowKeys#entityKeyIn} returns it
-   * @param receipt as it was stored; that of a send has the token of its sender
-   */
-  public void load(EntityKey key, Receipt receipt) {
-    receipts.remove(key.getPersistenceId(), key.getKey());
-    receipts.add(key.getPersistenceId(), key.getKey(), receipt.toBuilder());
+  /** Stores a receipt of a backup with its offset, in place of any other of its key. */
+  public void load(SavedReceipt saved) {
+    receipts.remove(saved.getPersistenceId(), saved.getKey());
+    receipts.add(saved.getPersistenceId(), saved.getKey(), saved.getReceipt().toBuilder());
   }
 
   /**
@@ -268,12 +264,9 @@ public final class ShardRows implements RowWriter {
     waiting.add(delivery);
   }
 
-  /** Deletes all sends and timers of an id, as an increment of a backup lists them anew. */
-  public void unloadDeliveries(String id) {
-    boolean hadAny = true;
-    while (hadAny) {
-      hadAny = waiting.removeSome(id);
-    }
+  /** Deletes the sends and timers that an increment of a backup shows to have ended. */
+  public void load(EndedDeliveries ended) {
+    waiting.removeAll(ended);
   }
 
   /** Returns the answer to a query about rows; empty for any other query. Writes nothing. */

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.rows;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
@@ -16,9 +17,11 @@ import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The sends and timers of a shard. */
 final class WaitingRows {
@@ -200,6 +203,37 @@ final class WaitingRows {
     return !some.isEmpty();
   }
 
+  /** Deletes the deliveries in a range that are not kept. */
+  void removeAll(EndedDeliveries range) {
+    if (isEmpty()) {
+      return;
+    }
+    String id = range.getPersistenceId();
+    Set<Long> kept = new HashSet<>(range.getKeptList());
+    byte[] last = keyOf(id, range.getTo());
+    List<Delivery> ended = new ArrayList<>();
+    overlay.scan(
+        range.hasAfter() ? keyAfter(id, range.getAfter()) : keys.deliveries(id),
+        keys.deliveries(id),
+        (key, value) -> {
+          if (range.hasTo() && Arrays.compareUnsigned(key, last) > 0) {
+            return false;
+          }
+          Delivery delivery = Overlay.parse(value, Delivery.parser());
+          return kept.contains(delivery.getId().getNumber()) || ended.add(delivery);
+        });
+    ended.forEach(this::remove);
+  }
+
+  private byte[] keyOf(String persistenceId, DeliveryId id) {
+    return keys.delivery(id.toBuilder().setPersistenceId(persistenceId).build());
+  }
+
+  private byte[] keyAfter(String persistenceId, DeliveryId id) {
+    byte[] key = keyOf(persistenceId, id);
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
   boolean hasAny(String persistenceId) {
     return !isEmpty() && sweep.hasAny(keys.deliveries(persistenceId));
   }
@@ -210,13 +244,7 @@ final class WaitingRows {
 
   Deliveries read(ReadDeliveries query) {
     byte[] prefix = keys.deliveries(query.getPersistenceId());
-    byte[] from = prefix;
-    if (query.hasAfter()) {
-      byte[] after =
-          keys.delivery(
-              query.getAfter().toBuilder().setPersistenceId(query.getPersistenceId()).build());
-      from = Arrays.copyOf(after, after.length + 1);
-    }
+    byte[] from = query.hasAfter() ? keyAfter(query.getPersistenceId(), query.getAfter()) : prefix;
     Deliveries.Builder answer = Deliveries.newBuilder().setIsEnd(true);
     int[] bytes = {0};
     overlay.scan(

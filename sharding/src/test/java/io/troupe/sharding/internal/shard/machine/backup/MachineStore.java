@@ -84,6 +84,7 @@ final class MachineStore implements Destination, AutoCloseable {
   private final List<ShardMachine> machines = new ArrayList<>();
   private final List<ReplicaLink> links = new ArrayList<>();
   private long index;
+  private boolean storesRows = true;
   private int loadsUntilFailure = -1;
 
   MachineStore(Path directory, int shards, boolean useNative, long founded) throws IOException {
@@ -143,6 +144,10 @@ final class MachineStore implements Destination, AutoCloseable {
     loadsUntilFailure = loads;
   }
 
+  void stayBelowLevel3() {
+    storesRows = false;
+  }
+
   /** Restores a backup into these shards, as one job. */
   AdminResult<Backup> restore(
       BackupTarget source, BackupChoice choice, long nowMillis, Consumer<Progress> progress) {
@@ -164,6 +169,13 @@ final class MachineStore implements Destination, AutoCloseable {
   @Override
   public int maxCommandBytes() {
     return 4 << 10;
+  }
+
+  @Override
+  public CompletionStage<?> awaitRows() {
+    return storesRows
+        ? CompletableFuture.completedStage(true)
+        : CompletableFuture.failedStage(new JournalException.Unavailable("the level is 2"));
   }
 
   @Override

@@ -1,0 +1,293 @@
+package io.troupe.sharding.internal.shard.machine.backup;
+
+import static io.troupe.sharding.internal.shard.machine.Commands.claim;
+import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.TIME;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.cancel;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.delivered;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.drop;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.failed;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.given;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.keyOf;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.keyed;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.received;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.rows;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.send;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.timer;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.writeRows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.data.backup.format.Manifests;
+import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.rows.Deliveries;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.EntityKey;
+import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
+import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
+import io.troupe.sharding.internal.proto.rows.KeyState;
+import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
+import io.troupe.sharding.internal.proto.rows.ReadDue;
+import io.troupe.sharding.internal.proto.rows.ReadExpiring;
+import io.troupe.sharding.internal.proto.rows.ReadKeys;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.SendsOfShard;
+import io.troupe.sharding.internal.proto.rows.WaitingSends;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.machine.Commands;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Receipts, sends and timers are backed up and restored. {@code -Dseed=N} repeats a run. */
+class RowsRoundTripTest {
+  private static final List<String> IDS = List.of("a|0", "a|1", "a|2", "a|3", "b|4", "b|long");
+
+  private final Path directory;
+  private final BackupTarget target;
+  private final long seed = Long.getLong("seed", new Random().nextLong());
+  private final Random random = new Random(seed);
+
+  /** All keys that were ever given a receipt. */
+  private final Set<EntityKey> keys = new HashSet<>();
+
+  private final List<MachineStore> stores = new ArrayList<>();
+
+  RowsRoundTripTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    this.target = Targets.open(directory.resolve("backups").toUri());
+    System.out.println("seed " + seed);
+  }
+
+  @AfterEach
+  void close() {
+    stores.forEach(MachineStore::close);
+  }
+
+  private MachineStore newStore(int shards) throws IOException {
+    stores.add(new MachineStore(directory, shards, random.nextBoolean(), stores.size() + 1));
+    return stores.get(stores.size() - 1);
+  }
+
+  private Manifest backUp(MachineStore store) throws IOException {
+    return store.backUp(target, /* isFull= */ false, TIME, random);
+  }
+
+  private MachineStore restored(Manifest backup, int shards) throws IOException {
+    MachineStore store = newStore(shards);
+    BackupChoice choice = BackupChoice.withId(Manifests.describe(backup).id());
+    assertThat(store.restore(target, choice, TIME, progress -> {}))
+        .isInstanceOf(AdminResult.Done.class);
+    return store;
+  }
+
+  private void store(MachineStore store, String id, Rows.Builder rows) {
+    store.write(id, claim(id, random.nextLong(), 1));
+    assertThat(store.write(id, writeRows(id, rows)).hasDone()).isTrue();
+  }
+
+  private void storeReceipt(MachineStore store, String id, Rows.Builder rows) {
+    EntityKey key = EntityKey.newBuilder().setPersistenceId(id).setKey(rows.getKey()).build();
+    keys.add(key);
+    if (!stateOf(store, key).getIsUsed()) {
+      store(store, id, rows);
+    }
+  }
+
+  private static KeyState stateOf(MachineStore store, EntityKey key) {
+    Query.Builder query = Query.newBuilder().setKeys(ReadKeys.newBuilder().addKeys(key));
+    return store.read(store.shardOf(key.getPersistenceId()), query).getKeys().getStates(0);
+  }
+
+  private static List<Delivery> waiting(MachineStore store, String id) {
+    List<Delivery> all = new ArrayList<>();
+    ReadDeliveries.Builder query = ReadDeliveries.newBuilder().setPersistenceId(id);
+    while (true) {
+      Deliveries page =
+          store.read(store.shardOf(id), Query.newBuilder().setDeliveries(query)).getDeliveries();
+      all.addAll(page.getDeliveriesList());
+      if (page.getIsEnd()) {
+        return all;
+      }
+      query.setAfter(all.get(all.size() - 1).getId());
+    }
+  }
+
+  private static List<Delivery> due(MachineStore store) {
+    ReadDue.Builder query = ReadDue.newBuilder().setNow(Long.MAX_VALUE - 1).setLimit(1_000);
+    return IntStream.range(0, store.shards())
+        .mapToObj(shard -> store.read(shard, Query.newBuilder().setDue(query)).getDue())
+        .flatMap(due -> due.getDeliveriesList().stream())
+        .toList();
+  }
+
+  /** Returns all rows, without failed attempts and batches, and the names of those that are due. */
+  private Set<Object> rowsOf(MachineStore store) {
+    Set<Object> rows = new HashSet<>();
+    IDS.forEach(id -> waiting(store, id).forEach(it -> rows.add(RowRecords.of(it).build())));
+    due(store).forEach(delivery -> rows.add(delivery.getId()));
+    for (EntityKey key : keys) {
+      KeyState state = stateOf(store, key);
+      if (state.getIsUsed()) {
+        rows.add(List.of(key, state.getReceipt().toBuilder().clearBatch().build()));
+      }
+    }
+    return rows;
+  }
+
+  private void change(MachineStore store) {
+    String id = IDS.get(random.nextInt(IDS.size()));
+    String name = "timer " + random.nextInt(4);
+    List<Delivery> due = due(store);
+    switch (random.nextInt(due.isEmpty() ? 7 : 12)) {
+      case 0, 1, 2 ->
+          store(store, id, rows().addSends(send(IDS.get(random.nextInt(IDS.size())), name)));
+      case 3 -> store(store, id, rows().addTimers(timer(name, TIME + random.nextInt(99))));
+      case 4 -> store(store, id, rows().addTimers(cancel(name)));
+      case 5 -> storeReceipt(store, id, keyed(given("key " + random.nextInt(20)), TIME));
+      case 6 ->
+          store.write(id, random.nextBoolean() ? Commands.erase(id) : saveSnapshot(id, 0, 1, name));
+      default -> attempt(store, due.get(random.nextInt(due.size())));
+    }
+  }
+
+  private void attempt(MachineStore store, Delivery delivery) {
+    DeliveryId id = delivery.getId();
+    String owner = id.getPersistenceId();
+    int outcome = random.nextInt(6);
+    if (outcome == 0) {
+      store.write(owner, failed(id, TIME + 5, "no luck"));
+    } else if (outcome == 1) {
+      store.write(owner, drop(id));
+    } else if (id.hasTimer()) {
+      store(store, owner, rows().setKey(keyOf(id)));
+    } else {
+      storeReceipt(store, id.getReceiver(), received(id, store.shards(), store.passed(), TIME));
+      if (outcome > 3) {
+        store.write(owner, delivered(List.of(delivery)));
+      }
+    }
+  }
+
+  @Test
+  void each_backup_of_a_chain_gives_the_rows_of_its_moment_to_another_number_of_shards()
+      throws IOException {
+    MachineStore store = newStore(3);
+    for (int shards : List.of(7, 2)) {
+      Map<Manifest, Set<Object>> moments = new LinkedHashMap<>();
+      for (int backup = 0; backup < 4; backup++) {
+        for (int changes = 0; changes < 60; changes++) {
+          change(store);
+        }
+        moments.put(backUp(store), rowsOf(store));
+      }
+      long passed = store.passed();
+      for (Map.Entry<Manifest, Set<Object>> moment : moments.entrySet()) {
+        store = restored(moment.getKey(), shards);
+        assertThat(rowsOf(store)).as("seed %d", seed).isEqualTo(moment.getValue());
+        assertThat(due(store)).noneMatch(delivery -> delivery.getFailures() > 0);
+      }
+      store(store, "a|0", rows().addSends(send("b|new", "later")));
+      assertThat(waiting(store, "a|0"))
+          .filteredOn(send -> send.getId().getReceiver().equals("b|new"))
+          .last()
+          .matches(send -> send.getId().getNumber() > passed);
+    }
+  }
+
+  @Test
+  void an_increment_does_not_repeat_old_rows_also_if_they_fill_many_pages() throws IOException {
+    MachineStore store = newStore(2);
+    String padding = "x".repeat(900);
+    for (int key = 0; key < 1_500; key++) {
+      storeReceipt(store, "a|0", keyed(given(key + padding), TIME));
+      store(store, "a|0", rows().addTimers(timer("t" + key, TIME)).addSends(send("a|1", padding)));
+    }
+    assertThat(Manifests.describe(backUp(store)).records()).isEqualTo(4_500);
+    List<Delivery> all = waiting(store, "a|0");
+    for (int at : List.of(0, 999, 1_000, 1_499, 1_500, 2_999)) {
+      store.write("a|0", drop(all.get(at).getId()));
+    }
+    storeReceipt(store, "a|0", keyed(given("0"), TIME).addTimers(timer("t7", TIME + 1)));
+    storeReceipt(store, "a|0", keyed(given("z"), TIME));
+
+    Manifest increment = backUp(store);
+
+    assertThat(Manifests.describe(increment).records()).isBetween(4L, 10L);
+    assertThat(Manifests.describe(increment).bytes()).isLessThan(3_000 * 10);
+    MachineStore restored = restored(increment, 3);
+    assertThat(waiting(restored, "a|0")).isEqualTo(waiting(store, "a|0"));
+    assertThat(keys).hasSize(1_502).allMatch(key -> stateOf(restored, key).getIsUsed());
+  }
+
+  @Test
+  void restored_receipts_expire_and_that_of_a_send_asks_the_new_shard_of_its_sender()
+      throws IOException {
+    MachineStore old = newStore(2);
+    store(old, "a|0", rows().addSends(send("a|1", "hello")));
+    DeliveryId send = due(old).get(0).getId();
+    storeReceipt(old, "a|1", received(send, old.shards(), old.passed(), TIME));
+    storeReceipt(old, "a|1", keyed(given("key"), TIME));
+    MachineStore store = restored(backUp(old), 13);
+
+    ReadExpiring.Builder query =
+        ReadExpiring.newBuilder().setNow(TIME + 1_000).setUpToOffset(store.passed());
+    ExpiringReceipts expiring =
+        store.read(store.shardOf("a|1"), Query.newBuilder().setExpiring(query)).getExpiring();
+    int sendersShard = store.shardOf("a|0");
+    assertThat(expiring.getSendsList())
+        .containsExactly(
+            SendsOfShard.newBuilder().setShard(sendersShard).addNumbers(send.getNumber()).build());
+    ExpireReceipts.Builder expire =
+        ExpireReceipts.newBuilder()
+            .addAllBatches(expiring.getBatchesList())
+            .setUpToOffset(store.passed())
+            .addAnswers(WaitingSends.newBuilder().setShard(sendersShard).setPassed(store.passed()));
+    store.write("a|1", Command.newBuilder().setExpireReceipts(expire).build());
+    assertThat(store.keysOfKind('R') + store.keysOfKind('X')).isZero();
+  }
+
+  @Test
+  void a_chain_has_rows_from_its_first_row_on_and_not_for_one_that_ended_between_backups()
+      throws IOException {
+    MachineStore store = newStore(2);
+    backUp(store);
+    store(store, "a|0", rows().addTimers(timer("t", TIME)));
+    store(store, "a|0", rows().addTimers(cancel("t")));
+    assertThat(backUp(store).getHasRows()).isFalse();
+    store(store, "a|0", rows().addTimers(timer("t", TIME)));
+    assertThat(backUp(store).getHasRows()).isTrue();
+    assertThat(backUp(store).getHasRows()).isTrue();
+  }
+
+  @Test
+  void a_cluster_below_level_3_refuses_rows_and_stays_empty() throws IOException {
+    MachineStore old = newStore(2);
+    store(old, "a|0", rows().addTimers(timer("t", TIME)));
+    backUp(old);
+    MachineStore store = newStore(2);
+    store.stayBelowLevel3();
+
+    assertThat(store.restore(target, BackupChoice.newest(), TIME, progress -> {}))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains("has keys, sends or timers", "troupe.compatibility.max-level");
+    assertThat(store.stages()).containsOnly(LoadStatus.Stage.EMPTY);
+  }
+}
