@@ -75,10 +75,12 @@ public final class Maintenance {
                 replicas,
                 system.dispatchers().lookup(ShardingDispatcher.IO)));
     raiseLevel();
+    ReplicaHost host = ReplicaHost.get(system);
     SystemActors.start(
         system,
         MaintenanceActor.create(
-            new MaintenanceActor.Setup(shared, shards, links, largeItems, this::raiseLevel)),
+            new MaintenanceActor.Setup(
+                shared, shards, links, largeItems, this::raiseLevel, host.surroundings())),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
     SystemActors.start(
@@ -88,7 +90,6 @@ public final class Maintenance {
                 database, ReplicaHost.get(system), shards, now -> onRefill(ring, now))),
         "troupe-refill",
         ShardingDispatcher.IO);
-    ReplicaHost host = ReplicaHost.get(system);
     Repair repair = new Repair(database, host.surroundings(), shards.size());
     SystemActors.start(
         system,

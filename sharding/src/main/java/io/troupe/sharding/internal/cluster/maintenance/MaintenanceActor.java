@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -16,6 +17,7 @@ import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -26,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Does for this node's replicas what no request asks for: has them remove deleted events and
- * compare their {@link Digest}s, and raises the level of compatibility when all nodes understand
- * it. It sends nothing for a shard that is idle.
+ * compare their {@link Digest}s, has their receipts expire, and raises the level of compatibility
+ * when all nodes understand it. It sends nothing for a shard that is idle.
  */
 final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -49,6 +51,9 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
 
   private record Written(int shard, long reportedIndex) implements Event {}
 
+  /** A request of a {@link ReceiptExpiry} has ended. */
+  private record Answered(Runnable next) implements Event {}
+
   /**
    * The dependencies of this actor.
    *
@@ -60,12 +65,14 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       List<Shard> shards,
       List<ReplicaLink> links,
       LargeItems largeItems,
-      Runnable raiseLevel) {}
+      Runnable raiseLevel,
+      Surroundings surroundings) {}
 
   private final Setup setup;
   private final TimerScheduler<Event> timers;
   private final long[] reportedIndex;
   private final boolean[] isWriting;
+  private final List<ReceiptExpiry> expiries;
   private final long ticksPerCheckpoint;
   private boolean isPurging;
   private long ticks;
@@ -77,7 +84,22 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     this.reportedIndex = new long[setup.shards().size()];
     this.isWriting = new boolean[setup.shards().size()];
     this.ticksPerCheckpoint = setup.shared().settings().compareInterval().dividedBy(INTERVAL);
+    ActorRef<Event> self = context.getSelf();
+    this.expiries = setup.shards().stream().map(shard -> expiryOf(shard, setup, self)).toList();
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+  }
+
+  private static ReceiptExpiry expiryOf(Shard shard, Setup setup, ActorRef<Event> self) {
+    return new ReceiptExpiry(
+        new ReceiptExpiry.Setup(
+            shard.number(),
+            setup.surroundings()::nanoTime,
+            setup.surroundings()::currentTimeMillis,
+            shard.link()::receipts,
+            () -> shard.leader().equals(Optional.of(setup.shared().self())),
+            (number, query) -> setup.shards().get(number).readRows(query),
+            shard::write,
+            next -> self.tell(new Answered(next))));
   }
 
   static Behavior<Event> create(Setup setup) {
@@ -91,7 +113,13 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(PurgeRound.class, this::onPurge)
         .onMessage(Written.class, this::onWritten)
+        .onMessage(Answered.class, this::onAnswered)
         .build();
+  }
+
+  private Behavior<Event> onAnswered(Answered answered) {
+    answered.next().run();
+    return this;
   }
 
   private Behavior<Event> onTick() {
@@ -102,6 +130,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     }
     setup.links().forEach(link -> link.cuts().age(INTERVAL));
     setup.shards().forEach(this::compareDigests);
+    expiries.forEach(ReceiptExpiry::tick);
     return isPurging ? this : onPurge(new PurgeRound(0, false));
   }
 

@@ -1,6 +1,6 @@
 /**
- * Background work on this node's replicas of shards: removing deleted events, comparing and
- * scanning states, watching a refill, and raising the level of compatibility.
+ * Background work on this node's replicas of shards: removing deleted events and expired receipts,
+ * comparing and scanning states, watching a refill, and raising the level of compatibility.
  */
 @NullMarked
 package io.troupe.sharding.internal.cluster.maintenance;

@@ -1,0 +1,228 @@
+package io.troupe.sharding.internal.cluster.maintenance;
+
+import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
+import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
+import io.troupe.sharding.internal.proto.rows.ReadExpiring;
+import io.troupe.sharding.internal.proto.rows.ReadWaitingSends;
+import io.troupe.sharding.internal.proto.rows.SendsOfShard;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has the receipts of one shard expire while this node leads it. A receipt goes when its time has
+ * come by the wall clock, and the replica has had it for long enough by the monotonic clock. The
+ * receipt of a send also needs the word of the sender's shard that the send is gone.
+ *
+ * <p>A round goes through all receipts whose time has come, one page after the other. Those that
+ * must stay are passed over, and the next round looks at them again. Not thread-safe.
+ */
+final class ReceiptExpiry {
+  private static final Logger LOG = LoggerFactory.getLogger(ReceiptExpiry.class);
+
+  /** Between two rounds. It doubles after each round in which no receipt has gone. */
+  private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** After so long, a round goes on without a sender's shard. */
+  private static final long ANSWER_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /**
+   * The dependencies of this class.
+   *
+   * @param receipts those of this node's replica
+   * @param read reads linearizably from the shard with a number
+   * @param write writes to this shard
+   * @param executor runs tasks where {@link #tick} runs, one at a time
+   */
+  record Setup(
+      int shard,
+      LongSupplier nanos,
+      LongSupplier wallMillis,
+      Supplier<StoredReceipts> receipts,
+      BooleanSupplier isLeader,
+      BiFunction<Integer, Query.Builder, CompletionStage<Reply>> read,
+      Function<Command, CompletionStage<Reply>> write,
+      Executor executor) {}
+
+  private final Setup setup;
+  private final AgedOffsets aged = new AgedOffsets();
+
+  /** The shards with an open read. None is asked again before that has ended. */
+  private final Set<Integer> asked = new HashSet<>();
+
+  private @Nullable Round round;
+  private long pauseNanos = MIN_PAUSE_NANOS;
+  private long nextRoundNanos;
+
+  ReceiptExpiry(Setup setup) {
+    this.setup = setup;
+    this.nextRoundNanos = setup.nanos().getAsLong();
+  }
+
+  /** Call it about once a second, on followers too: so a new leader knows the receipts' age. */
+  void tick() {
+    StoredReceipts receipts = setup.receipts().get();
+    long nowNanos = setup.nanos().getAsLong();
+    aged.observe(receipts.newestOffset(), nowNanos);
+    if (round != null) {
+      round.tick(nowNanos);
+    } else if (aged.upTo() > 0
+        && nowNanos - nextRoundNanos >= 0
+        && receipts.firstExpiry() <= setup.wallMillis().getAsLong()
+        && setup.isLeader().getAsBoolean()) {
+      round = new Round();
+      round.readPage();
+    }
+  }
+
+  private final class Round {
+    private final ReadExpiring.Builder query =
+        ReadExpiring.newBuilder().setNow(setup.wallMillis().getAsLong()).setUpToOffset(aged.upTo());
+
+    /** The shards that have not answered in this round, and are not waited for again. */
+    private final Set<Integer> silent = new HashSet<>(asked);
+
+    /** The page for which senders' shards are being asked. */
+    private @Nullable OpenPage open;
+
+    private boolean hasExpired;
+
+    private void readPage() {
+      if (setup.isLeader().getAsBoolean()) {
+        then(
+            setup.read().apply(setup.shard(), Query.newBuilder().setExpiring(query)),
+            reply -> askSenders(reply.getExpiring()));
+      } else {
+        end();
+      }
+    }
+
+    private void askSenders(ExpiringReceipts found) {
+      OpenPage page = new OpenPage(found, query.getUpToOffset(), setup.nanos().getAsLong());
+      open = page;
+      for (SendsOfShard sends : found.getSendsList()) {
+        if (!silent.contains(sends.getShard())) {
+          ask(page, sends);
+        }
+      }
+      if (page.awaited.isEmpty()) {
+        expire(page);
+      }
+    }
+
+    private void ask(OpenPage page, SendsOfShard sends) {
+      int shard = sends.getShard();
+      asked.add(shard);
+      page.awaited.add(shard);
+      ReadWaitingSends.Builder which =
+          ReadWaitingSends.newBuilder().addAllNumbers(sends.getNumbersList());
+      setup
+          .read()
+          .apply(shard, Query.newBuilder().setWaitingSends(which))
+          .whenCompleteAsync(
+              (reply, failure) -> {
+                asked.remove(shard);
+                if (page.equals(open)) {
+                  onAnswer(page, sends, failure == null ? reply : Reply.getDefaultInstance());
+                }
+              },
+              setup.executor());
+    }
+
+    private void onAnswer(OpenPage page, SendsOfShard sends, Reply reply) {
+      page.awaited.remove(sends.getShard());
+      if (reply.hasWaitingSends()) {
+        page.command.addAnswers(reply.getWaitingSends());
+        page.mayGo += sends.getNumbersCount() - reply.getWaitingSends().getNumbersCount();
+      } else {
+        silent.add(sends.getShard());
+      }
+      if (page.awaited.isEmpty()) {
+        expire(page);
+      }
+    }
+
+    private void tick(long nowNanos) {
+      if (open != null && nowNanos - open.askedNanos >= ANSWER_NANOS) {
+        silent.addAll(open.awaited);
+        expire(open);
+      }
+    }
+
+    private void expire(OpenPage page) {
+      open = null;
+      if (page.mayGo == 0) {
+        goOnAfter(page.found);
+        return;
+      }
+      hasExpired = true;
+      then(
+          setup.write().apply(Command.newBuilder().setExpireReceipts(page.command).build()),
+          reply -> goOnAfter(page.found));
+    }
+
+    private void goOnAfter(ExpiringReceipts found) {
+      if (found.hasAfter()) {
+        query.setAfter(found.getAfter());
+        readPage();
+      } else {
+        end();
+      }
+    }
+
+    private void then(CompletionStage<Reply> request, Consumer<Reply> next) {
+      request.whenCompleteAsync(
+          (reply, failure) -> {
+            if (failure == null) {
+              next.accept(reply);
+            } else {
+              LOG.debug("shard {}: receipts expire later", setup.shard(), failure);
+              end();
+            }
+          },
+          setup.executor());
+    }
+
+    private void end() {
+      round = null;
+      pauseNanos = hasExpired ? MIN_PAUSE_NANOS : Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+      nextRoundNanos = setup.nanos().getAsLong() + pauseNanos;
+    }
+  }
+
+  /** Receipts that may expire, with the answers of their senders' shards so far. */
+  private static final class OpenPage {
+    private final ExpiringReceipts found;
+    private final ExpireReceipts.Builder command;
+    private final long askedNanos;
+    private final Set<Integer> awaited = new HashSet<>();
+    private int mayGo;
+
+    private OpenPage(ExpiringReceipts found, long upToOffset, long askedNanos) {
+      this.found = found;
+      this.command =
+          ExpireReceipts.newBuilder()
+              .addAllBatches(found.getBatchesList())
+              .setUpToOffset(upToOffset);
+      this.askedNanos = askedNanos;
+      this.mayGo = found.getOthers();
+    }
+  }
+}
