@@ -11,7 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.RowCommands;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.testkit.cluster.TestCluster;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -138,13 +142,27 @@ class ErasureTest {
       init(system);
       fill(system);
       untilPresent("a file has it", () -> filesWithSecret("node-1").stream().findAny());
-      get(get(StoreNode.get(system).shards().open()).all().get(0).awaitLevel2());
+      Shard shard = get(StoreNode.get(system).shards().open()).of("Diary|" + SECRET);
+      setTimers(shard, 2_500);
 
       assertThat(done(admin.erase("Diary", SECRET, progress -> {}))).isEmpty();
 
+      assertThat(shard.link().deliveries().timers()).isZero();
       assertThat(filesWithSecret("node-1")).isEmpty();
       assertQueriesFindOnlyOthers(system);
       assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
+    }
+  }
+
+  /** Each write also stores a receipt. */
+  private static void setTimers(Shard shard, int count) {
+    get(shard.awaitRows());
+    for (int from = 0; from < count; from += 500) {
+      Rows.Builder rows = RowCommands.keyed(RowCommands.given(SECRET + from), Long.MAX_VALUE);
+      IntStream.range(from, from + 500)
+          .forEach(n -> rows.addTimers(RowCommands.timer(SECRET + n, Long.MAX_VALUE)));
+      assertThat(get(shard.write(RowCommands.writeRows("Diary|" + SECRET, 0, 0, rows))).hasDone())
+          .isTrue();
     }
   }
 

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.rows;
 
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
@@ -10,7 +11,6 @@ import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.rows.TimeIndex.Place;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
@@ -21,10 +21,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
 
-/** The timers, and the first send of each pair, by the time of their next attempt. */
+/**
+ * The timers, and the first send of each pair, by the time of their next attempt. An entry has a
+ * copy of a small delivery, so that neither its delivery nor its end costs a read at another place.
+ */
 final class DueIndex {
   /** The most that a delivery's field tag and length take in an answer. */
   private static final int OVERHEAD_BYTES = 8;
+
+  /** The entry of a larger delivery has only its id. */
+  private static final int MAX_COPY_BYTES = 512;
 
   private final RowKeys keys;
   private final Overlay overlay;
@@ -57,13 +63,14 @@ final class DueIndex {
     hasNew = true;
   }
 
-  /**
-   * @param key under which the delivery is stored
-   */
-  void add(Delivery delivery, byte[] key) {
-    indexOf(delivery).add(placeOf(delivery), RowKeys.shortened(key));
+  void add(Delivery delivery) {
+    ByteString entry =
+        delivery.getSerializedSize() <= MAX_COPY_BYTES
+            ? delivery.toByteString()
+            : Delivery.newBuilder().setId(delivery.getId()).build().toByteString();
+    indexOf(delivery).add(placeOf(delivery), entry);
     if (delivery.getFailures() != 0) {
-      failing.add(firstPlaceOf(delivery), RowKeys.shortened(key));
+      failing.add(firstPlaceOf(delivery), entry);
     }
     hasNew = true;
   }
@@ -73,6 +80,26 @@ final class DueIndex {
     if (delivery.getFailures() != 0) {
       failing.remove(firstPlaceOf(delivery));
     }
+  }
+
+  /** Returns a delivery if it is small and among the next that are due. Else it may still wait. */
+  Optional<Delivery> inMemory(DeliveryId id) {
+    return (id.hasTimer() ? Optional.<ByteString>empty() : untried.inHead(id.getNumber()))
+        .or(() -> timed.inHead(id.getNumber()))
+        .map(DueIndex::parse)
+        .filter(entry -> entry.hasCommand() && entry.getId().equals(id));
+  }
+
+  private static Delivery parse(ByteString entry) {
+    return Overlay.parse(entry.asReadOnlyByteBuffer(), Delivery.parser());
+  }
+
+  private Delivery whole(Delivery entry) {
+    return entry.hasCommand()
+        ? entry
+        : overlay
+            .get(keys.delivery(entry.getId()), Delivery.parser())
+            .orElseThrow(() -> keys.shard().missing("a send or a timer"));
   }
 
   private TimeIndex indexOf(Delivery delivery) {
@@ -128,12 +155,12 @@ final class DueIndex {
       if (time > query.getNow() || answer.getDeliveriesCount() >= limit) {
         return answer.setNextDue(time);
       }
-      ByteBuffer value = deliveryAt(first);
-      bytes += value.remaining() + OVERHEAD_BYTES;
+      Delivery delivery = whole(parse(first.getValue()));
+      bytes += delivery.getSerializedSize() + OVERHEAD_BYTES;
       if (bytes > PageBuilder.MAX_BYTES && answer.getDeliveriesCount() > 0) {
         return answer.setNextDue(time);
       }
-      answer.addDeliveries(Overlay.parse(value, Delivery.parser()));
+      answer.addDeliveries(delivery);
       if (isSend) {
         send = next(untried, first.getKey(), except);
       } else {
@@ -159,12 +186,12 @@ final class DueIndex {
     while (!cursors.isEmpty()) {
       Cursor first = cursors.remove();
       if (given.add(first.place().number())) {
-        ByteBuffer value = deliveryAt(first.entry());
-        bytes += value.remaining() + OVERHEAD_BYTES;
+        Delivery delivery = whole(parse(first.entry().getValue()));
+        bytes += delivery.getSerializedSize() + OVERHEAD_BYTES;
         if (given.size() > limit || (bytes > PageBuilder.MAX_BYTES && given.size() > 1)) {
           return answer;
         }
-        answer.addDeliveries(Overlay.parse(value, Delivery.parser()));
+        answer.addDeliveries(delivery);
       }
       Cursor.after(first.index(), first.place(), first.lastTime()).ifPresent(cursors::add);
     }
@@ -183,12 +210,6 @@ final class DueIndex {
     Place place() {
       return entry.getKey();
     }
-  }
-
-  private ByteBuffer deliveryAt(Map.Entry<Place, ByteString> entry) {
-    return overlay
-        .get(keys.delivery(entry.getValue()))
-        .orElseThrow(() -> keys.shard().missing("a send or a timer"));
   }
 
   private static Map.@Nullable Entry<Place, ByteString> next(

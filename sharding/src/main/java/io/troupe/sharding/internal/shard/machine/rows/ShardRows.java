@@ -17,6 +17,7 @@ import io.troupe.sharding.internal.proto.rows.ReadKeys;
 import io.troupe.sharding.internal.proto.rows.ReadWaitingSends;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.proto.rows.WaitingSends;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
@@ -138,15 +139,19 @@ public final class ShardRows implements RowWriter {
     switch (key.getKindCase()) {
       case GIVEN, AUTOMATIC, SEND ->
           receipts.get(id, key).ifPresent(receipt -> state.setIsUsed(true).setReceipt(receipt));
-      case TIMER ->
-          state.setIsUsed(
-              waiting
-                  .timer(id, key.getTimer().getName())
-                  .filter(timer -> timer.getId().getNumber() == key.getTimer().getNumber())
-                  .isEmpty());
+      case TIMER -> state.setIsUsed(timerOf(id, key.getTimer()).isEmpty());
       case KIND_NOT_SET -> state.setIsUsed(true);
     }
     return state.build();
+  }
+
+  private Optional<Delivery> timerOf(String id, TimerKey key) {
+    return waiting.get(
+        DeliveryId.newBuilder()
+            .setPersistenceId(id)
+            .setTimer(key.getName())
+            .setNumber(key.getNumber())
+            .build());
   }
 
   @Override
@@ -154,7 +159,7 @@ public final class ShardRows implements RowWriter {
     long clock = TimeUnit.MILLISECONDS.toMicros(Math.max(0, rows.getTime()));
     CommandKey key = rows.getKey();
     if (key.hasTimer()) {
-      cancel(id, key.getTimer().getName());
+      timerOf(id, key.getTimer()).ifPresent(waiting::remove);
     } else if (rows.hasKey()) {
       receipts.add(
           id,

@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -13,11 +14,14 @@ import troupe.shaded.protobuf.ByteString;
 /**
  * Deliveries in the order of a time. Entries mostly leave at the head, where LevelDB would pass
  * over all their deleted keys at each look. So the first entries are kept in memory too, and the
- * database is read only behind them.
+ * database is read only behind them, in the order of its keys.
  */
 final class TimeIndex {
   /** So many entries are read at once. Adding entries does not make the head longer than that. */
   private static final int HEAD_ENTRIES = 256;
+
+  /** More than a leader has under way in a shard, so that followers have those in memory too. */
+  private static final int MIN_HEAD_ENTRIES = 160;
 
   /**
    * The place of a delivery.
@@ -45,6 +49,9 @@ final class TimeIndex {
   /** Has all entries, or else all before {@link #unread}. */
   private final NavigableMap<Place, ByteString> head = new TreeMap<>();
 
+  /** The values of the head, by their numbers. */
+  private final Map<Long, ByteString> byNumber = new HashMap<>();
+
   private Place unread = Place.BEFORE_ALL;
 
   TimeIndex(
@@ -59,15 +66,16 @@ final class TimeIndex {
   /** Forgets everything, because the state is replaced. */
   void reset() {
     head.clear();
+    byNumber.clear();
     unread = Place.BEFORE_ALL;
   }
 
   void add(Place place, ByteString value) {
     if (unreadEntries() == 0 || place.compareTo(unread) < 0) {
-      head.put(place, value);
+      keep(place, value);
       if (head.size() > HEAD_ENTRIES) {
         unread = head.lastKey();
-        head.remove(unread);
+        forget(unread);
       }
     }
     overlay.add(keyOf(place), value.toByteArray());
@@ -75,9 +83,27 @@ final class TimeIndex {
   }
 
   void remove(Place place) {
-    head.remove(place);
+    forget(place);
     overlay.remove(keyOf(place), 0);
     counts.add(size, -1);
+  }
+
+  private void keep(Place place, ByteString value) {
+    head.put(place, value);
+    byNumber.put(place.number(), value);
+  }
+
+  private void forget(Place place) {
+    head.remove(place);
+    byNumber.remove(place.number());
+  }
+
+  /** Returns the value of the entry with a number, if that is among the first. */
+  Optional<ByteString> inHead(long number) {
+    if (head.size() < MIN_HEAD_ENTRIES && unreadEntries() > 0) {
+      readMore(HEAD_ENTRIES - head.size());
+    }
+    return Optional.ofNullable(byNumber.get(number));
   }
 
   /** Returns the first time; {@link WaitingDeliveries#NEVER} if the index is empty. */
@@ -91,7 +117,7 @@ final class TimeIndex {
   Optional<Map.Entry<Place, ByteString>> after(Place place) {
     Map.Entry<Place, ByteString> next = head.higherEntry(place);
     if (next == null && unreadEntries() > 0) {
-      readMore();
+      readMore(HEAD_ENTRIES);
       next = head.higherEntry(place);
     }
     return Optional.ofNullable(next);
@@ -102,14 +128,14 @@ final class TimeIndex {
   }
 
   /** Stops at the last entry, behind which many deleted keys may follow. */
-  private void readMore() {
-    long wanted = head.size() + Math.min(HEAD_ENTRIES, unreadEntries());
+  private void readMore(int entries) {
+    long wanted = head.size() + Math.min(entries, unreadEntries());
     overlay.scan(
         keyOf(unread),
         prefix,
         (key, value) -> {
           Place place = new Place(ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key));
-          head.put(place, ByteString.copyFrom(value));
+          keep(place, ByteString.copyFrom(value));
           unread = new Place(place.time(), place.number() + 1);
           return head.size() < wanted;
         });

@@ -92,8 +92,8 @@ final class WaitingRows {
 
   /** Returns a send or a timer, if it waits with this number. */
   Optional<Delivery> get(DeliveryId id) {
-    return overlay
-        .get(keys.delivery(id), Delivery.parser())
+    return due.inMemory(id)
+        .or(() -> overlay.get(keys.delivery(id), Delivery.parser()))
         .filter(found -> found.getId().getNumber() == id.getNumber());
   }
 
@@ -128,14 +128,14 @@ final class WaitingRows {
     if (id.hasTimer()) {
       timers.add(key, value);
       counts.add(Count.TIMERS, 1);
-      due.add(delivery, key);
+      due.add(delivery);
       return;
     }
     overlay.add(key, value);
     counts.add(Count.SENDS, 1);
     Pairs.Neighbours neighbours = pairs.add(id);
     if (neighbours.previous() == Pairs.NONE) {
-      due.add(delivery, key);
+      due.add(delivery);
       if (neighbours.next() != Pairs.NONE) {
         due.remove(inSamePair(id, neighbours.next()));
       }
@@ -159,8 +159,7 @@ final class WaitingRows {
     if (neighbours.previous() == Pairs.NONE) {
       due.remove(delivery);
       if (neighbours.next() != Pairs.NONE) {
-        Delivery next = inSamePair(id, neighbours.next());
-        due.add(next, keys.delivery(next.getId()));
+        due.add(inSamePair(id, neighbours.next()));
       }
     }
   }
@@ -190,7 +189,7 @@ final class WaitingRows {
     digest.add(value);
     overlay.put(key, value);
     due.remove(before);
-    due.add(after, key);
+    due.add(after);
   }
 
   /** Deletes the first few deliveries of an id, and returns whether there were any. */

@@ -78,7 +78,9 @@ public record RowKeys(ShardKeys shard) {
 
   /** Returns the {@link #receipt} key that was {@link #shortened}. */
   public byte[] receipt(ByteString shortened) {
-    return lengthened('R', shortened);
+    byte[] key = shard.of('R', shortened.size()).array();
+    shortened.copyTo(key, ShardKeys.PREFIX_BYTES);
+    return key;
   }
 
   /** Returns the prefix of the keys of {@link #batch}. */
@@ -111,11 +113,6 @@ public record RowKeys(ShardKeys shard) {
     return id.hasTimer()
         ? timer(id.getPersistenceId(), id.getTimer())
         : send(id.getPersistenceId(), id.getReceiver(), id.getNumber());
-  }
-
-  /** Returns the {@link #send} or {@link #timer} key that was {@link #shortened}. */
-  public byte[] delivery(ByteString shortened) {
-    return lengthened('W', shortened);
   }
 
   /** A Delivery. */
@@ -155,11 +152,5 @@ public record RowKeys(ShardKeys shard) {
   /** Returns the prefix of the keys of one {@code TimeIndex}. */
   public byte[] timeIndex(int which) {
     return shard.of('D', 1).put((byte) which).array();
-  }
-
-  private byte[] lengthened(char kind, ByteString shortened) {
-    byte[] key = shard.of(kind, shortened.size()).array();
-    shortened.copyTo(key, ShardKeys.PREFIX_BYTES);
-    return key;
   }
 }

@@ -171,7 +171,7 @@ class RandomRowsTest {
             : keyed(given("k" + random.nextInt(50)), random.nextInt(9_000));
     rows.setTime(TIME + random.nextInt(100));
     for (int i = random.nextInt(4); i > 0; i--) {
-      rows.addSends(send("to " + random.nextInt(4), "command"));
+      rows.addSends(send("to " + random.nextInt(4), "x".repeat(random.nextInt(700))));
     }
     for (int i = random.nextInt(12); i > 0; i--) {
       String name = "t" + random.nextInt(300);

@@ -62,6 +62,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -407,6 +408,33 @@ class RowsTest {
 
     assertThat(reads[1]).isLessThan(2_000);
     assertThat(stateOf(shard, ANNA, given("name 5000")).getIsUsed()).isTrue();
+  }
+
+  @Test
+  void timers_that_are_due_together_are_read_in_runs_and_fire_without_further_reads() {
+    for (int i = 0; i < 3_000; i += 1_000) {
+      write(
+          writeRows(
+              ANNA,
+              rows()
+                  .addAllTimers(
+                      IntStream.range(i, i + 1_000)
+                          .mapToObj(n -> timer("t" + n, n % 7))
+                          .toList())));
+    }
+    shard.restartMachine();
+    long before = shard.reads();
+
+    for (int hundred = 0; hundred < 30; hundred++) {
+      List<Command> firings =
+          dueAt(7).stream()
+              .map(timer -> numbered(writeRows(ANNA, rows().setKey(keyOf(timer.getId())))))
+              .toList();
+      assertThat(shard.applyAll(firings)).hasSize(100).allMatch(Reply::hasDone);
+    }
+
+    assertThat(shard.link().deliveries()).isEqualTo(WaitingDeliveries.NONE);
+    assertThat(shard.reads() - before).isLessThan(100);
   }
 
   @Test
