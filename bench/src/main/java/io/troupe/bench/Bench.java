@@ -12,6 +12,7 @@ import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.group.GroupsBenchmark;
 import io.troupe.bench.group.SingleBenchmark;
 import io.troupe.bench.journal.JournalBenchmark;
+import io.troupe.bench.once.OnceBenchmark;
 import io.troupe.bench.register.RegisterBenchmark;
 import io.troupe.bench.ring.RingBenchmark;
 import picocli.CommandLine;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
       RingBenchmark.class,
       EntityBenchmark.class,
       EventsBenchmark.class,
+      OnceBenchmark.class,
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,

@@ -1,0 +1,115 @@
+package io.troupe.bench.once;
+
+import io.troupe.sharding.DurableEffects;
+import java.time.Instant;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+
+/** An entity that stores one small event for each command, and counts its events. */
+final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Long> {
+  /** Started without durable effects. */
+  static final EntityTypeKey<Command> PLAIN = EntityTypeKey.create(Command.class, "Plain");
+
+  static final EntityTypeKey<Command> ONCE = EntityTypeKey.create(Command.class, "Once");
+
+  static final DurableEffects<Command, Event, Long> EFFECTS =
+      DurableEffects.ofEvents(ONCE, Event.class, Long.class)
+          .on(
+              Paid.class,
+              (events, paid, out) -> out.send(ONCE, paid.to(), new Credit(paid.caller())))
+          .on(
+              Scheduled.class,
+              (events, set, out) -> {
+                for (int timer = 0; timer < set.timers(); timer++) {
+                  out.scheduleAt(
+                      events + "-" + timer, Instant.ofEpochMilli(set.due()), new Ring(timer));
+                }
+              });
+
+  /** Marks what Jackson writes as CBOR. */
+  interface Cbor {}
+
+  sealed interface Command extends Cbor {}
+
+  record Deposit(long cents, ActorRef<Reply> replyTo) implements Command {}
+
+  record Pay(String to, int caller, ActorRef<Reply> replyTo) implements Command {}
+
+  /** A send. */
+  record Credit(int caller) implements Command {}
+
+  /** Sets timers that are due at one time of day, and stops the entity. */
+  record Schedule(int timers, long due, ActorRef<Reply> replyTo) implements Command {}
+
+  /** The command of a timer. */
+  record Ring(int timer) implements Command {}
+
+  /** Asks for the number of events, and stops the entity. */
+  record Count(ActorRef<Reply> replyTo) implements Command {}
+
+  record Reply(long events) implements Cbor {}
+
+  sealed interface Event extends Cbor {}
+
+  record Added(long cents) implements Event {}
+
+  record Paid(String to, int caller) implements Event {}
+
+  record Scheduled(int timers, long due) implements Event {}
+
+  /** Is told of the sends and timers whose events are stored. Called on any thread. */
+  interface Listener {
+    void credited(int caller);
+
+    void rung();
+  }
+
+  private final Listener listener;
+
+  Wallet(PersistenceId id, Listener listener) {
+    super(id);
+    this.listener = listener;
+  }
+
+  @Override
+  public Long emptyState() {
+    return 0L;
+  }
+
+  @Override
+  public CommandHandler<Command, Event, Long> commandHandler() {
+    return newCommandHandlerBuilder()
+        .forAnyState()
+        .onCommand(
+            Deposit.class,
+            it -> Effect().persist(new Added(it.cents())).thenReply(it.replyTo(), Reply::new))
+        .onCommand(
+            Pay.class,
+            it ->
+                Effect()
+                    .persist(new Paid(it.to(), it.caller()))
+                    .thenReply(it.replyTo(), Reply::new))
+        .onCommand(
+            Credit.class,
+            it -> Effect().persist(new Added(1)).thenRun(() -> listener.credited(it.caller())))
+        .onCommand(
+            Schedule.class,
+            it ->
+                Effect()
+                    .persist(new Scheduled(it.timers(), it.due()))
+                    .thenStop()
+                    .thenReply(it.replyTo(), Reply::new))
+        .onCommand(Ring.class, it -> Effect().persist(new Added(1)).thenRun(listener::rung))
+        .onCommand(Count.class, it -> Effect().stop().thenReply(it.replyTo(), Reply::new))
+        .build();
+  }
+
+  @Override
+  public EventHandler<Long, Event> eventHandler() {
+    return (events, event) -> events + 1;
+  }
+}
