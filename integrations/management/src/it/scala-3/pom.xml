@@ -99,6 +99,7 @@
           </excludes>
           <testExcludes>
             <testExclude>**/*EventsTest.java</testExclude>
+            <testExclude>**/WalletEffectsTest.java</testExclude>
             <testExclude>**/ThereAndBackTest.java</testExclude>
           </testExcludes>
         </configuration>

@@ -1,0 +1,224 @@
+package io.troupe.sharding.testkit;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Outbox;
+import io.troupe.sharding.internal.entity.once.WriteOutbox;
+import io.troupe.sharding.internal.pekko.JavaAndScala;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.rows.NewSend;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.store.Serialized;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/**
+ * Runs the {@link DurableEffects} of one entity on the test's thread, and keeps their sends and
+ * timers. It starts no actor, and its time passes only by {@link #timePasses}.
+ *
+ * <p>The limits of {@link Outbox} apply, and each command is serialized and deserialized. Take the
+ * events from Pekko's {@code EventSourcedBehaviorTestKit}, or write them down. Not thread-safe.
+ *
+ * @param <M> the entity's commands
+ * @param <E> its events; for a durable state, its commands
+ * @param <S> its state
+ */
+public final class DurableEffectsTestKit<M, E, S> {
+  /** Ends a test whose timers schedule each other for ever. */
+  private static final int MAX_FIRED = 100_000;
+
+  /**
+   * A send that waits.
+   *
+   * @param type the name of the receiver's type
+   */
+  public record Send(String type, String entityId, Object command) {}
+
+  /**
+   * A timer that waits.
+   *
+   * @param <M> the entity's commands
+   */
+  public record Timer<M>(String name, Instant due, M command) {}
+
+  private final PayloadCodec codec;
+  private final DurableEffects<M, E, S> effects;
+  private final String entityId;
+  private final List<Send> sends = new ArrayList<>();
+  private final Map<String, Timer<M>> timers = new LinkedHashMap<>();
+  private Instant now;
+
+  private DurableEffectsTestKit(
+      PayloadCodec codec, DurableEffects<M, E, S> effects, String entityId, Instant start) {
+    this.codec = codec;
+    this.effects = Objects.requireNonNull(effects, "effects");
+    this.entityId = Objects.requireNonNull(entityId, "entityId");
+    this.now = Instant.ofEpochMilli(start.toEpochMilli());
+  }
+
+  /**
+   * Creates a kit whose time begins with the present time of day.
+   *
+   * @param system has the serializers
+   */
+  public static <M, E, S> DurableEffectsTestKit<M, E, S> create(
+      ClassicActorSystemProvider system, DurableEffects<M, E, S> effects, String entityId) {
+    return create(system, effects, entityId, Instant.now());
+  }
+
+  /** Creates a kit whose time begins at {@code start}, in whole milliseconds. */
+  public static <M, E, S> DurableEffectsTestKit<M, E, S> create(
+      ClassicActorSystemProvider system,
+      DurableEffects<M, E, S> effects,
+      String entityId,
+      Instant start) {
+    return new DurableEffectsTestKit<>(
+        new PayloadCodec(system.classicSystem()), effects, entityId, start);
+  }
+
+  /**
+   * Keeps the sends and timers of a write with one event. If this throws, nothing is kept.
+   *
+   * @param state the state after the event
+   * @param event for a durable state, the command that has persisted or deleted the state
+   * @throws IllegalArgumentException if a send or a timer could not be stored or read back
+   */
+  public void persist(S state, E event) {
+    persistAll(state, List.of(event), (same, any) -> same);
+  }
+
+  /**
+   * Does the same as {@link #persist} for a write with any number of events.
+   *
+   * @param before the state before the first event
+   * @param eventHandler the entity's, as the effects of each event get the state after that event
+   */
+  public void persistAll(S before, List<? extends E> events, BiFunction<S, E, S> eventHandler) {
+    Rows.Builder rows = Rows.newBuilder().setTime(now.toEpochMilli());
+    Outbox<M> out = new WriteOutbox<>(entityId, codec::serialize, rows);
+    S state = before;
+    for (E event : events) {
+      state = eventHandler.apply(state, event);
+      effects.handle(state, event, out);
+    }
+    List<Send> newSends = rows.getSendsList().stream().map(this::read).toList();
+    List<Optional<Timer<M>>> newTimers = rows.getTimersList().stream().map(this::read).toList();
+    sends.addAll(newSends);
+    for (int i = 0; i < newTimers.size(); i++) {
+      timers.remove(rows.getTimers(i).getName());
+      newTimers.get(i).ifPresent(timer -> timers.put(timer.name(), timer));
+    }
+  }
+
+  private Send read(NewSend send) {
+    String[] typeAndId = send.getReceiver().split("\\|", 2);
+    return new Send(typeAndId[0], typeAndId[1], read(send.getCommand()));
+  }
+
+  @SuppressWarnings("unchecked") // the outbox has taken an M
+  private Optional<Timer<M>> read(TimerChange change) {
+    Instant due = Instant.ofEpochMilli(change.getDue());
+    return change.hasCommand()
+        ? Optional.of(new Timer<>(change.getName(), due, (M) read(change.getCommand())))
+        : Optional.empty();
+  }
+
+  private Object read(Serialized command) {
+    try {
+      return codec.deserialize(command);
+    } catch (Exception e) { // serializers throw checked exceptions, too
+      throw new IllegalArgumentException(
+          ("the command of a send or a timer, with the manifest %s, cannot be deserialized, so it"
+                  + " would never arrive: mend its class or its serializer (%s)")
+              .formatted(Printable.of(command.getManifest()), e),
+          e);
+    }
+  }
+
+  /** Returns the sends that were not taken, oldest first. */
+  public List<Send> sends() {
+    return List.copyOf(sends);
+  }
+
+  /** Removes the sends to one entity, and returns their commands in the order of their arrival. */
+  @SuppressWarnings("unchecked") // the outbox has taken an R for this type
+  public <R> List<R> takeSends(EntityTypeKey<R> type, String receiverId) {
+    Predicate<Send> isToIt =
+        it -> it.type().equals(type.name()) && it.entityId().equals(receiverId);
+    List<R> commands = sends.stream().filter(isToIt).map(send -> (R) send.command()).toList();
+    sends.removeIf(isToIt);
+    return commands;
+  }
+
+  /** Does the same as {@link #takeSends(EntityTypeKey, String)}, for Pekko's Scala API. */
+  public <R> List<R> takeSends(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<R> type, String receiverId) {
+    return takeSends(JavaAndScala.asJava(type), receiverId);
+  }
+
+  /** Returns the timers that wait, by their due times. */
+  public List<Timer<M>> timers() {
+    return timers.values().stream().sorted(Comparator.comparing(Timer::due)).toList();
+  }
+
+  /** Returns the kit's time, from which delays count. */
+  public Instant now() {
+    return now;
+  }
+
+  /** Moves the time on, removes the timers that are due, and returns their commands in order. */
+  public List<M> timePasses(Duration duration) {
+    return timePasses(duration, command -> {});
+  }
+
+  /**
+   * Moves the time on, and fires each timer at its due time. Timers with one due time fire in the
+   * order in which they were scheduled, which a cluster does not promise.
+   *
+   * @param entity gets the command of each timer. It may call {@link #persist}, and so cancel or
+   *     schedule timers that are due within the duration
+   * @return the commands that have fired, in order
+   * @throws IllegalArgumentException if the duration is negative
+   * @throws IllegalStateException if more than 100,000 timers fire
+   */
+  public List<M> timePasses(Duration duration, Consumer<? super M> entity) {
+    if (duration.isNegative()) {
+      throw new IllegalArgumentException("time cannot go back by " + duration.negated());
+    }
+    Instant end = now.plus(duration);
+    List<M> fired = new ArrayList<>();
+    for (var next = firstDue(end); next.isPresent(); next = firstDue(end)) {
+      Timer<M> timer = next.get();
+      if (fired.size() == MAX_FIRED) {
+        throw new IllegalStateException(
+            "%d timers have fired, and %s is due: give timers a delay, or let less time pass"
+                .formatted(MAX_FIRED, Printable.of(timer.name())));
+      }
+      timers.remove(timer.name());
+      now = timer.due();
+      fired.add(timer.command());
+      entity.accept(timer.command());
+    }
+    now = end;
+    return List.copyOf(fired);
+  }
+
+  private Optional<Timer<M>> firstDue(Instant end) {
+    return timers.values().stream()
+        .filter(timer -> !timer.due().isAfter(end))
+        .min(Comparator.comparing(Timer::due));
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests the sends and timers of an entity without a store, and without waiting. */
+@NullMarked
+package io.troupe.sharding.testkit;
+
+import org.jspecify.annotations.NullMarked;
