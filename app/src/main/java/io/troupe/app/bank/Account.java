@@ -1,14 +1,22 @@
 package io.troupe.app.bank;
 
 import io.troupe.app.bank.AccountCommand.Arrived;
+import io.troupe.app.bank.AccountCommand.AwaitArrival;
+import io.troupe.app.bank.AccountCommand.Credit;
 import io.troupe.app.bank.AccountCommand.Deposit;
 import io.troupe.app.bank.AccountCommand.GetBalance;
-import io.troupe.app.bank.AccountCommand.Transfer;
-import io.troupe.app.bank.AccountCommand.Unanswered;
+import io.troupe.app.bank.AccountCommand.PayIn;
+import io.troupe.app.bank.AccountCommand.PayOut;
+import io.troupe.app.bank.AccountCommand.Release;
+import io.troupe.app.bank.AccountEvent.Credited;
 import io.troupe.app.bank.AccountEvent.Delivered;
 import io.troupe.app.bank.AccountEvent.Deposited;
-import io.troupe.app.bank.AccountEvent.Withdrawn;
+import io.troupe.app.bank.AccountEvent.PaidIn;
+import io.troupe.app.bank.AccountEvent.PaidOut;
+import io.troupe.app.bank.AccountEvent.Released;
 import io.troupe.app.bank.Book.Entry;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Outbox;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,15 +37,19 @@ import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
- * An account, which exists from its first deposit on. It is responsible for the transfers that
- * leave it: the money is withdrawn first, and then offered to the other account until that confirms
- * it, also after a restart. The other account takes each transfer once.
+ * An account, which exists from its first deposit on. The money of a transfer is withdrawn first,
+ * and a durable send takes it to the other account, which confirms it with another send.
  */
 final class Account extends EventSourcedBehavior<AccountCommand, AccountEvent, Book> {
   static final EntityTypeKey<AccountCommand> TYPE =
       EntityTypeKey.create(AccountCommand.class, "account");
 
-  private static final Duration OFFER_AGAIN = Duration.ofMillis(500);
+  static final DurableEffects<AccountCommand, AccountEvent, Book> EFFECTS =
+      DurableEffects.ofEvents(TYPE, AccountEvent.class, Book.class)
+          .on(PaidOut.class, (book, e, out) -> sendOrSchedule(e, out))
+          .on(Released.class, (book, e, out) -> send(e.id(), e.to(), e.amount(), out))
+          .on(Credited.class, (book, e, out) -> out.send(TYPE, e.from(), new Arrived(e.id())));
+
   private static final int SNAPSHOT_EVERY = 500;
   private static final int SNAPSHOTS = 2;
 
@@ -72,6 +84,19 @@ final class Account extends EventSourcedBehavior<AccountCommand, AccountEvent, B
     return PersistenceId.of(TYPE.name(), name);
   }
 
+  private static void sendOrSchedule(PaidOut paid, Outbox<AccountCommand> out) {
+    if (paid.delaySeconds() == 0) {
+      send(paid.id(), paid.to(), paid.amount(), out);
+    } else {
+      Release release = new Release(paid.id(), paid.to(), paid.amount());
+      out.schedule(paid.id(), Duration.ofSeconds(paid.delaySeconds()), release);
+    }
+  }
+
+  private static void send(String id, String to, long amount, Outbox<AccountCommand> out) {
+    out.send(TYPE, to, new Credit(out.entityId(), id, amount));
+  }
+
   @Override
   public Book emptyState() {
     return new Book();
@@ -81,65 +106,70 @@ final class Account extends EventSourcedBehavior<AccountCommand, AccountEvent, B
   public CommandHandler<AccountCommand, AccountEvent, Book> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onCommand(Deposit.class, this::onDeposit)
-        .onCommand(Transfer.class, this::onTransfer)
-        .onCommand(GetBalance.class, this::onGetBalance)
+        .onCommand(PayIn.class, this::onPayIn)
+        .onCommand(PayOut.class, this::onPayOut)
+        .onCommand(
+            Release.class, it -> Effect().persist(new Released(it.id(), it.to(), it.amount())))
+        .onCommand(
+            Credit.class, it -> Effect().persist(new Credited(it.from(), it.id(), it.amount())))
         .onCommand(Arrived.class, this::onArrived)
-        .onCommand(Unanswered.class, this::onUnanswered)
+        .onCommand(AwaitArrival.class, this::onAwaitArrival)
+        .onCommand(GetBalance.class, this::onGetBalance)
+        .onCommand(Deposit.class, this::onOldDeposit)
         .build();
   }
 
-  private Effect<AccountEvent, Book> onDeposit(Book book, Deposit deposit) {
-    Optional<Entry> known = book.entry(deposit.id());
-    if (known.isEmpty()) {
-      return Effect()
-          .persist(new Deposited(deposit.id(), deposit.amount()))
-          .thenReply(deposit.replyTo(), after -> Receipt.DONE);
+  private Effect<AccountEvent, Book> onPayIn(Book book, PayIn pay) {
+    Optional<Receipt> earlier = earlierReceipt(book, pay.id(), new Entry("", pay.amount()));
+    if (earlier.isPresent()) {
+      return Effect().reply(pay.replyTo(), earlier.get());
     }
-    boolean isSame = known.get().equals(new Entry("", deposit.amount()));
-    return Effect().reply(deposit.replyTo(), isSame ? Receipt.DONE : used(deposit.id()));
+    return Effect()
+        .persist(new PaidIn(pay.id(), pay.amount()))
+        .thenReply(pay.replyTo(), after -> Receipt.DONE);
   }
 
-  private Effect<AccountEvent, Book> onTransfer(Book book, Transfer transfer) {
-    Entry entry = new Entry(transfer.to(), transfer.amount());
-    Optional<Entry> known = book.entry(transfer.id());
-    if (known.isEmpty() && book.balance() < transfer.amount()) {
-      return Effect()
-          .reply(transfer.replyTo(), new Receipt(name + " has only " + book.balance() + "."));
-    } else if (known.isEmpty()) {
-      waiting.put(transfer.id(), transfer.replyTo());
-      return Effect()
-          .persist(new Withdrawn(transfer.id(), transfer.to(), transfer.amount()))
-          .thenRun(() -> offer(transfer.id(), entry));
-    } else if (!known.get().equals(entry)) {
-      return Effect().reply(transfer.replyTo(), used(transfer.id()));
-    } else if (book.underway().containsKey(transfer.id())) {
-      waiting.put(transfer.id(), transfer.replyTo());
-      return Effect().none();
+  private Effect<AccountEvent, Book> onPayOut(Book book, PayOut pay) {
+    Optional<Receipt> earlier = earlierReceipt(book, pay.id(), new Entry(pay.to(), pay.amount()));
+    if (earlier.isPresent()) {
+      return Effect().reply(pay.replyTo(), earlier.get());
+    } else if (book.balance() < pay.amount()) {
+      return Effect().reply(pay.replyTo(), new Receipt(name + " has only " + book.balance() + "."));
     }
-    return Effect().reply(transfer.replyTo(), Receipt.DONE);
+    return Effect()
+        .persist(new PaidOut(pay.id(), pay.to(), pay.amount(), pay.delaySeconds()))
+        .thenReply(pay.replyTo(), after -> Receipt.DONE);
   }
 
-  private Receipt used(String id) {
-    return new Receipt(name + " has used the id " + id + " for something else: use a new id.");
+  /**
+   * Troupe answers the repeats of a key. An id has no key if an earlier release has taken it, or if
+   * its transfer is underway for longer than keys last.
+   */
+  private Optional<Receipt> earlierReceipt(Book book, String id, Entry asked) {
+    return book.oldEntry(id)
+        .or(() -> Optional.ofNullable(book.underway().get(id)))
+        .map(known -> known.equals(asked) ? Receipt.DONE : Receipt.idIsUsed(name, id));
   }
 
-  private void offer(String id, Entry entry) {
-    context.ask(
-        Receipt.class,
-        sharding.entityRefFor(TYPE, entry.to()),
-        OFFER_AGAIN,
-        replyTo -> new Deposit(name + "/" + id, entry.amount(), replyTo),
-        (receipt, failure) -> failure == null ? new Arrived(id) : new Unanswered(id));
+  private Effect<AccountEvent, Book> onOldDeposit(Book book, Deposit deposit) {
+    Optional<Receipt> earlier = earlierReceipt(book, deposit.id(), new Entry("", deposit.amount()));
+    if (earlier.isPresent()) {
+      return Effect().reply(deposit.replyTo(), earlier.get());
+    }
+    return Effect()
+        .persist(new Deposited(deposit.id(), deposit.amount()))
+        .thenReply(deposit.replyTo(), after -> Receipt.DONE);
   }
 
-  private Effect<AccountEvent, Book> onUnanswered(Book book, Unanswered unanswered) {
-    Optional.ofNullable(book.underway().get(unanswered.id()))
-        .ifPresent(entry -> offer(unanswered.id(), entry));
+  private Effect<AccountEvent, Book> onAwaitArrival(Book book, AwaitArrival await) {
+    if (!book.underway().containsKey(await.id())) {
+      return Effect().reply(await.replyTo(), Receipt.DONE);
+    }
+    waiting.put(await.id(), await.replyTo());
     return Effect().none();
   }
 
-  private Effect<AccountEvent, Book> onArrived(Book book, Arrived arrived) {
+  private Effect<AccountEvent, Book> onArrived(Arrived arrived) {
     return Effect()
         .persist(new Delivered(arrived.id()))
         .thenRun(
@@ -155,18 +185,15 @@ final class Account extends EventSourcedBehavior<AccountCommand, AccountEvent, B
 
   @Override
   public EventHandler<Book, AccountEvent> eventHandler() {
-    return newEventHandlerBuilder()
-        .forAnyState()
-        .onEvent(Deposited.class, Book::with)
-        .onEvent(Withdrawn.class, Book::with)
-        .onEvent(Delivered.class, Book::with)
-        .build();
+    return Book::with;
   }
 
   @Override
   public SignalHandler<Book> signalHandler() {
     return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.instance(), book -> book.underway().forEach(this::offer))
+        .onSignal(
+            RecoveryCompleted.instance(),
+            book -> OldTransfers.finish(context, sharding, name, book))
         .build();
   }
 

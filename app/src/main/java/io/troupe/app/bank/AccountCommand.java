@@ -2,21 +2,30 @@ package io.troupe.app.bank;
 
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The commands of an account. Deposits and transfers carry an id, and count once however often. */
+/** The commands of an account. */
 sealed interface AccountCommand extends CborSerializable {
 
-  /** Money comes in. */
-  record Deposit(String id, long amount, ActorRef<Receipt> replyTo) implements AccountCommand {}
+  /** Money comes in. The id is the key of the ask. */
+  record PayIn(String id, long amount, ActorRef<Receipt> replyTo) implements AccountCommand {}
 
-  /** Money goes to another account; answered when it is there. */
-  record Transfer(String id, String to, long amount, ActorRef<Receipt> replyTo)
+  /** Money leaves for another account. The id is the key of the ask. */
+  record PayOut(String id, String to, long amount, long delaySeconds, ActorRef<Receipt> replyTo)
       implements AccountCommand {}
+
+  /** Answered when the money of a transfer is not underway any more. */
+  record AwaitArrival(String id, ActorRef<Receipt> replyTo) implements AccountCommand {}
 
   record GetBalance(ActorRef<AccountBalance> replyTo) implements AccountCommand {}
 
-  /** The account's note to itself: the receiver has the money of this transfer. */
+  /** From a timer: the delay of a transfer is over. */
+  record Release(String id, String to, long amount) implements AccountCommand {}
+
+  /** From the account that pays: here is the money. */
+  record Credit(String from, String id, long amount) implements AccountCommand {}
+
+  /** From the account that is paid: it has the money. */
   record Arrived(String id) implements AccountCommand {}
 
-  /** The account's note to itself: the receiver did not answer, so it must be asked again. */
-  record Unanswered(String id) implements AccountCommand {}
+  /** The money of one of the {@link OldTransfers}. It may come any number of times. */
+  record Deposit(String id, long amount, ActorRef<Receipt> replyTo) implements AccountCommand {}
 }

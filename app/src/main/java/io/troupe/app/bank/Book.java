@@ -1,22 +1,25 @@
 package io.troupe.app.bank;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.troupe.app.bank.AccountEvent.Credited;
 import io.troupe.app.bank.AccountEvent.Delivered;
 import io.troupe.app.bank.AccountEvent.Deposited;
+import io.troupe.app.bank.AccountEvent.PaidIn;
+import io.troupe.app.bank.AccountEvent.PaidOut;
 import io.troupe.app.bank.AccountEvent.Withdrawn;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * An account's state, which follows from its events. It remembers every id for ever, so that a
- * command may be repeated at any time; a real bank would forget those of last year.
- */
+/** An account's state, which follows from its events. Snapshots name this class and its fields. */
 final class Book implements CborSerializable {
   @JsonProperty private long balance;
-  @JsonProperty private final Map<String, Entry> entries = new HashMap<>();
   @JsonProperty private final Map<String, Entry> underway = new LinkedHashMap<>();
+
+  /** The ids that earlier releases have taken. Troupe has no keys for them. */
+  @JsonProperty("entries")
+  private final Map<String, Entry> oldEntries = new HashMap<>();
 
   /**
    * One movement of money.
@@ -29,32 +32,33 @@ final class Book implements CborSerializable {
     return balance;
   }
 
-  /** Returns the entry with this id, or none. */
-  Optional<Entry> entry(String id) {
-    return Optional.ofNullable(entries.get(id));
-  }
-
   /** Transfers that the other account has not confirmed yet, by id, oldest first. */
   Map<String, Entry> underway() {
     return underway;
   }
 
-  Book with(Deposited deposited) {
-    balance += deposited.amount();
-    entries.put(deposited.id(), new Entry("", deposited.amount()));
-    return this;
+  /** Returns the entry that an earlier release has made with this id, or none. */
+  Optional<Entry> oldEntry(String id) {
+    return Optional.ofNullable(oldEntries.get(id));
   }
 
-  Book with(Withdrawn withdrawn) {
-    Entry entry = new Entry(withdrawn.to(), withdrawn.amount());
-    balance -= withdrawn.amount();
-    entries.put(withdrawn.id(), entry);
-    underway.put(withdrawn.id(), entry);
-    return this;
-  }
-
-  Book with(Delivered delivered) {
-    underway.remove(delivered.id());
+  Book with(AccountEvent event) {
+    if (event instanceof PaidIn paid) {
+      balance += paid.amount();
+    } else if (event instanceof Credited credited) {
+      balance += credited.amount();
+    } else if (event instanceof PaidOut paid) {
+      balance -= paid.amount();
+      underway.put(paid.id(), new Entry(paid.to(), paid.amount()));
+    } else if (event instanceof Delivered) {
+      underway.remove(event.id());
+    } else if (event instanceof Deposited old) {
+      oldEntries.put(old.id(), new Entry("", old.amount()));
+      return with(new PaidIn(old.id(), old.amount()));
+    } else if (event instanceof Withdrawn old) {
+      oldEntries.put(old.id(), new Entry(old.to(), old.amount()));
+      return with(new PaidOut(old.id(), old.to(), old.amount(), 0));
+    }
     return this;
   }
 }

@@ -8,6 +8,10 @@ package io.troupe.app.bank;
 public record Receipt(String refusal) implements CborSerializable {
   static final Receipt DONE = new Receipt("");
 
+  static Receipt idIsUsed(String account, String id) {
+    return new Receipt(account + " has used the id " + id + " for something else: use a new id.");
+  }
+
   public boolean isDone() {
     return refusal.isEmpty();
   }

@@ -3,13 +3,17 @@ package io.troupe.app.http;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.troupe.app.bank.AccountEvent;
+import io.troupe.app.bank.AccountEvent.Credited;
 import io.troupe.app.bank.AccountEvent.Deposited;
+import io.troupe.app.bank.AccountEvent.PaidIn;
+import io.troupe.app.bank.AccountEvent.PaidOut;
+import io.troupe.app.bank.AccountEvent.Released;
 import io.troupe.app.bank.AccountEvent.Withdrawn;
 
 /**
  * One event in the answer to {@code GET /accounts/{account}/history}.
  *
- * @param event deposited, withdrawn or delivered
+ * @param event deposited, withdrawn, released or delivered
  * @param to the account that the money went to, or nothing
  * @param amount 0 where no money moved
  */
@@ -21,7 +25,15 @@ record EventView(
     @JsonProperty("amount") @JsonInclude(JsonInclude.Include.NON_DEFAULT) long amount) {
 
   static EventView of(AccountEvent event) {
-    if (event instanceof Deposited deposited) {
+    if (event instanceof PaidIn paid) {
+      return new EventView("deposited", paid.id(), "", paid.amount());
+    } else if (event instanceof PaidOut paid) {
+      return new EventView("withdrawn", paid.id(), paid.to(), paid.amount());
+    } else if (event instanceof Released released) {
+      return new EventView("released", released.id(), released.to(), 0);
+    } else if (event instanceof Credited credit) {
+      return new EventView("deposited", credit.from() + "/" + credit.id(), "", credit.amount());
+    } else if (event instanceof Deposited deposited) {
       return new EventView("deposited", deposited.id(), "", deposited.amount());
     } else if (event instanceof Withdrawn withdrawn) {
       return new EventView("withdrawn", withdrawn.id(), withdrawn.to(), withdrawn.amount());

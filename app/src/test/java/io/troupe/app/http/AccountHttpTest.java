@@ -42,6 +42,11 @@ class AccountHttpTest {
       assertThat(put("alice/transfers/t2?to=bob&amount=71")).isEqualTo(409);
       assertThat(put("alice/transfers/t2?to=bob&amount=0")).isEqualTo(400);
       assertThat(put("alice/transfers/t2?amount=1")).isEqualTo(400);
+      assertThat(put("alice/transfers/t2?to=bob&amount=1&after=soon")).isEqualTo(400);
+
+      assertThat(put("carol/deposits/d1?amount=5")).isEqualTo(204);
+      assertThat(put("carol/transfers/t1?to=dave&amount=2&after=1")).isEqualTo(202);
+      assertThat(put("carol/transfers/t2?to=dave&amount=3&after=9999")).isEqualTo(202);
     }
     AppNode again = start(directory);
     try (again) {
@@ -55,6 +60,10 @@ class AccountHttpTest {
       assertThat(get("alice/history").findValuesAsText("event"))
           .containsExactly("deposited", "withdrawn", "delivered");
       assertThat(get("bob/history").findValuesAsText("id")).containsExactly("alice/t1");
+
+      assertThat(put("carol/transfers/t1?to=dave&amount=2&after=1")).isEqualTo(202);
+      Waiting.untilAsserted(() -> assertThat(get("carol").path("underway").asLong()).isEqualTo(3));
+      assertThat(get("dave").path("balance").asLong()).isEqualTo(2);
     }
   }
 
@@ -80,12 +89,14 @@ class AccountHttpTest {
         .statusCode();
   }
 
-  private JsonNode get(String path) throws IOException, InterruptedException {
-    HttpResponse<String> response =
-        http.send(
-            HttpRequest.newBuilder(URI.create(url + "/accounts/" + path)).build(),
-            BodyHandlers.ofString());
+  private JsonNode get(String path) {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/accounts/" + path)).build();
+    HttpResponse<String> response = Waiting.get(http.sendAsync(request, BodyHandlers.ofString()));
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    return MAPPER.readTree(response.body());
+    try {
+      return MAPPER.readTree(response.body());
+    } catch (IOException noJson) {
+      throw new AssertionError(response.body(), noJson);
+    }
   }
 }

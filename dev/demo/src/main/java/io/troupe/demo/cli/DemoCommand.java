@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
       "Starts three nodes on this machine, opens accounts, moves money between them, kills with"
           + " kill -9 the node on which one of them lives, restarts it, kills all three, restarts"
           + " them, and audits the accounts. Returns 0 only if all money and every acknowledged"
-          + " transfer is there. Uses free ports and a temporary directory."
+          + " transfer is there, once. Uses free ports and a temporary directory."
     })
 final class DemoCommand implements Callable<Integer> {
   @Option(

@@ -21,7 +21,8 @@ final class Audit {
 
   private final AtomicInteger audited = new AtomicInteger();
 
-  private record Movement(String account, String event, String id, long amount) {}
+  /** An event in the history of an account. */
+  record Movement(String account, String event, String id, long amount) {}
 
   Audit(LocalCluster cluster, Accounts accounts) {
     this.cluster = cluster;
@@ -39,11 +40,10 @@ final class Audit {
    * @param acknowledged all transfers that were
    */
   Verdict run(List<MoneyTransfer> acknowledged) {
+    accounts.names().forEach(this::settledBalance); // until then, money may still come to any
     long sum = 0;
     for (String account : accounts.names()) {
       sum += settledBalance(account);
-    }
-    for (String account : accounts.names()) {
       readHistory(account);
       audited.incrementAndGet();
     }
@@ -51,7 +51,10 @@ final class Audit {
         sum,
         accounts.total(),
         acknowledged.size(),
-        acknowledged.stream().filter(transfer -> !isThereOnce(transfer)).toList());
+        acknowledged.stream().filter(transfer -> !isThere(transfer)).toList(),
+        movements.keySet().stream()
+            .filter(movement -> movements.getOrDefault(movement, 0) > 1)
+            .toList());
   }
 
   /** Waits until no money of an account is underway, and returns its balance. */
@@ -85,12 +88,12 @@ final class Audit {
     }
   }
 
-  private boolean isThereOnce(MoneyTransfer transfer) {
+  private boolean isThere(MoneyTransfer transfer) {
     Movement out = new Movement(transfer.from(), "withdrawn", transfer.id(), transfer.amount());
     Movement in =
         new Movement(
             transfer.to(), "deposited", transfer.from() + "/" + transfer.id(), transfer.amount());
-    return movements.getOrDefault(out, 0) == 1 && movements.getOrDefault(in, 0) == 1;
+    return movements.containsKey(out) && movements.containsKey(in);
   }
 
   /**
@@ -99,11 +102,13 @@ final class Audit {
    * @param sum of all balances
    * @param expected what it was before
    * @param acknowledged how many transfers were
-   * @param wrong acknowledged transfers that are not in both accounts, or there more than once
+   * @param lost acknowledged transfers that are not in both accounts
+   * @param twice events that are in a history more than once
    */
-  record Verdict(long sum, long expected, int acknowledged, List<MoneyTransfer> wrong) {
+  record Verdict(
+      long sum, long expected, int acknowledged, List<MoneyTransfer> lost, List<Movement> twice) {
     boolean isGood() {
-      return sum == expected && wrong.isEmpty();
+      return sum == expected && lost.isEmpty() && twice.isEmpty();
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.troupe.demo.trial;
 
-import io.troupe.demo.trial.NodeApi.Result;
+import io.troupe.cli.client.NoAnswer;
 import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,30 +19,44 @@ import java.util.concurrent.atomic.AtomicLong;
  * customer that gets no answer asks the next node for the same transfer, until a node answers.
  */
 final class Customers implements AutoCloseable {
-  private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(500);
   private static final Duration ASK_AGAIN = Duration.ofMillis(20);
   private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
   private static final int AMOUNT_MAX = 10;
 
+  /** One in so many transfers waits for a durable timer. */
+  private static final int DELAYED = 10;
+
+  private static final int DELAY_SECONDS = 3;
+
   private final LocalCluster cluster;
   private final List<String> accounts;
   private final Duration pause;
+  private final Duration patience;
   private final Workers workers = new Workers("customer");
   private final Queue<MoneyTransfer> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicInteger started = new AtomicInteger();
   private final AtomicInteger finished = new AtomicInteger();
+  private final AtomicInteger failed = new AtomicInteger();
+  private final AtomicInteger cutOff = new AtomicInteger();
   private final AtomicLong longestWaitNanos = new AtomicLong();
   private volatile boolean isAbandoned;
 
-  private Customers(LocalCluster cluster, List<String> accounts, Duration pause) {
+  private Customers(
+      LocalCluster cluster, List<String> accounts, Duration pause, Duration patience) {
     this.cluster = cluster;
     this.accounts = accounts;
     this.pause = pause;
+    this.patience = patience;
   }
 
-  /** Lets that many customers begin, who pause after each transfer. */
-  static Customers start(LocalCluster cluster, List<String> accounts, int count, Duration pause) {
-    Customers customers = new Customers(cluster, accounts, pause);
+  /**
+   * Lets that many customers begin, who pause after each transfer.
+   *
+   * @param patience after which a request without an answer has failed
+   */
+  static Customers start(
+      LocalCluster cluster, List<String> accounts, int count, Duration pause, Duration patience) {
+    Customers customers = new Customers(cluster, accounts, pause, patience);
     customers.workers.start(count, customers::run);
     return customers;
   }
@@ -61,21 +77,18 @@ final class Customers implements AutoCloseable {
         "t" + started.incrementAndGet(),
         accounts.get(from),
         accounts.get(to),
-        random.nextInt(1, AMOUNT_MAX + 1));
+        random.nextInt(1, AMOUNT_MAX + 1),
+        random.nextInt(DELAYED) == 0 ? DELAY_SECONDS : 0);
   }
 
   /** Returns the number of the node that answered. */
   private int make(MoneyTransfer transfer, int first) {
     long beganNanos = System.nanoTime();
     for (int turn = first; !isAbandoned; turn++) {
-      NodeProcess node = cluster.node(turn);
-      Result result = cluster.api().put(transfer.at(node.url()), ANSWER_TIMEOUT);
+      boolean isAnswered = request(transfer, cluster.node(turn));
       long waitedNanos = System.nanoTime() - beganNanos;
       longestWaitNanos.accumulateAndGet(waitedNanos, Math::max);
-      if (result != Result.UNKNOWN) {
-        if (result == Result.DONE) {
-          acknowledged.add(transfer);
-        }
+      if (isAnswered) {
         finished.incrementAndGet();
         return turn;
       } else if (waitedNanos > OUTAGE_MAX.toNanos()) {
@@ -84,6 +97,39 @@ final class Customers implements AutoCloseable {
       Waiting.pause(ASK_AGAIN.toNanos());
     }
     return first;
+  }
+
+  /** Makes one request. Returns whether the node has acknowledged or refused the transfer. */
+  private boolean request(MoneyTransfer transfer, NodeProcess node) {
+    HttpRequest.Builder put =
+        HttpRequest.newBuilder(transfer.at(node.url())).PUT(BodyPublishers.noBody());
+    try {
+      int status = cluster.api().send(put, patience).statusCode();
+      switch (status) {
+        case 202, 204 -> acknowledged.add(transfer);
+        case 409 -> {} // the account lacks the money
+        case 503, 504 -> failed.incrementAndGet();
+        default -> throw new TrialFailure(transfer + " was answered with " + status);
+      }
+      return status < 500;
+    } catch (NoAnswer none) {
+      if (none.kind() == NoAnswer.Kind.CONNECTION_LOST) {
+        cutOff.incrementAndGet();
+      } else if (!none.isUnconnected()) {
+        failed.incrementAndGet();
+      }
+      return false;
+    }
+  }
+
+  /** Returns how many requests a node has answered with an error, or not in time. */
+  int failedCount() {
+    return failed.get();
+  }
+
+  /** Returns how many requests have lost their connection, as when its node was killed. */
+  int cutOffCount() {
+    return cutOff.get();
   }
 
   /** Returns how many transfers were acknowledged so far. */

@@ -19,6 +19,9 @@ public final class Demo {
   private static final int CUSTOMERS = 8;
   private static final Duration BUSINESS = Duration.ofSeconds(3);
 
+  /** Longer than a node tries, so that the node, not the customer, has to outlast a failover. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   private final Screen screen;
   private final Path directory = TrialDirectory.create("demo");
   private final LocalCluster cluster;
@@ -46,35 +49,48 @@ public final class Demo {
     Verdict verdict;
     Duration silence;
     Duration longestWait;
+    int failed;
+    int cutOff;
     try (cluster) {
       start("starting three nodes");
       open();
       try (Customers customers =
-          Customers.start(cluster, accounts.names(), CUSTOMERS, Duration.ZERO)) {
+          Customers.start(cluster, accounts.names(), CUSTOMERS, Duration.ZERO, PATIENCE)) {
         trade(customers);
         silence = killOne(customers);
         longestWait = customers.longestWait();
         killAll(customers);
         start("restarting all three on what their disks hold");
         verdict = audit(customers);
+        failed = customers.failedCount();
+        cutOff = customers.cutOffCount();
       }
     }
     if (verdict.isGood()) {
       TrialDirectory.delete(directory);
     } else {
-      screen.say("LOST, or made twice: " + verdict.wrong());
+      screen.say("LOST: " + verdict.lost() + "; COUNTED TWICE: " + verdict.twice());
       screen.say("Data and logs are kept in " + directory);
     }
     screen.say(
         String.format(
             Locale.ROOT,
-            "acknowledged %,d transfers; kill -9 of a node -> its accounts silent for %d ms,"
-                + " longest wait of any client %d ms; lost %d",
-            verdict.acknowledged(),
+            "kill -9 of a node -> its accounts silent for %d ms, longest wait of any client %d ms",
             silence.toMillis(),
-            longestWait.toMillis(),
-            verdict.wrong().size()));
+            longestWait.toMillis()));
+    screen.say(cutOff + " requests lost their connection, and were sent again with the same id");
+    screen.say(outcome(verdict, failed));
     return verdict.isGood();
+  }
+
+  private static String outcome(Verdict verdict, int failed) {
+    return String.format(
+        Locale.ROOT,
+        "acknowledged %,d transfers, lost %d; through all kills %s failed, and %s counted twice",
+        verdict.acknowledged(),
+        verdict.lost().size(),
+        failed == 0 ? "no request" : failed == 1 ? "1 request" : failed + " requests",
+        verdict.twice().isEmpty() ? "none" : verdict.twice().size());
   }
 
   private void start(String what) {
@@ -158,11 +174,11 @@ public final class Demo {
         String.format(
             Locale.ROOT,
             "audited %d accounts: they hold %,d together, %s; %,d of %,d acknowledged transfers are"
-                + " there, once",
+                + " there",
             ACCOUNTS,
             verdict.sum(),
             verdict.sum() == verdict.expected() ? "as before" : "NOT " + verdict.expected(),
-            verdict.acknowledged() - verdict.wrong().size(),
+            verdict.acknowledged() - verdict.lost().size(),
             verdict.acknowledged()));
     return verdict;
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Deposits and transfers that go on for any time, whichever nodes run, and that nobody audits. The
- * rate rises and falls. The accounts in use change slowly, as each remembers all of its transfers.
+ * rate rises and falls. The accounts in use change slowly, so that histories stay short.
  */
 final class SteadyLoad implements AutoCloseable {
   private static final int ACCOUNTS_IN_USE = 60;
@@ -55,7 +55,8 @@ final class SteadyLoad implements AutoCloseable {
     String account = "account-" + (first + from);
     return random.nextInt(3) == 0
         ? node.resolve("accounts/" + account + "/deposits/d" + number + "?amount=100")
-        : new MoneyTransfer("t" + number, account, "account-" + (first + to), random.nextInt(1, 11))
+        : new MoneyTransfer(
+                "t" + number, account, "account-" + (first + to), random.nextInt(1, 11), 0)
             .at(node);
   }
 

@@ -192,7 +192,7 @@ class BankBackupTest {
         .join();
   }
 
-  /** Money that is underway in the backup arrives when its account has recovered. */
+  /** Money that is underway in the backup arrives by its durable sends. */
   private void restoreAndAudit(Taken taken) {
     String id = taken.backup().id();
     ActorSystem<?> system = start(COMMON + "troupe.sharding { shards = 2, await-restore = on }");
@@ -214,9 +214,9 @@ class BankBackupTest {
           .as("the transfers in " + id)
           .allMatch(
               it ->
-                  events.getOrDefault(new AccountEvent.Withdrawn(it.id, it.to, it.amount), 0L) == 1
+                  events.getOrDefault(new AccountEvent.PaidOut(it.id, it.to, it.amount, 0), 0L) == 1
                       && events.getOrDefault(
-                              new AccountEvent.Deposited(it.from + "/" + it.id, it.amount), 0L)
+                              new AccountEvent.Credited(it.from, it.id, it.amount), 0L)
                           == 1);
       System.out.println(id + " has all " + taken.before().size() + " transfers");
     } finally {

@@ -37,6 +37,7 @@ class RealNodesTest {
   private static final int ACCOUNTS = 12;
   private static final int CUSTOMERS = 2;
   private static final Duration CUSTOMERS_PAUSE = Duration.ofMillis(10);
+  private static final Duration CUSTOMERS_PATIENCE = Duration.ofMillis(500);
   private static final int WRITES = 100;
 
   /** So many that Artery would have had the time to give up; it then ends the ActorSystem. */
@@ -136,7 +137,8 @@ class RealNodesTest {
     accounts.names().forEach(accounts::open);
     tally.event("all accounts are open");
     try (Customers customers =
-        Customers.start(cluster, accounts.names(), CUSTOMERS, CUSTOMERS_PAUSE)) {
+        Customers.start(
+            cluster, accounts.names(), CUSTOMERS, CUSTOMERS_PAUSE, CUSTOMERS_PATIENCE)) {
       NodeProcess killed;
       try (clients) {
         tally.awaitWrites(WRITES);
@@ -157,7 +159,8 @@ class RealNodesTest {
       Audit.Verdict audit = new Audit(cluster, accounts).run(customers.finish());
       tally.event("the accounts are audited on two nodes");
       assertThat(audit.acknowledged()).isGreaterThan(CUSTOMERS);
-      assertThat(audit.wrong()).as("transfers lost or made twice").isEmpty();
+      assertThat(audit.lost()).as("transfers that are lost").isEmpty();
+      assertThat(audit.twice()).as("movements that are made twice").isEmpty();
       assertThat(audit.sum()).isEqualTo(accounts.total());
     }
   }
