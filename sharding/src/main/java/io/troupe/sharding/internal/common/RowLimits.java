@@ -25,8 +25,8 @@ public final class RowLimits {
   public static final int MAX_REASON_CHARS = 500;
 
   /**
-   * How long the receipt of an automatic key or of a send is kept, and the least time for any
-   * receipt.
+   * The time for which the receipt of an automatic key or of a send is kept, and the least time for
+   * any receipt.
    */
   public static final Duration SHORT_RETENTION = Duration.ofMinutes(10);
 

@@ -20,7 +20,7 @@ import scala.runtime.BoxedUnit;
 public final class CommandEffect {
   private static final String PEKKO = "org.apache.pekko.persistence.typed.";
 
-  /** What an effect does, apart from its side effects. */
+  /** The work of an effect, apart from its side effects. */
   public enum Kind {
     PERSIST,
     DELETE,
