@@ -12,7 +12,6 @@ import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators see and drop the sends and timers of three nodes. Each test leaves none waiting. */
+/** Operators see and drop the sends and timers of a store. Each test leaves none waiting. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeliveriesTest {
   private static final String TOKEN = "the-token-of-this-test";
@@ -33,31 +32,23 @@ class DeliveriesTest {
           """
               .formatted(TOKEN);
 
-  private TestCluster cluster;
-  private List<ManagedNode> nodes;
   private ManagedNode node;
 
   @BeforeAll
-  void start(@TempDir Path directory) {
-    cluster =
-        TestCluster.in(directory)
-            .settings(ManagedNode.DEFAULTS)
-            .settings(SETTINGS)
-            .onStart(system -> Relay.start(system, "Relay"))
-            .start();
-    nodes = cluster.systems().stream().map(ManagedNode::new).toList();
-    node = nodes.get(0);
-    nodes.forEach(DeliveriesTest::awaitLevel);
+  void start() {
+    node = new ManagedNode(SETTINGS);
+    Relay.start(node.system(), "Relay");
+    awaitLevel(node);
   }
 
   @AfterAll
   void stop() {
-    cluster.close();
+    node.close();
   }
 
   @Test
-  void health_leads_to_a_stuck_send_which_counts_once_and_goes_when_it_is_mended_or_dropped() {
-    tell("secret", "send,Late,ben,first", "send,Late,ben,second", "timer,renew,86400,tick");
+  void health_leads_to_a_stuck_send_which_goes_when_it_is_mended_or_dropped() {
+    tell(node, "secret", "send,Late,ben,first", "send,Late,ben,second", "timer,renew,86400,tick");
 
     String problem =
         until("health names it", () -> node.get("/troupe/health").body(), it -> it.contains("due"));
@@ -65,7 +56,7 @@ class DeliveriesTest {
     JsonNode all = until("all are stored", () -> deliveriesOf("secret"), it -> it.size() == 3);
 
     assertThat(problem).contains("due for over 1 s: `troupe deliveries`").doesNotContain("secret");
-    nodes.forEach(ManagedNode::awaitReady);
+    assertThat(node.get("/troupe/ready").status()).isEqualTo(200);
     assertThat(stuck).hasSize(1);
     assertThat(stuck.at("/0/persistenceId").asText()).isEqualTo("Relay|secret");
     assertThat(stuck.at("/0/receiver").asText()).isEqualTo("Late|ben");
@@ -74,19 +65,19 @@ class DeliveriesTest {
     assertThat(all.findValuesAsText("text")).containsExactly("first", "second", "tick");
     assertThat(all.at("/2/timer").asText()).isEqualTo("renew");
     assertThat(Instant.parse(all.at("/2/due").asText())).isAfter(Instant.now().plusSeconds(80_000));
-    awaitSums(2, 1, 1);
-    until("it has an age", () -> values("deliveries_oldest_due_seconds").sum(), it -> it > 1);
-    nodes.forEach(it -> assertThat(it.get("/metrics").body()).doesNotContain("secret", "renew"));
+    awaitSums(List.of(node), 2, 1, 1);
+    until("it has an age", this::oldestDueSeconds, it -> it > 1);
+    assertThat(node.get("/metrics").body()).doesNotContain("secret", "renew");
 
     assertThat(drop(node, "secret", all.at("/0/number")).status()).isEqualTo(200);
     drop(node, "secret", all.at("/0/number")).assertRefused(409, "no send or timer with the");
     drop(node, "other", all.at("/1/number")).assertRefused(409, "belongs to its sender");
-    cluster.systems().forEach(system -> Relay.start(system, "Late"));
+    Relay.start(node.system(), "Late");
 
     awaitEvents("Late", "ben", "second");
-    awaitSums(0, 1, 0);
+    awaitSums(List.of(node), 0, 1, 0);
     assertThat(stuck()).isEmpty();
-    until("none is due", () -> values("deliveries_oldest_due_seconds").sum(), it -> it == 0);
+    until("none is due", this::oldestDueSeconds, it -> it == 0);
     until("health is silent", () -> node.get("/troupe/health").body(), it -> !it.contains("due"));
     assertThat(drop(node, "secret", all.at("/2/number")).status()).isEqualTo(200);
     assertThat(deliveriesOf("secret")).isEmpty();
@@ -94,27 +85,27 @@ class DeliveriesTest {
 
   @Test
   void a_dropped_send_in_a_stash_still_takes_effect_and_a_dropped_timer_does_not() {
-    tell("sender", "send,Relay,receiver,held");
-    tell("sleeper", "timer,alarm,0,held");
+    tell(node, "sender", "send,Relay,receiver,held");
+    tell(node, "sleeper", "timer,alarm,0,held");
     for (String id : List.of("sender", "sleeper")) {
       JsonNode stashed =
           until("it is stashed", () -> deliveriesOf(id), it -> it.toString().contains("stashed"));
       assertThat(drop(node, id, stashed.at("/0/number")).status()).isEqualTo(200);
     }
 
-    tell("receiver", "open");
-    tell("sleeper", "open");
+    tell(node, "receiver", "open");
+    tell(node, "sleeper", "open");
 
     awaitEvents("Relay", "receiver", "open", "held");
     awaitEvents("Relay", "sleeper", "timer,alarm,0,held", "open");
-    tell("sender", "send,Relay,sleeper,after");
+    tell(node, "sender", "send,Relay,sleeper,after");
     awaitEvents("Relay", "sleeper", "timer,alarm,0,held", "open", "after");
-    awaitSums(0, 0, 0);
+    awaitSums(List.of(node), 0, 0, 0);
   }
 
   @Test
   void the_lists_of_an_entity_and_of_the_store_are_bounded() {
-    tell("many", "send,Never,a,1", "send,Never,b,2", "send,Never,b,3", "timer,t,86400,4");
+    tell(node, "many", "send,Never,a,1", "send,Never,b,2", "send,Never,b,3", "timer,t,86400,4");
     JsonNode all = until("all are stored", () -> deliveriesOf("many"), it -> it.size() == 4);
     until("two are stuck", this::stuck, it -> it.size() == 2);
     String path = "/troupe/entity/deliveries?type=Relay&id=many&limit=2";
@@ -152,6 +143,7 @@ class DeliveriesTest {
   }
 
   @Test
+  @Tag("ci")
   void a_store_below_level_3_has_none_and_says_why() {
     try (ManagedNode old = new ManagedNode(SETTINGS + "troupe.compatibility.max-level = 2")) {
       old.awaitReady();
@@ -165,19 +157,37 @@ class DeliveriesTest {
 
   @Test
   @Tag("soak")
-  void the_list_names_the_shards_that_do_not_answer(@TempDir Path directory) {
-    try (TestCluster three =
-        TestCluster.in(directory).settings(ManagedNode.DEFAULTS).settings(SETTINGS).start()) {
-      ManagedNode left = new ManagedNode(three.system("node-1"));
-      awaitLevel(left);
+  void three_nodes_count_each_once_through_a_failover_and_name_the_shards_that_do_not_answer(
+      @TempDir Path directory) {
+    try (TestCluster cluster =
+        TestCluster.in(directory)
+            .settings(ManagedNode.DEFAULTS)
+            .settings(SETTINGS + "troupe.sharding.hold-timeout = 15s")
+            .onStart(system -> Relay.start(system, "Relay"))
+            .start()) {
+      List<ManagedNode> nodes = cluster.systems().stream().map(ManagedNode::new).toList();
+      nodes.forEach(DeliveriesTest::awaitLevel);
+      ManagedNode last = nodes.get(2);
+      for (int id = 0; id < 10; id++) {
+        tell(last, "sender-" + id, "send,Never,a,1", "send,Never,a,2", "timer,t,86400,3");
+      }
 
-      three.kill("node-2");
-      three.kill("node-3");
-
+      awaitSums(nodes, 20, 10, 10);
+      for (ManagedNode each : nodes) {
+        until("all know", () -> each.get("/troupe/health").body(), it -> it.contains("been due"));
+        assertThat(get(each, "/troupe/deliveries").json().get("deliveries")).hasSize(10);
+      }
+      cluster.kill("node-1");
+      awaitSums(nodes.subList(1, 3), 20, 10, 10);
+      cluster.kill("node-2");
       until(
           "both shards are silent",
-          () -> get(left, "/troupe/deliveries").json().path("silentShards"),
+          () -> get(last, "/troupe/deliveries").json().path("silentShards"),
           shards -> shards.size() == 2);
+      Answer unknown = drop(last, "sender-1", 1);
+
+      assertThat(unknown.status()).as(unknown.body()).isEqualTo(504);
+      assertThat(unknown.body()).contains("shows whether it still waits");
     }
   }
 
@@ -187,7 +197,7 @@ class DeliveriesTest {
   }
 
   /** With a key, so that no change of a leader loses a command. */
-  private void tell(String id, String... commands) {
+  private static void tell(ManagedNode node, String id, String... commands) {
     for (String command : commands) {
       ReplicatedSharding.get(node.system()).entityRefOnce(Relay.TYPE, id).tell(command);
     }
@@ -225,21 +235,27 @@ class DeliveriesTest {
         List.of(events)::equals);
   }
 
-  private void awaitSums(double sends, double timers, double failing) {
+  private static void awaitSums(
+      List<ManagedNode> nodes, double sends, double timers, double failing) {
     until(
         "the nodes count each once",
         () ->
             List.of(
-                values("sends_waiting").sum(),
-                values("timers_waiting").sum(),
-                values("deliveries_failing").sum()),
+                sum(nodes, "sends_waiting"),
+                sum(nodes, "timers_waiting"),
+                sum(nodes, "deliveries_failing")),
         List.of(sends, timers, failing)::equals);
   }
 
-  private DoubleStream values(String metric) {
+  private double oldestDueSeconds() {
+    return sum(List.of(node), "deliveries_oldest_due_seconds");
+  }
+
+  private static double sum(List<ManagedNode> nodes, String metric) {
     return nodes.stream()
         .flatMap(it -> it.get("/metrics").body().lines())
         .filter(line -> line.startsWith("troupe_" + metric + "{"))
-        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))));
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 }
