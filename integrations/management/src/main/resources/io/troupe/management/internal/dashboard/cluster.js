@@ -92,5 +92,5 @@ export function showDeliveries(now) {
   const figure = (label, text, isBad) => el('span', '', el('strong', isBad ? 'bad' : '', text), el('span', 'note', label));
   byId('deliveries').replaceChildren(
     figure('sends waiting', count(now.sends)), figure('timers waiting', count(now.timers)),
-    figure('failing', count(now.failing), now.failing > 0), figure('oldest is due for', age(now.oldestDueMillis)));
+    figure('failing', count(now.failing), now.failing > 0), figure('oldest due', age(now.oldestDueMillis)));
 }

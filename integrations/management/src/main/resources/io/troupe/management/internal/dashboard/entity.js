@@ -40,6 +40,7 @@ function record(title, timestamp, payload, tags = []) {
 function delivery(it, namesEntity) {
   const item = record(it.timer === null ? 'Send to' : 'Timer', it.due, it.payload);
   item.classList.add('delivery');
+  item.querySelector('.note').prepend('due ');
   item.querySelector('strong').append(' ', el('bdi', '', it.timer ?? it.receiver));
   item.append(el('p', 'note facts-of', `number ${it.number}`, ...(namesEntity ? [' of ', el('bdi', '', it.persistenceId)] : [])));
   if (it.failures > 0) {
