@@ -58,6 +58,7 @@ class DeliveriesTest {
     assertThat(problem).contains("due for over 1 s: `troupe deliveries`").doesNotContain("secret");
     assertThat(node.get("/troupe/ready").status()).isEqualTo(200);
     assertThat(stuck).hasSize(1);
+    assertThat(stuck.at("/0/number").isTextual()).as("JavaScript cannot round it").isTrue();
     assertThat(stuck.at("/0/persistenceId").asText()).isEqualTo("Relay|secret");
     assertThat(stuck.at("/0/receiver").asText()).isEqualTo("Late|ben");
     assertThat(stuck.at("/0/lastFailure").asText()).contains("the type Late is not started");

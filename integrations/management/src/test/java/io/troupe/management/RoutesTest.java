@@ -190,6 +190,7 @@ class RoutesTest {
           GET;  /troupe/deliveries/drop;                  '';  405; use POST
           POST; /troupe/deliveries/drop; {"type": "A", "id": "1"}; 400; "number" must be a whole
           POST; /troupe/deliveries/drop; {"type": "A", "id": "1", "number": 1.5}; 400; above 0
+          POST; /troupe/deliveries/drop; {"type":"A","id":"1","number":9999999999999999999}; 400; 0
           POST; /troupe/nodes/a%20b/drain;                '';  400; a b
           PUT;  /troupe/groups/ring/members;              '';  400; exactly one of
           PUT;  /troupe/groups/ring/members?voters=a,b;   '';  409; even=yes

@@ -47,7 +47,7 @@ public final class DropDeliveryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    if (type.isEmpty() || id.isEmpty() || !number.matches("[1-9][0-9]{0,17}")) {
+    if (type.isEmpty() || id.isEmpty() || !number.matches("[1-9][0-9]{0,18}")) {
       throw CommandFailure.usage(
           "give a TYPE, an ID and a NUMBER, as `troupe deliveries` shows them: NUMBER of TYPE|ID");
     }
@@ -55,7 +55,7 @@ public final class DropDeliveryCommand implements Callable<Integer> {
         Map.of(
             "type", Arguments.decoded(type),
             "id", Arguments.decoded(id),
-            "number", Long.parseLong(number));
+            "number", number);
     String which = "send or timer %s of %s '%s'".formatted(number, type, id);
     confirmation.require("The %s is deleted for good, with its command.".formatted(which));
     connection.client().send(Request.post("/deliveries/drop", body));

@@ -57,9 +57,9 @@ final class EntityText {
    */
   static void printDelivery(JsonNode delivery, String owner, Printer out) {
     out.line(
-        "  %d%s: %s, due %s"
+        "  %s%s: %s, due %s"
             .formatted(
-                delivery.path("number").asLong(),
+                delivery.path("number").asText(),
                 owner,
                 Json.text(delivery.path("timer"))
                     .map(name -> "timer '" + name + "'")

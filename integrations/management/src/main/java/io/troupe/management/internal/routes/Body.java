@@ -81,11 +81,12 @@ final class Body {
     }
   }
 
+  /** Takes the digits as a number or as a text. */
   long positiveNumber(String name) {
     String kind = "a whole number above 0";
-    return field(
-            name, it -> it.isIntegralNumber() && it.canConvertToLong() && it.asLong() > 0, kind)
-        .map(JsonNode::asLong)
+    return field(name, it -> it.asText().matches("[1-9][0-9]{0,18}"), kind)
+        .map(it -> Long.parseUnsignedLong(it.asText()))
+        .filter(number -> number > 0)
         .orElseThrow(() -> wrong(name, kind));
   }
 

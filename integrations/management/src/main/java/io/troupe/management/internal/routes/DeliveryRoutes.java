@@ -22,7 +22,7 @@ public final class DeliveryRoutes {
 
   record StuckView(List<DeliveryView> deliveries, boolean more, List<Integer> silentShards) {}
 
-  record DroppedView(String persistenceId, long number) {}
+  record DroppedView(String persistenceId, String number) {}
 
   public DeliveryRoutes(ActorSystem<?> system, Store store, DataReads reads) {
     this.system = system;
@@ -63,7 +63,7 @@ public final class DeliveryRoutes {
         .thenApply(
             result ->
                 result.match(
-                    done -> Json.ok(new DroppedView(type + "|" + id, number)),
+                    done -> Json.ok(new DroppedView(type + "|" + id, Long.toString(number))),
                     refused -> new Problem(409, "Nothing changed", refused.message()).toResponse(),
                     unknown ->
                         new Problem(504, "Outcome unknown", unknown.message()).toResponse()));

@@ -5,10 +5,14 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link StoredDelivery}, with null for what that leaves empty. */
+/**
+ * A {@link StoredDelivery}, with null for what that leaves empty.
+ *
+ * @param number a text: with many shards it exceeds 2^53, and JavaScript would round it
+ */
 record DeliveryView(
     String persistenceId,
-    long number,
+    String number,
     @Nullable String receiver,
     @Nullable String timer,
     String due,
@@ -25,7 +29,7 @@ record DeliveryView(
   private static DeliveryView of(StoredDelivery it) {
     return new DeliveryView(
         it.persistenceId(),
-        it.number(),
+        Long.toString(it.number()),
         it.receiver().orElse(null),
         it.timer().orElse(null),
         it.due().toString(),
