@@ -177,8 +177,12 @@ public final class LogFile {
   }
 
   private int nextFragment(ByteBuffer block, int from) {
-    for (int at = from; at + HEADER_BYTES <= block.limit(); at++) {
-      if (isFragment(block, at)) {
+    byte[] bytes = block.array();
+    int typeAt = block.arrayOffset() + TYPE_AT;
+    int last = block.limit() - HEADER_BYTES;
+    for (int at = from; at <= last; at++) {
+      // Most of a new file is zeros, which are no type.
+      if (bytes[at + typeAt] != 0 && isFragment(block, at)) {
         return at;
       }
     }
