@@ -96,16 +96,20 @@ public final class TroupeCommand implements Program {
 
   /** Returns this command with all its subcommands, including the {@link ExtraCommands}. */
   public CommandLine commandLine() {
+    return commandLineFor();
+  }
+
+  private CommandLine commandLineFor(String... arguments) {
     CommandLine command = new CommandLine(this);
-    OperatorCommand.COMMANDS.stream()
-        .filter(type -> type != StatusCommand.class)
-        .forEach(command::addSubcommand);
+    List<Class<?>> further = new ArrayList<>(OperatorCommand.COMMANDS);
+    further.remove(StatusCommand.class);
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     List<String> examples = new ArrayList<>(List.of(usage.footer()));
     for (ExtraCommands extra : ServiceLoader.load(ExtraCommands.class)) {
-      extra.commands().forEach(command::addSubcommand);
+      further.addAll(extra.commands());
       examples.addAll(0, extra.examples());
     }
+    CommandLines.addNeeded(command, further, arguments);
     usage.footer(examples.toArray(String[]::new));
     return command;
   }
@@ -122,7 +126,7 @@ public final class TroupeCommand implements Program {
 
   int execute(PrintWriter out, PrintWriter err, String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
-    CommandLine command = commandLine().setExpandAtFiles(!WITH_IDS.contains(first));
+    CommandLine command = commandLineFor(arguments).setExpandAtFiles(!WITH_IDS.contains(first));
     int exitCode = CommandLines.run(command, out, err, arguments);
     return exitCode == ExitCode.UNAVAILABLE && OF_DEMO_API.contains(first)
         ? ExitCode.FAILED

@@ -86,14 +86,18 @@ public final class OperatorCommand implements Program {
 
   /** Returns this command with all its subcommands. */
   public CommandLine commandLine() {
+    return commandLineFor();
+  }
+
+  private CommandLine commandLineFor(String... arguments) {
     CommandLine root = new CommandLine(this);
-    COMMANDS.forEach(root::addSubcommand);
+    CommandLines.addNeeded(root, COMMANDS, arguments);
     // An id may begin with @, and must not be taken for a file of arguments.
     return root.setExpandAtFiles(false);
   }
 
   /** Runs a command line, and returns its exit code. All text goes to the given writers. */
   public int run(PrintWriter out, PrintWriter err, String... arguments) {
-    return CommandLines.run(commandLine(), out, err, arguments);
+    return CommandLines.run(commandLineFor(arguments), out, err, arguments);
   }
 }

@@ -15,6 +15,20 @@ public final class CommandLines {
 
   private CommandLines() {}
 
+  /**
+   * Adds the subcommands that a command line needs: only the one that it begins with, or all if it
+   * begins with none. Picocli is slow to read the annotations of a command.
+   */
+  public static void addNeeded(CommandLine root, List<Class<?>> commands, String... arguments) {
+    String first = arguments.length == 0 ? "" : arguments[0];
+    List<Class<?>> named =
+        commands.stream()
+            .filter(type -> type.getAnnotation(CommandLine.Command.class).name().equals(first))
+            .toList();
+    boolean isKnown = !named.isEmpty() || root.getSubcommands().containsKey(first);
+    (isKnown ? named : commands).forEach(root::addSubcommand);
+  }
+
   /** Runs a command line, and returns its exit code. {@code help X} means {@code X --help}. */
   public static int run(CommandLine root, PrintWriter out, PrintWriter err, String... arguments) {
     List<String> words = new ArrayList<>(List.of(arguments));
