@@ -25,6 +25,7 @@ class ArchitectureTest {
   private static final JavaClasses ACTORS =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
           .importPackages("io.troupe.actors");
 
   @Test
@@ -164,15 +165,7 @@ class ArchitectureTest {
 
   @Test
   void state_is_not_kept_in_static_fields() {
-    fields()
-        .that()
-        .areStatic()
-        .and()
-        .areDeclaredInClassesThat()
-        .resideOutsideOfPackage("io.troupe.actors.internal.wire.proto..")
-        .should()
-        .haveModifier(JavaModifier.FINAL)
-        .check(ACTORS);
+    fields().that().areStatic().should().haveModifier(JavaModifier.FINAL).check(ACTORS);
   }
 
   /** By reflection: classes of other modules are known to ArchUnit by their names only. */

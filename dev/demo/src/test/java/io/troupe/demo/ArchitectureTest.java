@@ -33,6 +33,7 @@ class ArchitectureTest {
   private static final JavaClasses TROUPE =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
           .importPackages("io.troupe");
 
   private static final Pattern PICTURE = Pattern.compile("(?s)```mermaid\ngraph RL\n(.*?)```");

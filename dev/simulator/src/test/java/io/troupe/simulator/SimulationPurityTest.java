@@ -14,19 +14,16 @@ import org.junit.jupiter.api.Test;
  * Simulations of the pure protocols use nothing that would make a run depend on more than its seed.
  */
 class SimulationPurityTest {
-  /** Real actors, which need files and know that there are threads. */
-  private static final String ACTORS = "io.troupe.simulator.actors..";
-
   private static final JavaClasses SIMULATION =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          // Real actors need files, and know that there are threads.
+          .withImportOption(file -> !file.contains("/simulator/actors/"))
           .importPackages("io.troupe.simulator");
 
   @Test
   void simulation_reads_no_clock() {
     noClasses()
-        .that()
-        .resideOutsideOfPackage(ACTORS)
         .should()
         .callMethod(System.class, "nanoTime")
         .orShould()
@@ -43,8 +40,6 @@ class SimulationPurityTest {
   @Test
   void simulation_starts_no_thread_and_touches_no_file() {
     noClasses()
-        .that()
-        .resideOutsideOfPackage(ACTORS)
         .should()
         .dependOnClassesThat()
         .areAssignableTo(Thread.class)
@@ -57,8 +52,6 @@ class SimulationPurityTest {
   @Test
   void simulation_draws_from_its_seed_only() {
     noClasses()
-        .that()
-        .resideOutsideOfPackage(ACTORS)
         .should()
         .dependOnClassesThat()
         .areAssignableTo(Random.class)
@@ -72,8 +65,6 @@ class SimulationPurityTest {
   @Test
   void simulation_of_protocols_knows_no_actors() {
     noClasses()
-        .that()
-        .resideOutsideOfPackage(ACTORS)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.troupe.actors..", "org.apache..")

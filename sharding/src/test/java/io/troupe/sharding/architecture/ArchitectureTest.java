@@ -14,6 +14,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorCell;
@@ -28,6 +30,7 @@ class ArchitectureTest {
   private static final JavaClasses BOTH =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
           .importPackages("io.troupe.actors", "io.troupe.sharding");
   private static final JavaClasses SHARDING =
       BOTH.that(JavaClass.Predicates.resideInAPackage("io.troupe.sharding.."));
@@ -79,24 +82,26 @@ class ArchitectureTest {
   @Test
   void an_internal_class_is_public_only_if_another_package_or_the_configuration_names_it()
       throws IOException {
-    StringBuilder sources = new StringBuilder();
+    Set<String> lines = new HashSet<>();
     for (String root : new String[] {"src", "../dev/simulator/src/main"}) {
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|conf)")).toList()) {
-          sources.append(Files.readString(file));
+          Files.readAllLines(file).stream()
+              .filter(it -> it.contains("io.troupe.sharding.internal."))
+              .forEach(lines::add);
         }
       }
     }
+    String sources = String.join("\n", lines);
 
     assertThat(
             SHARDING.stream()
                 .filter(type -> type.getPackageName().contains(".internal."))
-                .filter(type -> !type.getPackageName().contains(".proto."))
                 .filter(
                     type ->
                         type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
                 .map(JavaClass::getName)
-                .filter(name -> sources.indexOf(name) < 0))
+                .filter(name -> !sources.contains(name)))
         .isEmpty();
   }
 

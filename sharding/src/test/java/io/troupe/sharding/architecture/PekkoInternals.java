@@ -26,6 +26,8 @@ final class PekkoInternals {
 
   private final Map<String, ScalaVisibility> visibilities = new HashMap<>();
 
+  private final Map<String, List<Class<?>>> hierarchies = new HashMap<>();
+
   private final Map<Class<?>, Set<String>> memberNames = new HashMap<>();
 
   /** The classes of Pekko that were asked about, as the importer resolves none by itself. */
@@ -74,10 +76,12 @@ final class PekkoInternals {
     if (!type.getName().startsWith(PEKKO) && !type.getName().startsWith("io.troupe.")) {
       return Stream.empty();
     }
-    Stream<Class<?>> owners =
-        name.equals("<init>") ? Stream.of(type.reflect()) : hierarchy(type.reflect());
-    return owners
-        .distinct()
+    List<Class<?>> owners =
+        name.equals("<init>")
+            ? List.of(type.reflect())
+            : hierarchies.computeIfAbsent(
+                type.getName(), any -> hierarchy(type.reflect()).distinct().toList());
+    return owners.stream()
         .filter(owner -> owner.getName().startsWith(PEKKO))
         .filter(owner -> declares(owner, name))
         .flatMap(owner -> whole(owner).getMembers().stream())

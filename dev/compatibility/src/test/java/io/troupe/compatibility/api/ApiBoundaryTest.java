@@ -27,6 +27,7 @@ public class ApiBoundaryTest {
           .withImportOption(
               file -> !file.contains("/test-classes/") || file.contains("/persistence/contract/"))
           .withImportOption(file -> !file.contains("/persistence/engine/")) // troupe-leveldb
+          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
           .importPackages(
               Stream.concat(PUBLISHED.stream(), Stream.of("app"))
                   .map(module -> "io.troupe." + module)
