@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Plans after plans: joins, leaves, crashes of several, re-weightings, changed racks, each from the
- * table of the one before. One seed is one sequence; a failure names its seed and step. The soak
- * tries more seeds.
+ * table of the one before. One seed is one sequence; a failure names its seed and step. CI and the
+ * soak try more seeds.
  */
 class ShardPlannerSequenceTest {
   private static final int SOAK_SEEDS = 200;
@@ -26,7 +26,7 @@ class ShardPlannerSequenceTest {
   /** Equal weights: even shares, and the least number of moves by counting. */
   @Test
   void ten_nodes_come_and_go_and_the_table_stays_within_a_percent_and_moves_two_percent_at_most() {
-    tenNodesComeAndGo(8);
+    tenNodesComeAndGo(2);
   }
 
   private static void tenNodesComeAndGo(int seeds) {
@@ -54,7 +54,7 @@ class ShardPlannerSequenceTest {
 
   @Test
   void weights_and_racks_change_and_every_plan_keeps_what_it_promises() {
-    weightsAndRacksChange(16);
+    weightsAndRacksChange(4);
   }
 
   private static void weightsAndRacksChange(int seeds) {
@@ -74,7 +74,7 @@ class ShardPlannerSequenceTest {
   /** Against {@link FlowOracle}: not two percent, but none at all. */
   @Test
   void no_plan_copies_more_than_the_minimum_cost_flow_by_the_book() {
-    noPlanCopiesMoreThanTheFlow(60);
+    noPlanCopiesMoreThanTheFlow(20);
   }
 
   private static void noPlanCopiesMoreThanTheFlow(int seeds) {
@@ -93,6 +93,14 @@ class ShardPlannerSequenceTest {
             .isEqualTo(leastByFlow(before, planner.replicas(), cluster.members()));
       }
     }
+  }
+
+  @Tag("ci")
+  @Test
+  void all_of_this_holds_for_more_sequences() {
+    tenNodesComeAndGo(8);
+    weightsAndRacksChange(16);
+    noPlanCopiesMoreThanTheFlow(60);
   }
 
   @Tag("soak")

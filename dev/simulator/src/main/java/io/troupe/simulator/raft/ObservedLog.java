@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * at a frame's end are equal up to there (I3).
  */
 final class ObservedLog {
-  /** A frame and the hash of everything up to its end. */
-  record Link(Frame frame, long chain) {
+  /** A frame, the hash of everything up to its end, and the members if the frame names them. */
+  record Link(Frame frame, long chain, @Nullable Members members) {
     LogPosition last() {
       return frame.last();
     }
@@ -68,8 +68,8 @@ final class ObservedLog {
   /** Returns the members that the log names last, or null if it names none. */
   @Nullable Members members() {
     for (int at = links.size() - 1; at >= 0; at--) {
-      if (links.get(at).frame.kind() == Frame.Kind.MEMBERS) {
-        return Members.decode(links.get(at).frame.commands());
+      if (links.get(at).members != null) {
+        return links.get(at).members;
       }
     }
     return membersAtStart;
@@ -107,7 +107,8 @@ final class ObservedLog {
 
   void append(Frame frame) {
     long before = links.isEmpty() ? startChain : newest().chain;
-    links.add(new Link(frame, chain(before, frame)));
+    Members named = frame.kind() == Frame.Kind.MEMBERS ? Members.decode(frame.commands()) : null;
+    links.add(new Link(frame, chain(before, frame), named));
   }
 
   void truncateFrom(long index) {

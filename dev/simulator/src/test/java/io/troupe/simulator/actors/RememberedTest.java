@@ -13,6 +13,7 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With remembered entities, those that run are exactly those that the next leader starts. */
@@ -57,10 +58,20 @@ class RememberedTest {
 
   @Test
   void whatever_entities_were_told_the_same_ones_run_after_a_hand_over() {
+    tellAndHandOver(12);
+  }
+
+  @Tag("ci")
+  @Test
+  void the_same_entities_run_after_each_of_many_hand_overs() {
+    tellAndHandOver(50);
+  }
+
+  private void tellAndHandOver(int rounds) {
     Random random = new Random(1);
     run(
         world -> {
-          for (int round = 0; round < 50; round++) {
+          for (int round = 0; round < rounds; round++) {
             if (random.nextBoolean()) {
               world.transferLeadership(random.nextInt(3), random.nextInt(3));
             }

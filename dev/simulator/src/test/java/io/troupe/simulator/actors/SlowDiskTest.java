@@ -25,16 +25,12 @@ class SlowDiskTest {
   private static final long HORIZON = 12_000 * MILLI;
 
   @Test
-  void a_group_whose_leader_has_a_slow_disk_is_as_fast_as_its_quorum() {
+  void a_leader_with_a_slow_disk_hands_over_once_and_its_group_is_as_fast_as_its_quorum() {
     long usual = run(List.of()).of(Sometimes.PROPOSAL_ACKNOWLEDGED);
-    long slow = run(List.of(Target.leaderOr(0))).of(Sometimes.PROPOSAL_ACKNOWLEDGED);
+    Coverage slow = run(List.of(Target.leaderOr(0)));
 
-    assertThat(slow).isGreaterThan(usual * 8 / 10);
-  }
-
-  @Test
-  void a_leader_whose_disk_stays_behind_hands_over_once() {
-    assertThat(run(List.of(Target.leaderOr(0))).of(Sometimes.LEADER_ELECTED)).isEqualTo(2);
+    assertThat(slow.of(Sometimes.PROPOSAL_ACKNOWLEDGED)).isGreaterThan(usual * 8 / 10);
+    assertThat(slow.of(Sometimes.LEADER_ELECTED)).isEqualTo(2);
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +24,12 @@ import org.junit.jupiter.api.Test;
 class RaftSimulationTest {
   private static final long MIN_SEEDS = Long.getLong("troupe.seeds", 60);
   private static final long MAX_SEEDS = Math.max(MIN_SEEDS, 400);
+
+  /**
+   * These come right after the first seeds, as they cause what is rare. If one no longer does, the
+   * test goes on through the others, and prints how many it needed.
+   */
+  private static final long[] RARE_SEEDS = {364};
 
   /** These happen only in the simulations with real actors. */
   private static final Set<Sometimes> NOT_EXPECTED =
@@ -56,6 +63,14 @@ class RaftSimulationTest {
     }
   }
 
+  @Tag("ci")
+  @Test
+  void every_invariant_holds_under_further_seeds() {
+    LongStream.rangeClosed(MIN_SEEDS + 1, MAX_SEEDS)
+        .mapToObj(Recipe::of)
+        .forEach(recipe -> Revision.named(() -> ShrinkingRun.run(recipe, RaftSubject.REAL)));
+  }
+
   @Test
   void the_same_seed_gives_the_same_trace_byte_for_byte() {
     for (long seed = 1; seed <= 3; seed++) {
@@ -83,7 +98,9 @@ class RaftSimulationTest {
   }
 
   private static List<Recipe> recipes() {
-    return ONE.map(List::of)
-        .orElseGet(() -> LongStream.rangeClosed(1, MAX_SEEDS).mapToObj(Recipe::of).toList());
+    LongStream first =
+        LongStream.concat(LongStream.rangeClosed(1, MIN_SEEDS), LongStream.of(RARE_SEEDS));
+    LongStream all = LongStream.concat(first, LongStream.rangeClosed(1, MAX_SEEDS)).distinct();
+    return ONE.map(List::of).orElseGet(() -> all.mapToObj(Recipe::of).toList());
   }
 }

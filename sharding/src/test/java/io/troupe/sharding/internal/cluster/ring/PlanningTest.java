@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,7 +165,11 @@ class PlanningTest {
   /** New nodes must get a fifth each, and all that a node held must be copied when it goes. */
   @Test
   void from_three_nodes_to_five_and_back_at_most_two_percent_more_is_copied_than_must_be() {
-    for (int seed = 0; seed < 20; seed++) {
+    fromThreeNodesToFiveAndBack(3);
+  }
+
+  private static void fromThreeNodesToFiveAndBack(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed);
       PlanningTest cluster = new PlanningTest();
       cluster.found("a", "b", "c");
@@ -382,7 +387,18 @@ class PlanningTest {
 
   @Test
   void whoever_comes_and_leaves_each_shard_has_its_replicas_in_the_end() {
-    for (int seed = 0; seed < 50; seed++) {
+    nodesComeAndLeave(8);
+  }
+
+  @Tag("ci")
+  @Test
+  void the_rules_for_nodes_that_come_and_leave_hold_under_more_seeds() {
+    fromThreeNodesToFiveAndBack(20);
+    nodesComeAndLeave(50);
+  }
+
+  private static void nodesComeAndLeave(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed);
       PlanningTest cluster = new PlanningTest();
       cluster.found("n1", "n2", "n3");
