@@ -83,13 +83,32 @@ public final class EventCopy {
    * @param snapshots how many snapshots were copied now
    * @param states how many durable states were copied now
    * @param refused the ids that cannot be copied in full, and why
+   * @param sends how many durable sends were copied now
+   * @param timers how many durable timers were copied now
+   * @param keys how many idempotency keys were copied now
+   * @param warnings sentences that say which sends, timers and keys were left out, and why
    */
   public record Copied(
-      long ids, long events, long snapshots, long states, SortedMap<String, String> refused) {
+      long ids,
+      long events,
+      long snapshots,
+      long states,
+      SortedMap<String, String> refused,
+      long sends,
+      long timers,
+      long keys,
+      List<String> warnings) {
     private static final Copied NOTHING = new Copied(0, 0, new TreeMap<>());
 
     public Copied {
       refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
+      warnings = List.copyOf(warnings);
+    }
+
+    /** Makes the result of a copy without sends, timers and keys. */
+    public Copied(
+        long ids, long events, long snapshots, long states, SortedMap<String, String> refused) {
+      this(ids, events, snapshots, states, refused, 0, 0, 0, List.of());
     }
 
     /** Makes the result of a copy of events alone. */

@@ -211,10 +211,11 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Takes a backup while the cluster runs. It holds every event, snapshot, durable state and
-   * remembered entity that was acknowledged before this call, and is one moment for all shards: if
-   * it holds a write, it holds all that were acknowledged before that one was made. It exists only
-   * once it is complete. Refused while another backup runs, and if the target cannot be written.
+   * Takes a backup while the cluster runs. It holds every event, snapshot, durable state,
+   * remembered entity, key, send and timer that was acknowledged before this call, and is one
+   * moment for all shards: if it holds a write, it holds all that were acknowledged before that one
+   * was made. It exists only once it is complete. Refused while another backup runs, and if the
+   * target cannot be written.
    *
    * @param target a directory on this node, such as {@code file:///var/backups}, or the URI of
    *     another kind of target
@@ -228,9 +229,10 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Writes all events, snapshots, durable states and remembered entities, as they are at one
-   * moment, into a file of JSON Lines on this node. The file exists only once it is complete.
-   * Refused if it exists already. A node runs one export, import or copy at a time.
+   * Writes all events, snapshots, durable states, remembered entities, durable sends, timers and
+   * idempotency keys, as they are at one moment, into a file of JSON Lines on this node. The file
+   * exists only once it is complete. Refused if it exists already. A node runs one export, import
+   * or copy at a time.
    */
   public CompletionStage<AdminResult<Copied>> export(Path file, Consumer<Progress> progress) {
     return data.export(file, Scope.ALL, progress);
@@ -238,7 +240,8 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * {@linkplain #export(Path, Consumer) Exports} the entities of one type: the persistence ids that
-   * begin with it and {@code |}. Refused if there are none.
+   * begin with it and {@code |}. Refused if there are none. A send that waits for a receiver
+   * outside the export is left out, and its sender is listed in {@link Copied#refused}.
    */
   public CompletionStage<AdminResult<Copied>> export(
       Path file, String type, Consumer<Progress> progress) {
@@ -258,7 +261,8 @@ public final class ShardingAdmin implements Extension {
    * Adds the content of an exported file on this node to the store. Refused, before anything is
    * written, if a line is wrong. Nothing is overwritten: an id that has other data in the store
    * keeps it, and is listed in {@link Copied#refused}. A repeated call adds what is missing. Send
-   * the entities of the file no messages until it is done.
+   * the entities of the file no messages until it is done. The sends and timers of the file are
+   * delivered only once all entities are written.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
     return data.importFrom(file, progress);
@@ -271,6 +275,9 @@ public final class ShardingAdmin implements Extension {
    * events are counted; those that differ are listed in {@link Copied#refused}. A repeated call
    * copies what is new.
    *
+   * <p>Other plugins cannot hold durable sends, timers and idempotency keys. The copy is refused
+   * while a send or a timer waits, and {@link Copied#warnings} counts the keys.
+   *
    * @param journal a plugin id, such as {@code jdbc-journal}
    * @param snapshotStore a plugin id, such as {@code jdbc-snapshot-store}
    * @param stateStore a plugin id, such as {@code jdbc-durable-state-store}
@@ -280,7 +287,22 @@ public final class ShardingAdmin implements Extension {
       Optional<String> snapshotStore,
       Optional<String> stateStore,
       Consumer<Progress> progress) {
-    return data.copyTo(journal, snapshotStore, stateStore, progress);
+    return copyTo(journal, snapshotStore, stateStore, /* leaveSendsAndTimers= */ false, progress);
+  }
+
+  /**
+   * {@linkplain #copyTo(Optional, Optional, Optional, Consumer) Copies} the store.
+   *
+   * @param leaveSendsAndTimers whether to copy although durable sends or timers wait. They stay in
+   *     this store, and {@link Copied#warnings} counts them
+   */
+  public CompletionStage<AdminResult<Copied>> copyTo(
+      Optional<String> journal,
+      Optional<String> snapshotStore,
+      Optional<String> stateStore,
+      boolean leaveSendsAndTimers,
+      Consumer<Progress> progress) {
+    return data.copyTo(journal, snapshotStore, stateStore, leaveSendsAndTimers, progress);
   }
 
   /**

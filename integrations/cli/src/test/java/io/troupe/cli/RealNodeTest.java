@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +111,21 @@ class RealNodeTest {
           .contains("dropped", "may still take effect");
     }
     assertThat(node.run("deliveries").done()).contains("no send or timer");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_copy_leaves_a_waiting_send_behind_only_if_it_is_told_to() {
+    String journal = "pekko.persistence.journal.inmem";
+    try (NotesNode own = new NotesNode(directory.resolve("copied"), files, "")) {
+      own.add("dora", "mail one");
+      assertThat(own.run("copy", "--journal", journal).failed(1)).contains("1 send and 0 timers");
+
+      Ran copy = own.run("copy", "--journal", journal, "--leave-sends-and-timers");
+
+      assertThat(copy.exitCode()).as("%s", copy).isZero();
+      assertThat(copy.out() + copy.err()).contains("events 1", "left behind: 1 send");
+    }
   }
 
   @Test

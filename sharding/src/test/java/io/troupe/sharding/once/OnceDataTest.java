@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
@@ -19,12 +20,18 @@ import io.troupe.sharding.internal.shard.machine.RowCommands;
 import io.troupe.sharding.once.Purse.Command;
 import io.troupe.sharding.once.Purse.How;
 import io.troupe.testkit.cluster.TestCluster;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -32,6 +39,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +64,7 @@ class OnceDataTest {
   private static URI backups;
 
   @TempDir private Path directory;
+  private int clusters;
 
   /** The first send has its receipt, and is not deleted yet. */
   @BeforeAll
@@ -114,7 +123,7 @@ class OnceDataTest {
   }
 
   private TestCluster newCluster(String settings) {
-    return TestCluster.in(directory.resolve("new"))
+    return TestCluster.in(directory.resolve("new-" + ++clusters))
         .size(1)
         .settings(OnceTest.SETTINGS + "troupe.sharding.shards = 2\n" + settings)
         .onStart(
@@ -155,5 +164,123 @@ class OnceDataTest {
       untilAsserted(() -> assertThat(Purse.HANDLED).contains("v:third"));
       requireToGoOn(node);
     }
+  }
+
+  @Test
+  void an_import_neither_loses_nor_repeats_a_send_also_if_it_is_interrupted_and_repeated()
+      throws IOException {
+    Path file = directory.resolve("all.jsonl");
+    Copied exported = done(ShardingAdmin.get(old).export(file, UNSEEN));
+    assertThat(rowsOf(exported)).containsExactly(2L, 1L, 2L);
+    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":2}\n");
+
+    try (TestCluster cluster = newCluster("")) {
+      ActorSystem<?> node = cluster.system("node-1");
+      CompletableFuture<Boolean> reached = new CompletableFuture<>();
+      ShardingAdmin.get(node)
+          .importFrom(
+              file,
+              progress -> {
+                if (progress.step().startsWith("releasing") && reached.complete(true)) {
+                  while (!Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                  }
+                }
+              });
+      get(reached);
+      assertThat(waiting(node, "Purse|anna")).hasSize(3).allMatch(it -> it.getHeld() > 0);
+      cluster.stop("node-1");
+      ActorSystem<?> restarted = cluster.start("node-1");
+
+      // As if the entity had moved on, so that the store refuses its id.
+      Path outdated = directory.resolve("outdated.jsonl");
+      Files.writeString(
+          outdated, Files.readString(file).replaceAll("(\"sequenceNr\":2,\"timestamp\":)", "$11"));
+      Copied rest = done(ShardingAdmin.get(restarted).importFrom(outdated, UNSEEN));
+      assertThat(rest.refused()).containsOnlyKeys("Purse|anna");
+      assertThat(rowsOf(rest)).containsExactly(2L, 1L, 0L);
+      untilAsserted(() -> assertThat(waiting(restarted, "Purse|anna")).hasSize(1));
+      Copied again = done(ShardingAdmin.get(restarted).importFrom(file, UNSEEN));
+      assertThat(rowsOf(again)).containsOnly(0L);
+      assertThat(again.warnings()).singleElement().asString().startsWith("3 sends and timers");
+      requireToGoOn(restarted);
+    }
+  }
+
+  private static List<Long> rowsOf(Copied copied) {
+    return List.of(copied.sends(), copied.timers(), copied.keys());
+  }
+
+  @Test
+  void an_export_of_a_type_leaves_out_sends_to_other_types_and_names_their_sender() {
+    Copied exported =
+        done(ShardingAdmin.get(old).export(directory.resolve("purses.jsonl"), "Purse", UNSEEN));
+
+    assertThat(rowsOf(exported)).containsExactly(0L, 1L, 2L);
+    assertThat(exported.refused()).containsOnlyKeys("Purse|anna");
+  }
+
+  @Test
+  void an_import_refuses_to_go_on_with_an_entity_whose_sends_or_timers_may_be_outdated()
+      throws IOException {
+    Path file = directory.resolve("all.jsonl");
+    done(ShardingAdmin.get(old).export(file, UNSEEN));
+    List<String> lines = Files.readAllLines(file);
+    String last =
+        lines.stream().filter(it -> it.contains("\"sequenceNr\":2")).findAny().orElseThrow();
+    String later =
+        Files.readString(file)
+            .replace("\"highest\":2", "\"highest\":3")
+            .replace("\"events\":2", "\"events\":3")
+            .replace(last, last + "\n" + last.replace("\"sequenceNr\":2", "\"sequenceNr\":3"));
+    String withoutRows =
+        later
+            .replaceAll("(?m)^.\"kind\":\"(send|timer)\".*\n", "")
+            .replace(",\"sends\":2,\"timers\":1", "");
+
+    for (Map.Entry<String, String> why :
+        Map.of(later, "have taken effect", withoutRows, "may have ended").entrySet()) {
+      Files.writeString(file, why.getKey());
+      Copied copied = done(ShardingAdmin.get(old).importFrom(file, UNSEEN));
+      assertThat(copied.events()).isZero();
+      assertThat(copied.refused().get("Purse|anna")).endsWith(why.getValue());
+    }
+    assertThat(waiting(old, "Purse|anna")).hasSize(4);
+  }
+
+  @Test
+  void a_copy_is_refused_while_sends_or_timers_wait_unless_it_may_leave_them_behind() {
+    Optional<String> journal = Optional.of("pekko.persistence.journal.inmem");
+    ShardingAdmin admin = ShardingAdmin.get(old);
+    assertThat(get(admin.copyTo(journal, Optional.empty(), Optional.empty(), UNSEEN)))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains("2 sends and 1 timer", "--leave-sends-and-timers");
+
+    Copied copied = done(admin.copyTo(journal, Optional.empty(), Optional.empty(), true, UNSEEN));
+
+    assertThat(copied.events()).isEqualTo(2);
+    assertThat(copied.warnings()).asString().contains("2 sends and 1 timer", "2 idempotency keys");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_cluster_below_level_3_refuses_the_backup_and_the_file() {
+    Path file = directory.resolve("all.jsonl");
+    done(ShardingAdmin.get(old).export(file, UNSEEN));
+    String level2 = "troupe.compatibility.max-level = 2\n";
+    try (TestCluster cluster = newCluster(level2 + "troupe.sharding.await-restore = on")) {
+      requireLevel3(ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN));
+    }
+    try (TestCluster cluster = newCluster(level2)) {
+      requireLevel3(ShardingAdmin.get(cluster.system("node-1")).importFrom(file, UNSEEN));
+    }
+  }
+
+  private static void requireLevel3(CompletionStage<?> job) {
+    assertThat(get(job))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains("has keys, sends or timers, which need compatibility level 3");
   }
 }

@@ -37,6 +37,11 @@ public final class CopyCommand extends JobCommand {
       description = "Copy durable states to this plugin.")
   private @Nullable String stateStore;
 
+  @Option(
+      names = "--leave-sends-and-timers",
+      description = "Copy although durable sends or timers wait, which other plugins cannot hold.")
+  private boolean leaveSendsAndTimers;
+
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>();
@@ -51,6 +56,9 @@ public final class CopyCommand extends JobCommand {
     }
     if (body.isEmpty()) {
       throw CommandFailure.usage("name a plugin: --journal, --snapshot-store or --state-store");
+    }
+    if (leaveSendsAndTimers) {
+      body.put("leaveSendsAndTimers", true);
     }
     return Request.post("/copy", body);
   }

@@ -9,6 +9,7 @@ import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Spec;
 
 /** A command that starts a job on a node, follows it, and prints its result. */
 abstract class JobCommand implements Callable<Integer> {
+  private static final Set<String> SHOWN_IF_ANY = Set.of("sends", "timers", "keys");
+
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
@@ -41,12 +44,15 @@ abstract class JobCommand implements Callable<Integer> {
     String counts =
         result.properties().stream()
             .filter(field -> field.getValue().isValueNode())
+            .filter(
+                field -> !SHOWN_IF_ANY.contains(field.getKey()) || field.getValue().asLong() > 0)
             .map(field -> field.getKey() + " " + field.getValue().asText())
             .collect(Collectors.joining(", "));
     String line = counts.isEmpty() ? summary : summary + " (" + counts + ")";
     for (String node : Json.texts(result.path("away"))) {
       out.warning(node + " is away, and still has the data: it erases it when it returns");
     }
+    Json.texts(result.path("warnings")).forEach(out::warning);
     JsonNode refused = result.path("refused");
     if (refused.isEmpty()) {
       out.done(line);

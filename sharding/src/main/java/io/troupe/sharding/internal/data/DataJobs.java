@@ -161,11 +161,13 @@ public final class DataJobs {
       Optional<String> journal,
       Optional<String> snapshotStore,
       Optional<String> stateStore,
+      boolean leaveSendsAndTimers,
       Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.COPY,
         "copy",
         progress,
-        (job, shards) -> copies.copyTo(journal, snapshotStore, stateStore, job));
+        (job, shards) ->
+            copies.copyTo(journal, snapshotStore, stateStore, leaveSendsAndTimers, job));
   }
 }

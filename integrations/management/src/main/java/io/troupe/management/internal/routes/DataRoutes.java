@@ -112,10 +112,11 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> copy(Call call) {
-    Body body = Body.of(call, "journal", "snapshotStore", "stateStore");
+    Body body = Body.of(call, "journal", "snapshotStore", "stateStore", "leaveSendsAndTimers");
     Optional<String> journal = body.optionalText("journal");
     Optional<String> snapshots = body.optionalText("snapshotStore");
     Optional<String> states = body.optionalText("stateStore");
+    boolean leaves = body.flag("leaveSendsAndTimers");
     ShardingAdmin admin = store.admin();
     return startCopy(
         call,
@@ -123,7 +124,7 @@ public final class DataRoutes {
         Stream.of(journal, snapshots, states)
             .flatMap(Optional::stream)
             .collect(Collectors.joining(",")),
-        progress -> admin.copyTo(journal, snapshots, states, progress));
+        progress -> admin.copyTo(journal, snapshots, states, leaves, progress));
   }
 
   /** The job outlives the data, so its subject leaves the id out. */

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.data.copy;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.data.export.ExportReader;
-import io.troupe.sharding.internal.data.export.RecordSink;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -32,21 +31,28 @@ public final class Copies {
 
   /** Adds the records of an exported file to the store. */
   public Copied importFrom(Path file, Job job) throws IOException {
-    return copy(
-        staging -> {
-          Counter lines = new Counter(job::report, "checking lines", 0);
-          try (InputStream in = Files.newInputStream(file)) {
-            ExportReader.read(
-                in,
-                store.shards().maxObjectBytes(),
-                record -> {
-                  staging.add(record);
-                  lines.count();
-                });
-          }
-        },
-        new StoreDestination(store, reader.shards()),
-        job);
+    StoreRows storeRows = new StoreRows(store.run(), reader.shards());
+    StoreDestination destination = new StoreDestination(store, storeRows.shards());
+    Refusals refusals = new Refusals();
+    try (Staging staging = new Staging(destination, refusals);
+        RowImport rows = new RowImport(storeRows, destination, refusals, staging.directory())) {
+      Counter lines = new Counter(job::report, "checking lines", 0);
+      try (InputStream in = Files.newInputStream(file)) {
+        ExportReader.read(
+            in,
+            store.shards().maxObjectBytes(),
+            record -> {
+              staging.add(record);
+              rows.add(record);
+              lines.count();
+            });
+      }
+      if (rows.hasRows()) {
+        storeRows.requireLevel();
+      }
+      job.beginChanges();
+      return rows.run(() -> Copy.run(staging, destination, refusals, job::report), job::report);
+    }
   }
 
   /** Copies the store into the plugins with these ids. */
@@ -54,24 +60,31 @@ public final class Copies {
       Optional<String> journal,
       Optional<String> snapshotStore,
       Optional<String> stateStore,
+      boolean leaveSendsAndTimers,
       Job job)
       throws IOException {
     Destination plugins =
         new PluginDestination(Adapter.toClassic(system), journal, snapshotStore, stateStore);
-    return reader.onLatestCut(
-        () -> copy(staging -> reader.read(Scope.ALL, staging, job::report), plugins, job));
+    return reader.onLatestCut(() -> copyTo(plugins, leaveSendsAndTimers, job));
   }
 
-  private interface Source {
-    void readInto(RecordSink staging) throws IOException;
-  }
-
-  private static Copied copy(Source source, Destination destination, Job job) throws IOException {
+  private Copied copyTo(Destination plugins, boolean leaveSendsAndTimers, Job job)
+      throws IOException {
     Refusals refusals = new Refusals();
-    try (Staging staging = new Staging(destination, refusals)) {
-      source.readInto(staging);
+    RowsLeftBehind rows = new RowsLeftBehind();
+    try (Staging staging = new Staging(plugins, refusals)) {
+      reader.read(
+          Scope.ALL,
+          record -> {
+            staging.add(record);
+            rows.add(record);
+          },
+          job::report);
+      if (!leaveSendsAndTimers) {
+        rows.requireNoneWaiting();
+      }
       job.beginChanges();
-      return Copy.run(staging, destination, refusals, job::report);
+      return rows.addTo(Copy.run(staging, plugins, refusals, job::report));
     }
   }
 }

@@ -130,6 +130,9 @@ final class Copy {
     String id = history.getPersistenceId();
     Long cached = highest.get(id);
     long stored = cached == null ? destination.highest(id) : cached;
+    if (cached == null && stored > 0 && stored < history.getHighest()) {
+      destination.requireContinuable(id);
+    }
     List<EventRecord> missing = new ArrayList<>();
     for (EventRecord record : records) {
       long number = numberOf(record);

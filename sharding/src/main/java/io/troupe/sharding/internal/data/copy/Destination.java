@@ -29,6 +29,9 @@ interface Destination {
    */
   void skipDeleted(History history, long stored);
 
+  /** Checks that an id which has some events here may get more. */
+  void requireContinuable(String id);
+
   /** Stores events after the one with the number {@code after}. */
   void append(String id, long after, List<EventRecord> events);
 

@@ -127,6 +127,10 @@ final class PluginDestination implements Destination {
     }
   }
 
+  /** The other plugins have no sends or timers that further events could outdate. */
+  @Override
+  public void requireContinuable(String id) {}
+
   @Override
   public void append(String id, long after, List<EventRecord> events) {
     requireNonNull(journal).append(id, events);

@@ -117,6 +117,11 @@ final class Staging implements RecordSink, Closeable {
     }
   }
 
+  /** Returns the directory of the temporary files. Others must delete theirs before the close. */
+  Path directory() {
+    return directory;
+  }
+
   long eventCount() {
     return eventCount;
   }

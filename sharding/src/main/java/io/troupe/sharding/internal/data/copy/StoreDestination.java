@@ -27,6 +27,7 @@ import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,7 +55,7 @@ final class StoreDestination implements Destination {
 
   @Override
   public boolean takes(BackupRecord record) {
-    return true;
+    return !RowRecords.includes(record); // a RowImport takes those
   }
 
   @Override
@@ -94,6 +95,20 @@ final class StoreDestination implements Destination {
       throw new RefusedIdException(
           "the store has events that cannot be compared, as the file has deleted them");
     }
+  }
+
+  @Override
+  public void requireContinuable(String id) {
+    new StoreRows(store.run(), shards)
+        .read(
+            id,
+            page -> {
+              if (page.stream().anyMatch(delivery -> delivery.getHeld() == 0)) {
+                throw new RefusedIdException(
+                    "the store has some of its events, and sends or timers that the later events"
+                        + " may have ended");
+              }
+            });
   }
 
   @Override
@@ -199,9 +214,7 @@ final class StoreDestination implements Destination {
   }
 
   private boolean save(String id, StateRecord state) {
-    Optional<StateRecord> stored =
-        first(id, Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)))
-            .map(StateStorage::parse);
+    Optional<StateRecord> stored = stateOf(id);
     if (stored.isEmpty()) {
       ChangeState.Builder change =
           ChangeState.newBuilder()
@@ -224,6 +237,16 @@ final class StoreDestination implements Destination {
     return stored.isEmpty();
   }
 
+  /** Returns whether an id has a state, which may be a deleted one. */
+  boolean hasState(String id) {
+    return stateOf(id).isPresent();
+  }
+
+  private Optional<StateRecord> stateOf(String id) {
+    return first(id, Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)))
+        .map(StateStorage::parse);
+  }
+
   private Optional<Item> first(String id, Query.Builder query) {
     return Blocking.await(shards.of(id).read(query.build())).getItemsList().stream().findFirst();
   }
@@ -232,7 +255,7 @@ final class StoreDestination implements Destination {
     return Blocking.await(shards.of(id).write(command.build()));
   }
 
-  private static void require(Reply reply) {
+  static void require(Reply reply) {
     if (reply.hasRefused()) {
       throw new RefusedIdException(
           "it was in use during the import: " + reply.getRefused().getMessage());

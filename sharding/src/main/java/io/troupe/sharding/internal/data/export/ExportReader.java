@@ -118,7 +118,9 @@ public final class ExportReader {
         .orElseThrow(
             () ->
                 JsonFields.wrong(
-                    "kind", "must be history, event, snapshot, state, remembered or end"));
+                    "kind",
+                    "must be history, event, snapshot, state, remembered, key, send, timer or"
+                        + " end"));
   }
 
   private BackupRecord record(LineKind kind, JsonFields fields) {
@@ -134,6 +136,9 @@ public final class ExportReader {
           case SNAPSHOT -> builder.setSnapshot(snapshot(fields)).build();
           case STATE -> builder.setState(state(fields)).build();
           case REMEMBERED -> builder.setRemembered(remembered(fields)).build();
+          case KEY -> builder.setReceipt(RowLines.key(fields)).build();
+          case SEND -> builder.setDelivery(RowLines.send(fields)).build();
+          case TIMER -> builder.setDelivery(RowLines.timer(fields)).build();
         };
     if (record.getSerializedSize() > maxObjectBytes) {
       throw new IllegalArgumentException(
@@ -242,7 +247,8 @@ public final class ExportReader {
 
   private void compareCounts(JsonFields fields) {
     for (LineKind kind : LineKind.values()) {
-      long said = fields.number(kind.plural(), 0, Long.MAX_VALUE);
+      boolean isLeftOut = kind.isOfRows() && !fields.has(kind.plural());
+      long said = isLeftOut ? 0 : fields.number(kind.plural(), 0, Long.MAX_VALUE);
       long found = counts.getOrDefault(kind, 0L);
       if (said != found) {
         throw JsonFields.wrong(

@@ -13,24 +13,46 @@ import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as JSON Lines; {@code docs/export.md} has the format. */
 final class ExportWriter {
   static final String FORMAT = "troupe-export";
-  static final int VERSION = 1;
+
+  /** That of a file with keys, sends or timers. Any other has version 1. */
+  static final int VERSION = 2;
+
   static final String END = "end";
 
+  private static final int MAX_REFUSED_IDS = 1_000;
+
   private final OutputStream out;
+  private final SortedMap<String, String> refused = new TreeMap<>();
   private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
   private @Nullable String openHistory;
 
   /** Writes the first line. */
   ExportWriter(OutputStream out) throws IOException {
     this.out = out;
-    write(new JsonLine().text("format", FORMAT).number("version", VERSION));
+    out.write(firstLine());
+  }
+
+  /**
+   * Returns the first line for what was added so far. Its length never changes. At the end, the
+   * caller writes it over the one that the file has.
+   */
+  byte[] firstLine() {
+    JsonLine line =
+        new JsonLine().text("format", FORMAT).number("version", hasRows() ? VERSION : 1);
+    return (line + "\n").getBytes(UTF_8);
+  }
+
+  private boolean hasRows() {
+    return counts.keySet().stream().anyMatch(LineKind::isOfRows);
   }
 
   /** The parts of one id's history must follow each other. */
@@ -45,6 +67,11 @@ final class ExportWriter {
               begin(LineKind.REMEMBERED)
                   .text("type", record.getRemembered().getType())
                   .text("entityId", record.getRemembered().getEntityId()));
+      case RECEIPT -> write(RowLines.write(begin(LineKind.KEY), record.getReceipt()));
+      case DELIVERY -> {
+        LineKind kind = record.getDelivery().getId().hasTimer() ? LineKind.TIMER : LineKind.SEND;
+        write(RowLines.write(begin(kind), record.getDelivery()));
+      }
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
     openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
@@ -111,6 +138,16 @@ final class ExportWriter {
     return new JsonLine().text("kind", kind.word());
   }
 
+  /** Has the result name an id of which something is left out. */
+  void leaveOut(String id, String why) throws IOException {
+    refused.put(id, why);
+    if (refused.size() > MAX_REFUSED_IDS) {
+      throw new IOException(
+          "more than %d ids cannot be exported in full, such as %s: %s"
+              .formatted(MAX_REFUSED_IDS, JsonLine.shown(id), why));
+    }
+  }
+
   boolean isEmpty() {
     return counts.isEmpty();
   }
@@ -119,7 +156,9 @@ final class ExportWriter {
   Copied end() throws IOException {
     JsonLine line = new JsonLine().text("kind", END);
     for (LineKind kind : LineKind.values()) {
-      line.number(kind.plural(), count(kind));
+      if (hasRows() || !kind.isOfRows()) {
+        line.number(kind.plural(), count(kind));
+      }
     }
     write(line);
     out.flush();
@@ -128,7 +167,11 @@ final class ExportWriter {
         count(LineKind.EVENT),
         count(LineKind.SNAPSHOT),
         count(LineKind.STATE),
-        new TreeMap<>());
+        refused,
+        count(LineKind.SEND),
+        count(LineKind.TIMER),
+        count(LineKind.KEY),
+        List.of());
   }
 
   private long count(LineKind kind) {

@@ -6,7 +6,10 @@ enum LineKind {
   EVENT("event", "events"),
   SNAPSHOT("snapshot", "snapshots"),
   STATE("state", "states"),
-  REMEMBERED("remembered", "remembered");
+  REMEMBERED("remembered", "remembered"),
+  KEY("key", "keys"),
+  SEND("send", "sends"),
+  TIMER("timer", "timers");
 
   private final String word;
   private final String plural;
@@ -14,6 +17,11 @@ enum LineKind {
   LineKind(String word, String plural) {
     this.word = word;
     this.plural = plural;
+  }
+
+  /** Returns whether this kind is of version 2. The last line counts it only in such a file. */
+  boolean isOfRows() {
+    return this == KEY || this == SEND || this == TIMER;
   }
 
   /** Returns the value of the field {@code kind}. */

@@ -26,7 +26,10 @@ public record Scope(Optional<String> type, Optional<String> entityId) {
       return type.map(record.getRemembered().getType()::equals).orElse(true)
           && entityId.map(record.getRemembered().getEntityId()::equals).orElse(true);
     }
-    String id = idOf(record);
+    return contains(idOf(record));
+  }
+
+  boolean contains(String id) {
     return persistenceId()
         .map(id::equals)
         .orElseGet(() -> type.map(EntityTypes.of(id)::equals).orElse(true));
@@ -40,6 +43,8 @@ public record Scope(Optional<String> type, Optional<String> entityId) {
       case STATE -> record.getState().getPersistenceId();
       case REMEMBERED ->
           record.getRemembered().getType() + "|" + record.getRemembered().getEntityId();
+      case RECEIPT -> record.getReceipt().getPersistenceId();
+      case DELIVERY -> record.getDelivery().getId().getPersistenceId();
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     };
   }

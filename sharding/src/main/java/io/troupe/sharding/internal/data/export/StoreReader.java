@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.data.export;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -11,11 +13,19 @@ import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.EntityKey;
+import io.troupe.sharding.internal.proto.rows.SendKey;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -47,7 +57,7 @@ public final class StoreReader {
     try (ExportFile file = new ExportFile(path)) {
       job.onStop(file::abandon);
       ExportWriter writer = new ExportWriter(file.content());
-      read(scope, writer::add, job::report);
+      read(scope, record -> add(record, scope, writer), job::report);
       if (writer.isEmpty() && scope.type().isPresent()) {
         throw new IOException(
             "nothing is stored for "
@@ -55,8 +65,22 @@ public final class StoreReader {
                 + ": check the spelling");
       }
       Copied counts = writer.end();
-      file.complete();
+      file.complete(writer.firstLine());
       return counts;
+    }
+  }
+
+  /** A receiver that stays in this store gets its send here, so an import would repeat the send. */
+  private static void add(BackupRecord record, Scope scope, ExportWriter writer)
+      throws IOException {
+    DeliveryId id = record.getDelivery().getId();
+    if (id.hasReceiver() && !scope.contains(id.getReceiver())) {
+      writer.leaveOut(
+          id.getPersistenceId(),
+          "its sends to entities outside this export still wait, and are not in the file: export"
+              + " again when they are delivered, or export the whole store");
+    } else {
+      writer.add(record);
     }
   }
 
@@ -88,7 +112,11 @@ public final class StoreReader {
     }
   }
 
-  /** Takes a cut, and passes on its records. Throws {@link Cut.Lost}. */
+  /**
+   * Takes a cut, and passes on its records. Throws {@link Cut.Lost}. Sends that have taken effect
+   * are left out. So are the receipts of sends and of automatic keys, which no other store is ever
+   * asked for.
+   */
   public void read(Scope scope, RecordSink sink, Consumer<Progress> progress) throws IOException {
     Shards shards = shards();
     Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
@@ -96,20 +124,52 @@ public final class StoreReader {
       for (int shard = 0; shard < cut.shards(); shard++) {
         progress.accept(new Progress("reading shards", shard, cut.shards()));
         if (only.orElse(shard) == shard) {
-          read(cut.records(shard), scope, sink);
+          read(cut, shard, shards, scope, sink);
         }
       }
       progress.accept(new Progress("reading shards", cut.shards(), cut.shards()));
     }
   }
 
-  private static void read(Cut.Pages pages, Scope scope, RecordSink sink) throws IOException {
+  private static void read(Cut cut, int shard, Shards shards, Scope scope, RecordSink sink)
+      throws IOException {
+    Cut.Pages pages = cut.records(shard);
     while (pages.hasNext()) {
-      for (BackupRecord record : Blocking.await(pages.next())) {
-        if (scope.contains(record)) {
+      List<BackupRecord> page =
+          Blocking.await(pages.next()).stream()
+              .filter(scope::contains)
+              .filter(record -> !record.hasReceipt() || record.getReceipt().getKey().hasGiven())
+              .toList();
+      Set<Long> delivered = deliveredAmong(page, cut, shards);
+      for (BackupRecord record : page) {
+        if (!record.hasDelivery()
+            || !delivered.contains(record.getDelivery().getId().getNumber())) {
           sink.add(record);
         }
       }
     }
+  }
+
+  /** Returns the numbers of the sends that have a receipt, and only wait for their deletion. */
+  private static Set<Long> deliveredAmong(List<BackupRecord> page, Cut cut, Shards shards) {
+    Map<Integer, List<EntityKey>> byShard =
+        page.stream()
+            .map(record -> record.getDelivery().getId())
+            .filter(DeliveryId::hasReceiver)
+            .map(StoreReader::keyOfReceipt)
+            .collect(groupingBy(key -> shards.numberOf(key.getPersistenceId())));
+    Set<Long> numbers = new HashSet<>();
+    byShard.forEach(
+        (shard, keys) ->
+            Blocking.await(cut.receipts(shard, keys))
+                .forEach(found -> numbers.add(found.getReceipt().getKey().getSend().getNumber())));
+    return numbers;
+  }
+
+  private static EntityKey keyOfReceipt(DeliveryId send) {
+    return EntityKey.newBuilder()
+        .setPersistenceId(send.getReceiver())
+        .setKey(CommandKey.newBuilder().setSend(SendKey.newBuilder().setNumber(send.getNumber())))
+        .build();
   }
 }

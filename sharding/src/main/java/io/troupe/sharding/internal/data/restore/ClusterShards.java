@@ -18,8 +18,8 @@ public record ClusterShards(Shards known, int maxCommandBytes) implements Destin
   }
 
   @Override
-  public CompletionStage<?> awaitRows() {
-    return known.all().get(0).awaitRows();
+  public boolean storesRows() {
+    return known.all().get(0).storesRows();
   }
 
   @Override

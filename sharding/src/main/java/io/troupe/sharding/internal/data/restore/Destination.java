@@ -14,8 +14,8 @@ public interface Destination {
   /** Returns the size of the largest command. */
   int maxCommandBytes();
 
-  /** Completes when the shards store rows, and fails if they do not in time. */
-  CompletionStage<?> awaitRows();
+  /** Returns whether the shards store rows. That is known once they have told their status. */
+  boolean storesRows();
 
   CompletionStage<LoadStatus> status(int shard);
 

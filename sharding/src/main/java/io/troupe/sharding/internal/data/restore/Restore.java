@@ -101,7 +101,7 @@ public final class Restore {
   }
 
   private void requireRows(Manifest backup) {
-    if (!Blocking.await(destination.awaitRows().handle((done, failure) -> failure == null))) {
+    if (!destination.storesRows()) {
       throw new Refusal(
           ("backup %s has keys, sends or timers, which need compatibility level %d: upgrade all"
                   + " nodes, and do not set troupe.compatibility.max-level below %d")

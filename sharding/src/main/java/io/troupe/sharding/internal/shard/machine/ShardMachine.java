@@ -255,6 +255,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case END_ATTEMPTS -> rows.endAttempts(command.getEndAttempts());
       case DROP_DELIVERY -> rows.drop(command.getDropDelivery()) ? DROPPED : NOT_WAITING;
       case EXPIRE_RECEIPTS -> rows.expire(command.getExpireReceipts());
+      case IMPORT_ROWS -> rows.importRows(command.getImportRows());
       case INDEX_STATES -> states.indexOlder();
       case PASS_OFFSET -> {
         counters.pass(command.getPassOffset().getOffset());

@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import troupe.shaded.protobuf.ByteString;
 class ExportFormatTest {
   static final Path GOLDEN = Path.of("src/test/resources/golden/export-1.jsonl");
 
+  private static final Path WITH_ROWS = Path.of("src/test/resources/golden/export-2.jsonl");
   private static final int MAX_OBJECT_BYTES = 10_000;
 
   private static List<BackupRecord> read(byte[] file) throws IOException {
@@ -45,7 +47,8 @@ class ExportFormatTest {
       writer.add(record);
     }
     writer.end();
-    return out.toString(UTF_8);
+    byte[] firstLine = writer.firstLine();
+    return new String(ByteBuffer.wrap(out.toByteArray()).put(firstLine).array(), UTF_8);
   }
 
   private static void requireRefusal(byte[] file, String message) {
@@ -73,6 +76,27 @@ class ExportFormatTest {
   void a_file_of_version_1_is_read_and_written_as_ever_however_it_was_saved(String file)
       throws IOException {
     assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(Files.readString(GOLDEN));
+  }
+
+  @Test
+  void a_file_of_version_2_is_read_and_written_as_ever() throws IOException {
+    assertThat(write(read(Files.readAllBytes(WITH_ROWS)))).isEqualTo(Files.readString(WITH_ROWS));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          order-17; ''; line 3: the field "key" must have 1 to 1024 bytes
+          :true; :1; line 3: the field "persisted" must be true or false
+          Stock|tea; tea; line 5: the field "to" must have the form TYPE|ID
+          "due":8000; "due":-1; line 6: the field "due" must be a whole number
+          ,"sends":1; ''; line 7: the field "sends" is 0, but the file has 1
+          """)
+  void a_wrong_key_send_or_timer_is_named(String right, String wrong, String message)
+      throws IOException {
+    requireRefusal(Files.readString(WITH_ROWS).replace(right, wrong).getBytes(UTF_8), message);
   }
 
   static Stream<String> payloads() {
@@ -118,7 +142,7 @@ class ExportFormatTest {
       delimiter = ';',
       textBlock =
           """
-          "version":1; "version":2; line 1: version 2 is of a later release
+          "version":1; "version":3; line 1: version 3 is of a later release
           troupe-export; other; line 1: this is not how an export
           "deletedTo":2; "deletedTo":7; line 2: the field "deletedTo" must be a whole number from 0 to 6
           "tags":["carts","red"]; "tag":["carts"]; line 3: the field "tag" is not known here

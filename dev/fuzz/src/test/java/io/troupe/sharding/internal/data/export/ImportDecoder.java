@@ -16,7 +16,9 @@ public final class ImportDecoder implements Decoder {
 
   @Override
   public List<byte[]> seeds() throws IOException {
-    return List.of(Files.readAllBytes(Inputs.golden("sharding").resolve("export-1.jsonl")));
+    return List.of(
+        Files.readAllBytes(Inputs.golden("sharding").resolve("export-1.jsonl")),
+        Files.readAllBytes(Inputs.golden("sharding").resolve("export-2.jsonl")));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
@@ -90,6 +91,12 @@ public final class Cut implements AutoCloseable {
   /** Describes a shard, and says whether it knows its changes since a base. Fails as pages do. */
   public CompletionStage<ShardSummary> summary(int shard, Optional<BaseCut> base) {
     return read(request(shard, base)).thenApply(CutPage::getSummary);
+  }
+
+  /** Returns the receipts that a shard has for some keys, none of a timer. Fails as pages do. */
+  public CompletionStage<List<BackupRecord>> receipts(int shard, List<EntityKey> keys) {
+    return read(request(shard, Optional.empty()).toBuilder().addAllReceipts(keys).build())
+        .thenApply(CutPage::getRecordsList);
   }
 
   private ReadCut request(int shard, Optional<BaseCut> base) {

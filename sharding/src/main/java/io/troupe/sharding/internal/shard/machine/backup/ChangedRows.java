@@ -74,7 +74,7 @@ final class ChangedRows {
             (key, value) -> {
               Delivery delivery = Overlay.parse(value, Delivery.parser());
               others.addKept(delivery.getId().getNumber()).setTo(delivery.getId());
-              if (delivery.getId().getNumber() > baseOffset) {
+              if (Math.max(delivery.getId().getNumber(), delivery.getConfirmed()) > baseOffset) {
                 page.add(RowRecords.of(delivery));
               }
             });

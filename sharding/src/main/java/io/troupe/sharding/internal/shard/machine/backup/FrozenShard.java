@@ -6,7 +6,10 @@ import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.proto.rows.EntityKey;
+import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -60,6 +63,12 @@ final class FrozenShard {
         new ChangePage(keys, this, records, generation, baseOffset.orElseThrow())
             .addAll(request.getFrom());
       }
+    }
+    for (EntityKey wanted : request.getReceiptsList()) {
+      byte[] key = new RowKeys(keys).receipt(wanted.getPersistenceId(), wanted.getKey());
+      get(key)
+          .ifPresent(
+              value -> page.addRecords(RowRecords.of(key, Overlay.parse(value, Receipt.parser()))));
     }
     return page.setSummary(summary.toBuilder().setHasBase(baseOffset.isPresent())).build();
   }

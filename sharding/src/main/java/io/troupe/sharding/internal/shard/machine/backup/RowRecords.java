@@ -41,9 +41,12 @@ public final class RowRecords {
                 .setReceipt(receipt.toBuilder().clearBatch()));
   }
 
-  /** A restored send or timer is tried as if it had never failed. */
+  /** A restored send or timer is tried as if it had never failed, unless an import holds it. */
   static BackupRecord.Builder of(Delivery delivery) {
-    return BackupRecord.newBuilder()
-        .setDelivery(delivery.toBuilder().clearFailures().clearNextAttempt().clearLastFailure());
+    Delivery.Builder saved = delivery.toBuilder();
+    if (delivery.getHeld() == 0) {
+      saved.clearFailures().clearNextAttempt().clearLastFailure();
+    }
+    return BackupRecord.newBuilder().setDelivery(saved);
   }
 }

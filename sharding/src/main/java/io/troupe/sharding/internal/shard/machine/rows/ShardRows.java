@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.rows.DropDelivery;
 import io.troupe.sharding.internal.proto.rows.EndAttempts;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
+import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.KeyStates;
 import io.troupe.sharding.internal.proto.rows.NewSend;
@@ -56,6 +57,7 @@ public final class ShardRows implements RowWriter {
   private final Receipts receipts;
   private final DueIndex due;
   private final WaitingRows waiting;
+  private final ImportedRows imported;
 
   /**
    * @param shards how many there are in all
@@ -91,6 +93,7 @@ public final class ShardRows implements RowWriter {
             counts,
             due,
             cacheBytes / SHARE_OF_DELIVERIES);
+    this.imported = new ImportedRows(shardKeys, overlay, streams, counters, receipts, waiting);
   }
 
   /** Takes from the database what is kept in memory, too. The overlay must be empty. */
@@ -247,6 +250,15 @@ public final class ShardRows implements RowWriter {
   /** Returns whether an id has a receipt, a send or a timer. */
   public boolean hasAny(String id) {
     return waiting.hasAny(id) || receipts.hasAny(id);
+  }
+
+  public Reply importRows(ImportRows step) {
+    long passed = counters.passed();
+    int storedReceipts = imported.apply(step);
+    if (counters.passed() > passed) { // each change takes an offset
+      noteChange(step.getPersistenceId());
+    }
+    return Replies.done(storedReceipts);
   }
 
   /** Stores a receipt of a backup with its offset, in place of any other of its key. */

@@ -184,12 +184,28 @@ final class WaitingRows {
             .setNextAttempt(attempt.getNextAttempt())
             .setLastFailure(why.substring(0, Math.min(why.length(), RowLimits.MAX_REASON_CHARS)))
             .build();
+    replace(before, after);
+  }
+
+  /** Changes a send or a timer, which must be given as it is stored, and keeps its id. */
+  void replace(Delivery before, Delivery after) {
+    DeliveryId id = before.getId();
     byte[] key = keys.delivery(id);
     byte[] value = after.toByteArray();
     digest.add(value);
     overlay.put(key, value);
-    due.remove(before);
-    due.add(after);
+    if (id.hasTimer() || pairs.isFirst(id.getNumber())) {
+      due.remove(before);
+      due.add(after);
+    }
+  }
+
+  /** Returns the last send that waits in a pair. */
+  Optional<Delivery> lastSend(String sender, String receiver) {
+    return lastsOfPairs
+        .get(keys.pair(sender, receiver))
+        .flatMap(
+            last -> overlay.get(keys.send(sender, receiver, last.getLong(0)), Delivery.parser()));
   }
 
   /** Deletes the first few deliveries of an id, and returns whether there were any. */

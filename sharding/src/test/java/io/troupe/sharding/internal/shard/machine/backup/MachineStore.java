@@ -172,10 +172,8 @@ final class MachineStore implements Destination, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<?> awaitRows() {
-    return storesRows
-        ? CompletableFuture.completedStage(true)
-        : CompletableFuture.failedStage(new JournalException.Unavailable("the level is 2"));
+  public boolean storesRows() {
+    return storesRows;
   }
 
   @Override

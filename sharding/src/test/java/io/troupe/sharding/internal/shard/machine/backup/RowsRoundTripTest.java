@@ -22,6 +22,8 @@ import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.cut.CutCursor;
+import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
@@ -29,11 +31,13 @@ import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
+import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadExpiring;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
+import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.SendsOfShard;
 import io.troupe.sharding.internal.proto.rows.WaitingSends;
@@ -42,9 +46,11 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +58,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import troupe.shaded.protobuf.ByteString;
 
 /** Receipts, sends and timers are backed up and restored. {@code -Dseed=N} repeats a run. */
 class RowsRoundTripTest {
@@ -212,6 +220,7 @@ class RowsRoundTripTest {
   }
 
   @Test
+  @Tag("ci")
   void an_increment_does_not_repeat_old_rows_also_if_they_fill_many_pages() throws IOException {
     MachineStore store = newStore(2);
     String padding = "x".repeat(900);
@@ -289,5 +298,83 @@ class RowsRoundTripTest {
         .asString()
         .contains("has keys, sends or timers", "troupe.compatibility.max-level");
     assertThat(store.stages()).containsOnly(LoadStatus.Stage.EMPTY);
+  }
+
+  private static Command importing(ImportRows.Builder step) {
+    return Command.newBuilder().setImportRows(step.setPersistenceId("a|0").setTime(TIME)).build();
+  }
+
+  /** Two sends of one pair, and a timer. */
+  private static ImportRows.Builder holding(int count) {
+    ImportRows.Builder step = ImportRows.newBuilder();
+    for (int place = 1; place <= count; place++) {
+      DeliveryId.Builder id = DeliveryId.newBuilder();
+      step.addToHoldBuilder()
+          .setId(place < 3 ? id.setReceiver("a|1") : id.setTimer("t"))
+          .setCommand(Commands.object("c" + place))
+          .setDue(TIME)
+          .setHeld(place);
+    }
+    return step;
+  }
+
+  @Test
+  void imported_rows_are_stored_once_and_held_back_until_their_release_also_through_backups()
+      throws IOException {
+    MachineStore store = newStore(2);
+    backUp(store);
+    List.of(1, 3, 3).forEach(count -> store.write("a|0", importing(holding(count))));
+    List<DeliveryId> held = waiting(store, "a|0").stream().map(Delivery::getId).toList();
+    assertThat(held).hasSize(3);
+    assertThat(due(store)).isEmpty();
+    MachineStore interrupted = restored(backUp(store), 3);
+    assertThat(waiting(interrupted, "a|0")).isEqualTo(waiting(store, "a|0"));
+    assertThat(due(interrupted)).isEmpty();
+
+    store.write("a|0", Commands.putState("a|0", 0, 1, "imported"));
+    store.write("a|0", importing(ImportRows.newBuilder().addAllToConfirm(held)));
+    assertThat(waiting(restored(backUp(store), 3), "a|0")).allMatch(it -> it.getConfirmed() > 0);
+    assertThat(due(store)).isEmpty();
+    store.write("a|0", importing(ImportRows.newBuilder().addAllToRelease(held)));
+    for (MachineStore each : List.of(store, restored(backUp(store), 3))) {
+      assertThat(due(each)).map(Delivery::getId).containsOnly(held.get(0), held.get(2));
+    }
+
+    held.forEach(id -> store.write("a|0", drop(id)));
+    store.write("a|0", importing(holding(3)));
+    assertThat(waiting(store, "a|0")).isEmpty();
+  }
+
+  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  @Test
+  void the_messages_and_rows_of_imports_and_cuts_have_the_same_bytes_as_ever() throws IOException {
+    Path golden = Path.of("src/test/resources/golden/import-level-3-rows.txt");
+    MachineStore store = newStore(2);
+    ImportRows.Builder hold = holding(3);
+    hold.addKeysBuilder().setKey("k").setReceipt(Receipt.newBuilder().setExpires(TIME));
+    store.write("a|0", importing(hold));
+    Delivery held = waiting(store, "a|0").get(0);
+    Command release =
+        importing(ImportRows.newBuilder().addToConfirm(held.getId()).addToRelease(held.getId()));
+    store.write("a|0", release);
+    ReadCut.Builder read = ReadCut.newBuilder();
+    read.addReceiptsBuilder().setPersistenceId("a|1").setKey(keyOf(held.getId()));
+    read.getFromBuilder()
+        .setSection(CutCursor.Section.RECEIPTS)
+        .setPart(CutCursor.Section.DELIVERIES)
+        .setAfterRow(ByteString.copyFromUtf8("r"));
+
+    HexFormat hex = HexFormat.of();
+    List<String> lines =
+        List.of(
+            "hold " + hex.formatHex(importing(hold).toByteArray()),
+            "held " + hex.formatHex(held.toByteArray()),
+            "release " + hex.formatHex(release.toByteArray()),
+            "released " + hex.formatHex(waiting(store, "a|0").get(0).toByteArray()),
+            "read-cut " + hex.formatHex(read.build().toByteArray()));
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+      Files.write(golden, lines);
+    }
+    assertThat(lines).isEqualTo(Files.readAllLines(golden));
   }
 }

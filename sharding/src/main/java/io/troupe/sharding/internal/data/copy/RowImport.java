@@ -1,0 +1,287 @@
+package io.troupe.sharding.internal.data.copy;
+
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.SavedReceipt;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.ImportRows;
+import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Imports the keys, sends and timers of a file, around the {@link Copy} of all else.
+ *
+ * <p>Sends and timers come first, for the ids of which the store has nothing, and are held back.
+ * They are released when all else is written. So the store has the sends and timers of each id
+ * whose last event it has, or has delivered them, and a repeated import adds none of those.
+ *
+ * <p>The sends and timers of all complete ids are confirmed before the first is released. A send
+ * changes its receiver, whose id a repeated import may then refuse; that import still releases what
+ * is confirmed.
+ */
+final class RowImport implements Closeable {
+  /** The copy of events, snapshots, states and remembered entities. */
+  interface Rest {
+    Copied run() throws IOException;
+  }
+
+  /** Tells lists of held sends and timers apart, whatever their numbers are. */
+  private static final class Tally {
+    private long count;
+    private long sum;
+
+    private void add(Delivery delivery) {
+      Delivery content =
+          Delivery.newBuilder()
+              .setId(delivery.getId().toBuilder().clearNumber())
+              .setCommand(delivery.getCommand())
+              .setDue(delivery.getDue())
+              .setHeld(delivery.getHeld())
+              .build();
+      count++;
+      sum += LoadChecksum.add(0, content.toByteString());
+    }
+  }
+
+  private final StoreRows store;
+  private final StoreDestination destination;
+  private final Refusals refusals;
+
+  /** The sends and timers, and a bare history or state for each id. */
+  private final StagedRows deliveries;
+
+  private final StagedRows keys;
+
+  /** These two have one record for each id that has sends or timers. */
+  private final StagedRows toConfirm;
+
+  private final StagedRows toRelease;
+
+  private final LongAdder sends = new LongAdder();
+  private final LongAdder timers = new LongAdder();
+  private final LongAdder storedKeys = new LongAdder();
+  private final LongAdder leftOut = new LongAdder();
+  private boolean hasDeliveries;
+
+  /** Of the id whose sends and timers are being held. */
+  private Tally inFile = new Tally();
+
+  private @Nullable BackupRecord data;
+
+  RowImport(StoreRows store, StoreDestination destination, Refusals refusals, Path directory) {
+    this.store = store;
+    this.destination = destination;
+    this.refusals = refusals;
+    this.deliveries = new StagedRows(directory);
+    this.keys = new StagedRows(directory);
+    this.toConfirm = new StagedRows(directory);
+    this.toRelease = new StagedRows(directory);
+  }
+
+  /** Sees each record of the file. */
+  void add(BackupRecord record) throws IOException {
+    if (record.hasReceipt()) {
+      keys.add(record);
+    } else if (record.hasDelivery()) {
+      hasDeliveries = true;
+      deliveries.add(record);
+    } else if (record.hasHistory() && record.getHistory().getEventsCount() == 0) {
+      deliveries.add(record);
+    } else if (record.hasState()) {
+      deliveries.add(
+          record.toBuilder().setState(record.getState().toBuilder().clearState()).build());
+    }
+  }
+
+  boolean hasRows() {
+    return hasDeliveries || keys.count() > 0;
+  }
+
+  Copied run(Rest rest, Consumer<Progress> progress) throws IOException {
+    if (hasDeliveries) {
+      inTasks(
+          deliveries,
+          "holding sends and timers",
+          progress,
+          (id, batch, isLast) -> unlessRefused(id, hold(id, batch, isLast)));
+    }
+    Copied copied = rest.run();
+    inTasks(
+        keys,
+        "writing keys",
+        progress,
+        (id, batch, isLast) -> unlessRefused(id, () -> write(id, batch)));
+    inTasks(
+        toConfirm,
+        "confirming sends and timers",
+        progress,
+        (id, one, isLast) -> unlessRefused(id, () -> confirm(id)));
+    inTasks(
+        toRelease, "releasing sends and timers", progress, (id, one, isLast) -> () -> release(id));
+    return new Copied(
+        copied.ids(),
+        copied.events(),
+        copied.snapshots(),
+        copied.states(),
+        refusals.all(),
+        sends.sum(),
+        timers.sum(),
+        storedKeys.sum(),
+        leftOut.sum() == 0
+            ? List.of()
+            : List.of(
+                leftOut.sum()
+                    + " sends and timers of the file are left out: the store had the data of their"
+                    + " entities already, so they wait there or have taken effect"));
+  }
+
+  private Runnable unlessRefused(String id, Runnable task) {
+    return () -> refusals.unlessRefused(id, task);
+  }
+
+  private interface Work {
+    /** Runs on the caller's thread, and returns what is left for a task. */
+    Runnable prepare(String id, List<BackupRecord> batch, boolean isLastOfId);
+  }
+
+  private void inTasks(StagedRows rows, String step, Consumer<Progress> progress, Work work)
+      throws IOException {
+    if (rows.count() == 0) {
+      return;
+    }
+    Counter done = new Counter(progress, step, rows.count());
+    try (OrderedTasks tasks = new OrderedTasks()) {
+      rows.drain(
+          (id, batch, isLastOfId) -> {
+            Runnable task = work.prepare(id, batch, isLastOfId);
+            long bytes = batch.stream().mapToLong(BackupRecord::getSerializedSize).sum();
+            tasks.add(Set.of(id), bytes, task);
+            batch.forEach(record -> done.count());
+          });
+      tasks.awaitAll();
+    }
+  }
+
+  private Runnable hold(String id, List<BackupRecord> batch, boolean isLastOfId) {
+    ImportRows.Builder step = ImportRows.newBuilder();
+    for (BackupRecord record : batch) {
+      if (record.hasDelivery()) {
+        Delivery held = record.getDelivery().toBuilder().setHeld(inFile.count + 1).build();
+        inFile.add(held);
+        step.addToHold(held);
+      } else if (data == null) {
+        data = record;
+      }
+    }
+    Tally wanted = inFile;
+    BackupRecord known = data;
+    boolean compares = isLastOfId && wanted.count > 0;
+    if (isLastOfId) {
+      inFile = new Tally();
+      data = null;
+    }
+    if (compares && known != null) {
+      noteOwner(known);
+    }
+    return () -> {
+      if (known == null) {
+        throw new RefusedIdException("its history or state must stand before its sends and timers");
+      } else if (step.getToHoldCount() > 0) {
+        store.write(id, step);
+      }
+      if (compares) {
+        compare(id, known, wanted);
+      }
+    };
+  }
+
+  private void noteOwner(BackupRecord owner) {
+    try {
+      toConfirm.add(owner);
+      toRelease.add(owner);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** An id may get events or a state only if just the file's sends and timers are held for it. */
+  private void compare(String id, BackupRecord known, Tally wanted) {
+    Tally held = new Tally();
+    store.read(id, page -> page.stream().filter(it -> it.getHeld() != 0).forEach(held::add));
+    if (held.count == wanted.count && held.sum == wanted.sum) {
+      return;
+    } else if (known.hasState()
+        ? destination.hasState(id)
+        : destination.highest(id) >= known.getHistory().getHighest()) {
+      leftOut.add(Math.max(0, wanted.count - held.count));
+      return;
+    }
+    throw new RefusedIdException(
+        held.count == 0
+            ? "the store has some of its events, so it cannot be told which of its sends and"
+                + " timers have taken effect"
+            : "the store holds other sends or timers for it, of an import that has not ended, or"
+                + " the file has a timer twice: erase the entity, and import again");
+  }
+
+  private void write(String id, List<BackupRecord> receipts) {
+    ImportRows.Builder step = ImportRows.newBuilder();
+    for (BackupRecord record : receipts) {
+      SavedReceipt saved = record.getReceipt();
+      step.addKeysBuilder().setKey(saved.getKey().getGiven()).setReceipt(saved.getReceipt());
+    }
+    storedKeys.add(store.write(id, step));
+  }
+
+  private void confirm(String id) {
+    forHeld(
+        id, any -> true, held -> store.write(id, ImportRows.newBuilder().addAllToConfirm(held)));
+  }
+
+  private void release(String id) {
+    forHeld(
+        id,
+        delivery -> delivery.getConfirmed() != 0,
+        held -> {
+          store.write(id, ImportRows.newBuilder().addAllToRelease(held));
+          held.forEach(released -> (released.hasTimer() ? timers : sends).increment());
+        });
+  }
+
+  /** Visits some of the sends and timers that are held back for an id, a page at a time. */
+  private void forHeld(String id, Predicate<Delivery> which, Consumer<List<DeliveryId>> visitor) {
+    store.read(
+        id,
+        page -> {
+          List<DeliveryId> held =
+              page.stream()
+                  .filter(it -> it.getHeld() != 0)
+                  .filter(which)
+                  .map(Delivery::getId)
+                  .toList();
+          if (!held.isEmpty()) {
+            visitor.accept(held);
+          }
+        });
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (deliveries;
+        keys;
+        toConfirm) {
+      toRelease.close();
+    }
+  }
+}
