@@ -25,7 +25,8 @@ class ArchitectureTest {
   private static final JavaClasses ACTORS =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
-          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
+          // Generated code is half of all. Its interfaces show which messages use which.
+          .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
           .importPackages("io.troupe.actors");
 
   @Test

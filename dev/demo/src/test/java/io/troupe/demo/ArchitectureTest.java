@@ -33,7 +33,8 @@ class ArchitectureTest {
   private static final JavaClasses TROUPE =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
+          // Generated code is half of all. Its interfaces show which messages use which.
+          .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
           .importPackages("io.troupe");
 
   private static final Pattern PICTURE = Pattern.compile("(?s)```mermaid\ngraph RL\n(.*?)```");

@@ -30,7 +30,8 @@ class ArchitectureTest {
   private static final JavaClasses BOTH =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
+          // Generated code is half of all. Its interfaces show which messages use which.
+          .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
           .importPackages("io.troupe.actors", "io.troupe.sharding");
   private static final JavaClasses SHARDING =
       BOTH.that(JavaClass.Predicates.resideInAPackage("io.troupe.sharding.."));
@@ -97,6 +98,7 @@ class ArchitectureTest {
     assertThat(
             SHARDING.stream()
                 .filter(type -> type.getPackageName().contains(".internal."))
+                .filter(type -> !type.getPackageName().contains(".proto."))
                 .filter(
                     type ->
                         type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))

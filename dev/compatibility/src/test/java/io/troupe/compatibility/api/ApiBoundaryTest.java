@@ -27,7 +27,8 @@ public class ApiBoundaryTest {
           .withImportOption(
               file -> !file.contains("/test-classes/") || file.contains("/persistence/contract/"))
           .withImportOption(file -> !file.contains("/persistence/engine/")) // troupe-leveldb
-          .withImportOption(file -> !file.contains("/proto/")) // generated, and half of all code
+          // Generated code is half of all. Its interfaces show which messages use which.
+          .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
           .importPackages(
               Stream.concat(PUBLISHED.stream(), Stream.of("app"))
                   .map(module -> "io.troupe." + module)
