@@ -1,6 +1,8 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.once.OnceBehaviors;
+import io.troupe.sharding.internal.entity.once.OnceType;
+import io.troupe.sharding.internal.entity.once.OnceType.Kind;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,12 +60,6 @@ public final class DurableEffects<M, E, S> {
         handler.handle(state, event.cast(any), out);
       }
     }
-  }
-
-  private enum Kind {
-    NONE,
-    EVENTS,
-    STATE
   }
 
   private final EntityTypeKey<M> type;
@@ -138,14 +134,9 @@ public final class DurableEffects<M, E, S> {
     return type;
   }
 
-  /** Returns whether these effects were begun with {@link #ofEvents}. */
-  public boolean isOfEvents() {
-    return kind == Kind.EVENTS;
-  }
-
-  /** Returns whether these effects were begun with {@link #ofState}. */
-  public boolean isOfState() {
-    return kind == Kind.STATE;
+  /** Returns these effects as the store takes them. */
+  OnceType.Declared declared() {
+    return new OnceType.Declared(this, kind);
   }
 
   /** Runs the handlers that match an event. Troupe calls this; a test may, too. */

@@ -73,7 +73,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    *     this version of Pekko
    */
   public <M, E> ActorRef<E> init(Entity<M, E> entity, DurableEffects<M, ?, ?> effects) {
-    return regions.init(entity, Optional.of(effects));
+    return regions.init(entity, Optional.of(effects.declared()));
   }
 
   /** Does the same as {@link #init(Entity, DurableEffects)}, for Pekko's Scala API. */
@@ -87,6 +87,10 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    * Returns a reference whose asks survive a failover within their timeout, take effect once, and
    * keep their order. Each ask gets a key of its own, and costs a write even if its command
    * persists nothing. A timeout may be at most 5 minutes. A {@code tell} is a plain one.
+   *
+   * <p>Use the reference's own {@code ask}. {@code ActorContext.ask} and {@code AskPattern} would
+   * only tell, and so throw an {@link IllegalArgumentException} if the command has their {@code
+   * replyTo} in a final field.
    *
    * <p>An ask may fail with {@link CommandFailedException}, or with {@link AlreadyHandledException}
    * if its reply was lost and is not stored. After a timeout the outcome is unknown; to be able to

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
@@ -286,6 +287,11 @@ class OnceTest {
                 sharding.init(
                     Entity.of(plain, it -> Behaviors.empty()), DurableEffects.none(plain)))
         .hasMessageContaining("first call of init");
+    assertThatThrownBy(
+            () ->
+                AskPattern.<Command, List<String>>ask(
+                    entity, Command.of("x")::to, PATIENCE, cluster.system("node-2").scheduler()))
+        .hasMessageContaining("call ask on the reference");
     assertThat(failureOf(entity.<List<String>>ask(Command.of("x")::to, Duration.ofMinutes(6))))
         .hasMessageContaining("at most 300 s");
     assertThat(failureOf(ask(entity, Command.of("x".repeat(300_000)))))

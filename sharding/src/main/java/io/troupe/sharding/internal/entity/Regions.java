@@ -149,9 +149,9 @@ public final class Regions implements Extension {
    * @throws IllegalArgumentException if that was for another class of messages, or without effects
    */
   public synchronized <M, E> org.apache.pekko.actor.typed.ActorRef<E> init(
-      Entity<M, E> entity, Optional<DurableEffects<M, ?, ?>> effects) {
+      Entity<M, E> entity, Optional<OnceType.Declared> effects) {
     String name = entity.typeKey().name();
-    effects.ifPresent(it -> checkEffects(entity.typeKey(), it));
+    effects.ifPresent(it -> checkEffects(entity.typeKey(), it.effects()));
     EntityTypeKey<?> earlier = typeKeys.get(name);
     if (earlier != null && !earlier.equals(entity.typeKey())) {
       throw new IllegalArgumentException(

@@ -142,6 +142,13 @@ public final class AskKeys {
     /** Nobody repeats a tell, so it needs a key only if that is the caller's. */
     @Override
     public Object forTell(Object command) {
+      if (Fingerprints.hasAsker(command)) {
+        throw new IllegalArgumentException(
+            ("the command %s is told with the replyTo of an ask, as by ActorContext.ask or"
+                 + " AskPattern, so it would not be repeated and its reply not stored: call ask on"
+                 + " the reference of entityRefOnce itself, in an actor with pipeToSelf")
+                .formatted(command.getClass().getName()));
+      }
       return key.isEmpty() ? command : keys.keyed(key, command, MAX_TIMEOUT.toNanos());
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -50,6 +51,23 @@ final class Fingerprints {
 
   static long of(Object command) {
     return add(hash(nameOf(command)), hash(command, 0));
+  }
+
+  /** Returns whether a command has the {@code replyTo} of an ask in one of its final fields. */
+  static boolean hasAsker(Object command) {
+    return FIELDS.get(command.getClass()).stream()
+        .anyMatch(
+            field ->
+                read(field, command) instanceof ActorRef<?> replyTo
+                    && replyTo.path().toStringWithoutAddress().startsWith("/temp/"));
+  }
+
+  private static @Nullable Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new AssertionError("a field cannot be read, although it is accessible", e);
+    }
   }
 
   private static String nameOf(Object value) {
@@ -115,11 +133,7 @@ final class Fingerprints {
   private static long hashFields(Object value, int depth) {
     long hash = hash(nameOf(value));
     for (Field field : FIELDS.get(value.getClass())) {
-      try {
-        hash = add(hash, hash(field.get(value), depth + 1));
-      } catch (IllegalAccessException e) {
-        throw new AssertionError("a field cannot be read, although it is accessible", e);
-      }
+      hash = add(hash, hash(read(field, value), depth + 1));
     }
     return hash;
   }

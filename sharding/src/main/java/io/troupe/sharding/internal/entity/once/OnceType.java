@@ -27,7 +27,19 @@ public final class OnceType {
   /** So many classes of replies that cannot be stored are logged. */
   private static final int MAX_WARNINGS = 100;
 
+  /** The behavior for which effects are written. */
+  public enum Kind {
+    /** Any, as there are no effects. */
+    NONE,
+    EVENTS,
+    STATE
+  }
+
+  /** The effects of a type, with what their API does not show. */
+  public record Declared(DurableEffects<?, ?, ?> effects, Kind kind) {}
+
   private final DurableEffects<Object, Object, Object> effects;
+  private final Kind kind;
   private final Config config;
   private final Plugins plugins;
   private final PayloadCodec codec;
@@ -42,8 +54,9 @@ public final class OnceType {
    * @throws TroupeConfigurationException if this version of Pekko does not fit
    */
   @SuppressWarnings("unchecked") // a handler casts its state, and gets only its own events
-  public OnceType(ActorSystem<?> system, DurableEffects<?, ?, ?> effects, Duration keyRetention) {
-    this.effects = (DurableEffects<Object, Object, Object>) effects;
+  public OnceType(ActorSystem<?> system, Declared declared, Duration keyRetention) {
+    this.effects = (DurableEffects<Object, Object, Object>) declared.effects();
+    this.kind = declared.kind();
     this.config = system.settings().config();
     this.plugins = Plugins.get(system.classicSystem());
     this.codec = new PayloadCodec(system.classicSystem());
@@ -70,7 +83,7 @@ public final class OnceType {
 
   /** Returns whether events may lead to sends or timers. */
   boolean hasEffects() {
-    return effects.isOfEvents() || effects.isOfState();
+    return kind != Kind.NONE;
   }
 
   Plugins plugins() {
@@ -141,7 +154,7 @@ public final class OnceType {
           "its persistence id is not TYPE|id: use PersistenceId.of(typeKey.name(), entityId)");
     } else if (!classOf(plugin).equals(classOf(own))) {
       return Optional.of("its plugin is \"" + plugin + "\": use " + own);
-    } else if (found.isEventSourced() ? effects.isOfState() : effects.isOfEvents()) {
+    } else if (kind == (found.isEventSourced() ? Kind.STATE : Kind.EVENTS)) {
       return Optional.of(
           found.isEventSourced()
               ? "it is an EventSourcedBehavior: begin the effects with ofEvents"
