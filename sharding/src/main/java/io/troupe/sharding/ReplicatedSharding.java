@@ -90,7 +90,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    *
    * <p>Use the reference's own {@code ask}. {@code ActorContext.ask} and {@code AskPattern} would
    * only tell, and so throw an {@link IllegalArgumentException} if the command has their {@code
-   * replyTo} in a final field.
+   * replyTo} in a field.
    *
    * <p>An ask may fail with {@link CommandFailedException}, or with {@link AlreadyHandledException}
    * if its reply was lost and is not stored. After a timeout the outcome is unknown; to be able to

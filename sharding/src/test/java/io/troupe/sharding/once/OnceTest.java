@@ -13,6 +13,7 @@ import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.KeyReusedException;
+import io.troupe.sharding.Outbox;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -282,6 +284,8 @@ class OnceTest {
         .hasMessageContaining("is empty");
     assertThatThrownBy(() -> sharding.entityRefOnce(plain, "g"))
         .hasMessageContaining("DurableEffects.none");
+    assertThatThrownBy(() -> sharding.entityRefOnce(Purse.TYPE, "a|b"))
+        .hasMessageContaining("contains a |");
     assertThatThrownBy(
             () ->
                 sharding.init(
@@ -354,6 +358,40 @@ class OnceTest {
 
     untilAsserted(
         () -> assertThat(eventsOf("popular")).containsExactlyInAnyOrderElementsOf(senders));
+  }
+
+  @Test
+  void an_entity_that_does_not_answer_keeps_only_a_few_attempts_waiting() {
+    CompletableFuture<Void> mayStart = new CompletableFuture<>();
+    start(
+        "Blocked",
+        id -> {
+          mayStart.join();
+          return new Purse(id);
+        });
+    try {
+      for (int i = 0; i < 500; i++) {
+        on("node-1")
+            .entityRefFor(Purse.TYPE, "o" + i)
+            .tell(Command.of("x", send("Blocked", "a", Command.of("x"))));
+      }
+      untilAsserted(
+          () ->
+              assertThat(
+                      IntStream.range(400, 500)
+                          .mapToObj(i -> waitingOf("Purse|o" + i))
+                          .flatMap(List::stream))
+                  .anyMatch(it -> it.getLastFailure().contains("does not answer earlier")));
+    } finally {
+      mayStart.complete(null);
+    }
+  }
+
+  @Test
+  void a_command_that_cannot_be_deserialized_fails_its_ask() {
+    assertThat(failureOf(ask("node-2", "p", "k", Command.of("x", new Unreadable()))))
+        .isInstanceOf(CommandFailedException.class)
+        .hasMessageContaining("cannot be deserialized");
   }
 
   @Test
@@ -440,6 +478,15 @@ class OnceTest {
 
     assertThat(get(ask(on("node-2").entityRefOnce(type, "n", "k").asJava(), Command.of("x"))))
         .containsExactly("x");
+  }
+
+  private record Unreadable() implements Step {
+    @Override
+    public void run(Outbox<Command> out) {}
+
+    private Object readResolve() {
+      throw new IllegalStateException("as the test wishes");
+    }
   }
 
   /** Keeps the text of its last command. */

@@ -253,17 +253,15 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     return Optional.of(read.getLeader()).filter(name -> !name.isEmpty()).map(NodeId::new);
   }
 
-  /** The entity deserializes a stored command, so that a failure reaches whoever delivers it. */
-  private Keyed keyed(RegionEnvelope read) {
-    Keyed stored =
-        new Keyed(
-            read.getKeying(),
-            io.troupe.sharding.internal.proto.store.Serialized.newBuilder()
-                .setSerializerId(read.getSerializerId())
-                .setManifest(read.getManifest())
-                .setPayload(read.getMessage())
-                .build());
-    return stored.isDelivery() ? stored : new Keyed(read.getKeying(), content(read));
+  /** The entity deserializes a command with a key, so that a failure reaches its sender. */
+  private static Keyed keyed(RegionEnvelope read) {
+    return new Keyed(
+        read.getKeying(),
+        io.troupe.sharding.internal.proto.store.Serialized.newBuilder()
+            .setSerializerId(read.getSerializerId())
+            .setManifest(read.getManifest())
+            .setPayload(read.getMessage())
+            .build());
   }
 
   private EntityMessage message(RegionEnvelope read) {

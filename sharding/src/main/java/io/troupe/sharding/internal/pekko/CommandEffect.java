@@ -120,6 +120,11 @@ public final class CommandEffect {
     return Optional.empty();
   }
 
+  /** Turns a stash into an effect that only runs the side effects. */
+  public void leaveUnstashed() {
+    core = classes.none();
+  }
+
   void replaceCore(Object other) {
     core = other;
   }

@@ -30,6 +30,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.Test;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * These bytes are part of the wire format, whose version nodes compare when they meet. If an older
@@ -128,7 +129,13 @@ class EntityMessageSerializerTest {
               .setSeen(SendSeen.newBuilder().setShard(1).setPassed(9));
       List<Object> messages =
           List.of(
-              SENT.withContent(new Keyed(ask.build(), "m")),
+              SENT.withContent(
+                  new Keyed(
+                      ask.build(),
+                      Serialized.newBuilder()
+                          .setSerializerId(20)
+                          .setPayload(ByteString.copyFromUtf8("m"))
+                          .build())),
               SENT.withContent(new Keyed(send.build(), stored)),
               KeyedAnswer.handled(
                   Receipt.newBuilder().setReply(stored).setHasPersisted(true).build()),

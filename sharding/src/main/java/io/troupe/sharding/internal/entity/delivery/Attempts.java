@@ -2,8 +2,10 @@ package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
@@ -13,6 +15,7 @@ import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.SendKey;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,13 +37,19 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
 
   private final Function<String, Optional<ActorRef>> regions;
   private final NodeId self;
+  private final ShardAccess access;
+  private final SilentReceivers<String> entities;
+  private final SilentReceivers<Integer> shards;
 
   /**
    * @param regions finds this node's region for a type
    */
-  Attempts(Function<String, Optional<ActorRef>> regions, NodeId self) {
+  Attempts(Function<String, Optional<ActorRef>> regions, NodeRun run, ShardAccess access) {
     this.regions = regions;
-    this.self = self;
+    this.self = run.self();
+    this.access = access;
+    this.entities = new SilentReceivers<>(run.clock());
+    this.shards = new SilentReceivers<>(run.clock());
   }
 
   /** Returns the persistence id of the entity that gets the command. */
@@ -60,6 +69,15 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
                       + " DurableEffects, on every node that holds shards")
                   .formatted(Printable.of(type), self)));
     }
+    Shard shard = access.placedNow().orElseThrow().of(receiver);
+    if (entities.isSilent(receiver)) {
+      return CompletableFuture.completedStage(
+          failure("the entity does not answer earlier sends or timers"));
+    } else if (shard.leader().isEmpty() && shards.isSilent(shard.number())) {
+      return CompletableFuture.completedStage(failure("the entity's shard has no leader"));
+    }
+    entities.begin(receiver);
+    shards.begin(shard.number());
     Keyed keyed = new Keyed(keyingOf(delivery.getId(), seen), delivery.getCommand());
     LimitedEntityRef<Object> entity =
         new LimitedEntityRef<>(
@@ -73,7 +91,11 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     entity
         .<KeyedAnswer>ask(replyTo -> keyed, Timeout.create(TIMEOUT))
         .onComplete(
-            answer -> result.complete(failureIn(answer.isSuccess() ? answer.get() : null)),
+            answer -> {
+              entities.end(receiver, answer.isSuccess());
+              shards.end(shard.number(), answer.isSuccess());
+              return result.complete(failureIn(answer.isSuccess() ? answer.get() : null));
+            },
             ExecutionContext.parasitic$.MODULE$);
     return result;
   }
@@ -93,8 +115,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
   private static Optional<String> failureIn(@Nullable KeyedAnswer answer) {
     if (answer == null) {
       return failure(
-          ("the entity has not handled it within %d s: it is busy, its shard has no leader, or its"
-                  + " type is not started on the node that leads")
+          ("the entity has not handled it within %d s: it is busy, or its shard has no leader")
               .formatted(TIMEOUT.toSeconds()));
     }
     return answer.outcome().getKind() == KeyOutcome.Kind.HANDLED

@@ -78,7 +78,7 @@ public final class DeliveryActor {
       Function<String, Optional<org.apache.pekko.actor.ActorRef>> regions) {
     return Behaviors.setup(
         context -> {
-          DeliveryActor actor = new DeliveryActor(context, run, new Attempts(regions, run.self()));
+          DeliveryActor actor = new DeliveryActor(context, run, new Attempts(regions, run, access));
           ActorRef<Step> self = context.getSelf();
           access
               .open()

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  */
 final class ShardDeliveries {
   /** An attempt that takes longer no longer keeps others from beginning. */
-  static final Duration SLOW = Duration.ofSeconds(2);
+  static final Duration SLOW = Duration.ofSeconds(1);
 
   /** The attempts of one shard that may be under way, slow ones included. */
   private static final int MAX_UNDER_WAY = 1_024;

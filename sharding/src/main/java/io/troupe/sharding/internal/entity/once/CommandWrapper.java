@@ -44,11 +44,11 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
     Keyed keyed = sealed.ticket.keyed;
     try {
       return Optional.of(
-          keyed.isDelivery()
-              ? host.type().codec().deserialize((Serialized) keyed.command())
+          keyed.command() instanceof Serialized bytes
+              ? host.type().codec().deserialize(bytes)
               : keyed.command());
     } catch (Exception e) { // serializers throw checked exceptions, too
-      host.tickets().fail(sealed, "the stored command cannot be deserialized: " + e);
+      host.tickets().fail(sealed, "the command cannot be deserialized: " + e);
       return Optional.empty();
     }
   }
@@ -65,7 +65,9 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       write = new CommandWrite(host, entityId, keyed, effect);
       eventsToApply = Math.max(1, effect.persisted().size());
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.STASH) {
-      host.tickets().stashed(keyed);
+      if (!host.tickets().stash(keyed)) {
+        effect.leaveUnstashed();
+      }
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.UNHANDLED) {
       host.tickets().unhandled(keyed);
     } else if (keyed != null) {

@@ -72,13 +72,16 @@ final class CommandWrite implements WithRows.Source {
     rows = builder.build();
   }
 
-  /** A function that throws does so in its usual place, after the write. */
+  /** A function that throws does so in its usual place: after the events, if there are any. */
   private Optional<Object> makeReply(@Nullable Object state) {
     try {
       if (replyOfState != null) {
         reply = Objects.requireNonNull(replyOfState.apply(state), "a reply is null");
       }
     } catch (Exception thrown) { // Scala code throws checked exceptions, too
+      if (!persists) {
+        throw thrown;
+      }
       replyFailure = thrown;
     }
     return Optional.ofNullable(reply);

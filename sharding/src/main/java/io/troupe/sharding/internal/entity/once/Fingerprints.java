@@ -4,6 +4,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,12 @@ final class Fingerprints {
   private static final int MAX_DEPTH = 6;
   private static final long LEFT_OUT = 1;
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+  private static final Pattern REPLY_TO = Pattern.compile("(pekko|akka)[.a-z]*://[^/]+/temp/");
+
+  /** The fields in which objects keep what they have computed, as protobuf's messages do. */
+  private static final Pattern CACHE =
+      Pattern.compile("(?i).*(memoized|cache|[$]).*|_*hash(code)?_*");
+
   private static final List<String> LIBRARIES =
       List.of(
           "java.",
@@ -53,7 +61,7 @@ final class Fingerprints {
     return add(hash(nameOf(command)), hash(command, 0));
   }
 
-  /** Returns whether a command has the {@code replyTo} of an ask in one of its final fields. */
+  /** Returns whether a command has the {@code replyTo} of an ask in one of its fields. */
   static boolean hasAsker(Object command) {
     return FIELDS.get(command.getClass()).stream()
         .anyMatch(
@@ -79,7 +87,7 @@ final class Fingerprints {
     if (value == null || depth > MAX_DEPTH) {
       return 0;
     } else if (value instanceof String text) {
-      return text.contains("://") && text.contains("/temp/") ? LEFT_OUT : hash(text); // a replyTo
+      return REPLY_TO.matcher(text).lookingAt() ? LEFT_OUT : hash(text);
     } else if (value instanceof Enum<?> constant) {
       return hash(constant.name());
     } else if (value instanceof scala.math.BigDecimal decimal) {
@@ -89,7 +97,7 @@ final class Fingerprints {
     } else if (isPlainValue(value)) {
       return hash(value.toString());
     } else if (value instanceof byte[] bytes) {
-      return Arrays.hashCode(bytes);
+      return hash(new String(bytes, StandardCharsets.ISO_8859_1));
     } else if (value.getClass().isArray()) {
       return inOrder(
           IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList(),
@@ -142,13 +150,22 @@ final class Fingerprints {
     List<Field> fields = new ArrayList<>();
     for (Class<?> each = type; each != null && !isOfLibrary(each); each = each.getSuperclass()) {
       Arrays.stream(each.getDeclaredFields())
-          .filter(field -> Modifier.isFinal(field.getModifiers()) && !field.isSynthetic())
+          .filter(
+              field ->
+                  !field.isSynthetic()
+                      && (Modifier.isFinal(field.getModifiers()) || !isComputed(field)))
           .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
           .filter(Field::trySetAccessible)
           .sorted(Comparator.comparing(Field::getName))
           .forEach(fields::add);
     }
     return List.copyOf(fields);
+  }
+
+  /** In a case class, a field that is not final is most likely a {@code lazy val}. */
+  private static boolean isComputed(Field field) {
+    return scala.Product.class.isAssignableFrom(field.getDeclaringClass())
+        || CACHE.matcher(field.getName()).matches();
   }
 
   private static long inOrder(Iterable<?> values, int depth) {

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * of the command share the ticket. Guarded by its {@link Tickets}.
  */
 final class Ticket {
+
+  private static final long LONG_NANOS = Duration.ofHours(1).toNanos();
 
   /** The stages of a ticket, in their usual order. */
   enum Stage {
@@ -80,6 +83,21 @@ final class Ticket {
 
   CommandKey key() {
     return keyed.keying().getKey();
+  }
+
+  /** Returns whether no copy of the command is awaited any more. */
+  boolean isGivenUp(long nowNanos) {
+    return repeats.isEmpty() && nowNanos - deadlineNanos > 0;
+  }
+
+  /**
+   * Returns whether the ticket is too old. The entity may have lost the command, as a full stash
+   * does. A handler may be slow, and a stashed ask may be wanted although nobody awaits its reply.
+   */
+  boolean hasExpired(long nowNanos) {
+    boolean mayTakeLong =
+        stage == Stage.HANDLING || (isStashed && !keyed.isDelivery() && repeats.isEmpty());
+    return stage != Stage.WRITING && nowNanos - deadlineNanos > (mayTakeLong ? LONG_NANOS : 0);
   }
 
   /** Returns the answer that a receipt gives to a copy of the command. */

@@ -194,8 +194,8 @@ public final class Tickets {
     entity.awaitsResend = false;
     List<Ticket> again = new ArrayList<>();
     for (Ticket ticket : List.copyOf(entity.open.values())) {
-      if (ticket.isStashed && ticket.keyed.isDelivery()) {
-        close(ticket); // its sender has an answer, and tries again
+      if (ticket.isStashed && (ticket.keyed.isDelivery() || ticket.isGivenUp(clock.getAsLong()))) {
+        close(ticket); // nobody waits for it
       } else if (ticket.stage == Stage.DELIVERED) {
         again.add(ticket);
       }
@@ -203,8 +203,9 @@ public final class Tickets {
     if (!again.isEmpty() && ++entity.fruitlessStops > MAX_FRUITLESS_STOPS) {
       KeyedAnswer why =
           KeyedAnswer.interrupted(
-              "the entity stops again and again before it has handled the command; the log of its"
-                  + " node says why");
+              "the entity has stopped again and again before it handled the command. Either it"
+                  + " fails, and the log of its node says why, or it is passivated with the command"
+                  + " in its stash");
       again.forEach(ticket -> answerAll(ticket, why));
       return List.of();
     }
@@ -227,8 +228,7 @@ public final class Tickets {
     List<Ticket> expired =
         entities.values().stream()
             .flatMap(entity -> entity.open.values().stream())
-            .filter(ticket -> ticket.stage != Stage.HANDLING || isLong(ticket, now))
-            .filter(ticket -> ticket.stage != Stage.WRITING && now - ticket.deadlineNanos > 0)
+            .filter(ticket -> ticket.hasExpired(now))
             .toList();
     List<ToHost> repeats = new ArrayList<>();
     for (Ticket ticket : expired) {
@@ -236,11 +236,6 @@ public final class Tickets {
       close(ticket);
     }
     return repeats;
-  }
-
-  /** A handler may be slow, but a write that has not begun for so long was given up. */
-  private static boolean isLong(Ticket ticket, long now) {
-    return now - ticket.deadlineNanos > RowLimits.SHORT_RETENTION.toNanos();
   }
 
   // The entity's side.
@@ -267,20 +262,31 @@ public final class Tickets {
   }
 
   /**
-   * A send or a timer stays in the stash while its sender tries again, so that it is there once.
+   * The handler wants to stash a command. Returns whether it may: only a few sends and timers wait
+   * in a stash, which would drop them in silence if it overflowed. The others wait for their next
+   * attempt.
    */
-  synchronized void stashed(Envelope envelope) {
+  synchronized boolean stash(Envelope envelope) {
     Ticket ticket = envelope.ticket;
-    if (isHandled(envelope)) {
+    if (!isHandled(envelope)) {
+      return false;
+    } else if (!ticket.keyed.isDelivery()) {
       ticket.stage = Stage.DELIVERED;
       ticket.isStashed = true;
-      if (ticket.keyed.isDelivery()) {
-        ticket.deadlineNanos = clock.getAsLong() + RowLimits.SHORT_RETENTION.toNanos();
-        STASHED.sendFor(ticket.sent.message());
-        answerRepeats(ticket, copy -> STASHED);
-        makeRoom(ticket);
-      }
+      return true;
     }
+    long stashed = entityOf(ticket).open.values().stream().filter(it -> it.isStashed).count();
+    if (stashed >= Arrivals.MAX_ADMITTED) {
+      answerAll(ticket, STASHED);
+      return false;
+    }
+    ticket.stage = Stage.DELIVERED;
+    ticket.isStashed = true;
+    ticket.deadlineNanos = clock.getAsLong() + RowLimits.SHORT_RETENTION.toNanos();
+    STASHED.sendFor(ticket.sent.message());
+    answerRepeats(ticket, copy -> STASHED);
+    makeRoom(ticket);
+    return true;
   }
 
   /** An ask that is unhandled gets no answer, unless a side effect gives one. */

@@ -44,6 +44,19 @@ public final class HeldMessages {
     }
   }
 
+  /** Fails the sends and timers among the messages. They wait in their shards. */
+  void failDeliveries(String why) {
+    held.removeIf(
+        message -> {
+          boolean isDelivery = message.content() instanceof Keyed keyed && keyed.isDelivery();
+          if (isDelivery) {
+            backlog.release();
+            KeyedAnswer.failed(why).sendFor(message);
+          }
+          return isDelivery;
+        });
+  }
+
   /** Drops the messages that have waited too long. */
   public void expire(String why) {
     while (!held.isEmpty() && backlog.hasExpired(held.element().sinceNanos())) {

@@ -8,7 +8,7 @@ import org.apache.pekko.actor.NoSerializationVerificationNeeded;
  * A command that must take effect once, as the content of an {@link EntityMessage}. The message's
  * sender, if it has one, is the {@code replyTo} of the ask.
  *
- * @param command of a send or a timer, the {@code Serialized} that the shard has stored
+ * @param command a {@code Serialized} if it comes from a shard or from another node
  */
 public record Keyed(Keying keying, Object command) implements NoSerializationVerificationNeeded {
 

@@ -185,6 +185,9 @@ public final class Route {
                 + " leads their shard, but has not called ReplicatedSharding.init for that type."
                 + " Call it on every node that holds shards";
     NodeId asked = question.node();
+    if (!found.hasType() && asked.equals(leader())) {
+      held.failDeliveries(whyHeld);
+    }
     if (leader() == null) {
       search.follow(found.leader());
     }

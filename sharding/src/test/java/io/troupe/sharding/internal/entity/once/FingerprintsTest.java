@@ -16,6 +16,17 @@ class FingerprintsTest {
 
   private record Refund(Object content) {}
 
+  @SuppressWarnings({"FieldCanBeFinal", "UnusedVariable"})
+  private static final class Bean {
+    private String seat;
+    private int memoizedSize;
+
+    Bean(String seat, int memoizedSize) {
+      this.seat = seat;
+      this.memoizedSize = memoizedSize;
+    }
+  }
+
   private static long of(Object content) {
     return Fingerprints.of(new Order(content));
   }
@@ -33,7 +44,12 @@ class FingerprintsTest {
             List.of(2, 1),
             Map.of("a", 1),
             Map.of("a", 2),
-            new byte[] {1},
+            new byte[] {1, 0},
+            new byte[] {0, 31},
+            new Bean("A1", 0),
+            new Bean("B7", 0),
+            "s3://b/temp/a",
+            "s3://b/temp/b",
             new long[] {7},
             new Order(1),
             new Refund(1),
@@ -51,6 +67,7 @@ class FingerprintsTest {
     assertThat(of(Instant.EPOCH)).isEqualTo(of(Instant.MAX));
     assertThat(of("pekko://a@b:1/temp/$a")).isEqualTo(of("pekko://a@b:1/temp/$b"));
     assertThat(of(new BigDecimal("1.50"))).isEqualTo(of(new BigDecimal("1.5")));
+    assertThat(of(new Bean("A1", -1))).isEqualTo(of(new Bean("A1", 4)));
     assertThat(of(new Object())).isEqualTo(of(new Object()));
     assertThat(of(new LinkedHashSet<>(List.of(1, 2))))
         .isEqualTo(of(new LinkedHashSet<>(List.of(2, 1))));

@@ -128,6 +128,34 @@ class TicketsTest {
   }
 
   @Test
+  void a_stashed_command_outlives_its_ask() {
+    Envelope envelope = deliver(command("1"));
+    tickets.take(envelope);
+    tickets.stash(envelope);
+
+    clock.set(Duration.ofMinutes(30).toNanos());
+    tickets.expire();
+
+    assertThat(tickets.take(envelope)).isTrue();
+  }
+
+  @Test
+  void only_a_few_timers_wait_in_a_stash() {
+    Tickets roomy = new Tickets(clock::get, 1_000, resends::add);
+    int stashed = 0;
+    for (int i = 0; i < 100; i++) {
+      ToHost timer =
+          command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i)));
+      assertThat(roomy.admit(timer)).isTrue();
+      Envelope envelope = (Envelope) roomy.deliver(timer).orElseThrow();
+      roomy.take(envelope);
+      stashed += roomy.stash(envelope) ? 1 : 0;
+    }
+
+    assertThat(stashed).isEqualTo(Arrivals.MAX_ADMITTED);
+  }
+
+  @Test
   void tickets_are_bounded_and_a_repeat_takes_the_place_of_a_command_that_was_lost() {
     Envelope lost = deliver(command("1"));
     ToHost repeat = command("1");
