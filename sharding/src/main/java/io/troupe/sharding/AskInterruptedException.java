@@ -9,7 +9,7 @@ import org.apache.pekko.pattern.AskTimeoutException;
  * troupe.sharding.entities.interrupt-asks}.
  *
  * <p>An {@link ReplicatedSharding#entityRefOnce ask with a key} survives that. It fails in this way
- * only if its entity stops again and again before it has handled the command.
+ * if its entity stops again and again, or if one of several copies of its command has failed.
  */
 public final class AskInterruptedException extends AskTimeoutException {
   private static final long serialVersionUID = 1L;

@@ -294,11 +294,11 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onCheckAnswers() {
     isAnswerCheckDue = false;
-    long lateNanos = setup.run().clock().getAsLong() - 4 * ANSWER_CHECK_INTERVAL.toNanos();
+    long nowNanos = setup.run().clock().getAsLong();
     destinations.forEach(
         (shard, destination) -> {
           if (destination.route.awaitsAnswers()) {
-            destination.route.checkAnswers(lateNanos);
+            destination.route.checkAnswers(nowNanos);
             seekLeader(shard, destination);
           }
         });
@@ -364,7 +364,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   }
 
   private void refuseKeyed(EntityMessage message, String why) {
-    KeyedAnswer.refused((Keyed) message.content(), why).sendFor(message);
+    KeyedAnswer.failed(why).sendFor(message);
     backlog.drop(message, why);
   }
 

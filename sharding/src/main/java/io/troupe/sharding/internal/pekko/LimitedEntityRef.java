@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRefProvider;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
@@ -53,8 +54,12 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     /** Does the same for an ask. */
     Object forAsk(Object command, long timeoutNanos);
 
-    /** Returns the reply that an answer stands for. Does not block. */
-    Future<Object> replyIn(Object answer);
+    /**
+     * Returns the reply that an answer stands for. Does not block.
+     *
+     * @param isRepeated whether the command was sent more than once
+     */
+    Future<Object> replyIn(Object answer, boolean isRepeated);
   }
 
   /**
@@ -103,17 +108,26 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
 
   @Override
   public <R> Future<R> ask(Function1<ActorRef<R>, M> message, Timeout timeout) {
-    Future<R> answer = asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout));
-    return keys == null ? answer : replyIn(keys, answer);
+    if (keys == null) {
+      return asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout, null));
+    }
+    AtomicBoolean isRepeated = new AtomicBoolean();
+    return replyIn(
+        keys,
+        asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout, isRepeated)),
+        isRepeated);
   }
 
   @SuppressWarnings("unchecked") // the type of replyTo says what the reply is
-  private static <R> Future<R> replyIn(Keys keys, Future<R> answer) {
-    return (Future<R>) answer.flatMap(keys::replyIn, ExecutionContext.parasitic$.MODULE$);
+  private static <R> Future<R> replyIn(Keys keys, Future<R> answer, AtomicBoolean isRepeated) {
+    return (Future<R>)
+        answer.flatMap(
+            it -> keys.replyIn(it, isRepeated.get()), ExecutionContext.parasitic$.MODULE$);
   }
 
   @SuppressWarnings("unchecked") // the type of replyTo says what the answer is
-  private <R> Future<R> askNow(Function1<ActorRef<R>, M> message, Timeout timeout) {
+  private <R> Future<R> askNow(
+      Function1<ActorRef<R>, M> message, Timeout timeout, @Nullable AtomicBoolean isRepeated) {
     if (timeout.duration().length() <= 0 || isTerminated()) {
       return entity.ask(message, timeout); // fails at once
     }
@@ -129,7 +143,7 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     AskReplies.ReplyTo asker = new AskReplies.ReplyTo(replyTo);
     M made = message.apply(Adapter.toTyped(asker));
     replyTo.messageClassName_$eq(made.getClass().getName());
-    OpenAsk ask = new OpenAsk(replyTo);
+    OpenAsk ask = new OpenAsk(replyTo, isRepeated);
     try {
       Object content = keys == null ? made : keys.forAsk(made, timeout.duration().toNanos());
       region.tell(

@@ -1,18 +1,31 @@
 package io.troupe.sharding.internal.pekko;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.pattern.PromiseActorRef;
+import org.jspecify.annotations.Nullable;
 
 /** An ask of this node, for those who may end it before its timeout. Thread-safe. */
 public final class OpenAsk {
   private final PromiseActorRef promise;
 
-  OpenAsk(PromiseActorRef promise) {
+  /** Null for an ask without a key. */
+  private final @Nullable AtomicBoolean isRepeated;
+
+  OpenAsk(PromiseActorRef promise, @Nullable AtomicBoolean isRepeated) {
+    this.isRepeated = isRepeated;
     this.promise = promise;
   }
 
   /** Returns whether it has an answer, has failed or has timed out. */
   public boolean isOver() {
     return promise.result().isCompleted();
+  }
+
+  /** Notes that the command is sent again, so that a failure of one copy proves nothing. */
+  public void noteRepeat() {
+    if (isRepeated != null) {
+      isRepeated.set(true);
+    }
   }
 
   public void fail(Throwable why) {

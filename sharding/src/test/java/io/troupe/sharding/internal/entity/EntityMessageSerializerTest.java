@@ -120,7 +120,7 @@ class EntityMessageSerializerTest {
               .setKey(CommandKey.newBuilder().setGiven("k"))
               .setFingerprint(6)
               .setTimeoutMillis(7)
-              .setIsRepeat(true);
+              .setIsReminder(true);
       Keying.Builder send =
           Keying.newBuilder()
               .setKey(

@@ -144,7 +144,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
   }
 
   @Override
-  public Future<Object> replyIn(Object answer) {
+  public Future<Object> replyIn(Object answer, boolean isRepeated) {
     return Future$.MODULE$.successful(answer);
   }
 }

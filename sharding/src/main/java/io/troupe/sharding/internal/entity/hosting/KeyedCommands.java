@@ -60,8 +60,7 @@ final class KeyedCommands {
   /** Takes a command with a key. Returns whether it goes on to its entity. */
   boolean admit(ToHost sent) {
     if (host == null) {
-      KeyedAnswer.refused(
-              (Keyed) sent.message().content(),
+      KeyedAnswer.failed(
               ("the type %s takes no keys, sends or timers: start it with init(entity,"
                       + " DurableEffects.none(type)) on every node")
                   .formatted(Printable.of(type)))

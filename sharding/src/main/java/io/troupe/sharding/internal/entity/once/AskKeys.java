@@ -158,12 +158,19 @@ public final class AskKeys {
     }
 
     @Override
-    public Future<Object> replyIn(Object answer) {
+    public Future<Object> replyIn(Object answer, boolean isRepeated) {
       if (!(answer instanceof KeyedAnswer keyed)) {
         return Future$.MODULE$.successful(answer);
       }
+      KeyOutcome outcome =
+          isRepeated && keyed.outcome().getKind() == KeyOutcome.Kind.FAILED
+              ? KeyedAnswer.interrupted(
+                      "it was sent more than once, and one copy has failed: "
+                          + keyed.outcome().getWhy())
+                  .outcome()
+              : keyed.outcome();
       Promise<Object> reply = Promise$.MODULE$.apply();
-      keys.usersCode.execute(() -> keys.complete(reply, keyed.outcome(), type));
+      keys.usersCode.execute(() -> keys.complete(reply, outcome, type));
       return reply.future();
     }
   }

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.rows.Receipt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,13 @@ final class Ticket {
 
   CommandKey key() {
     return keyed.keying().getKey();
+  }
+
+  /** Returns whether a copy comes from the same ask as one that waits here already. */
+  boolean isOf(ToHost copy) {
+    Object asker = copy.message().sender();
+    return Objects.equals(asker, sent.message().sender())
+        || repeats.stream().anyMatch(it -> Objects.equals(asker, it.message().sender()));
   }
 
   /** Returns whether no copy of the command is awaited any more. */

@@ -76,12 +76,14 @@ public final class Tickets {
    * goes on to its entity now.
    */
   public synchronized boolean admit(ToHost sent) {
+    Keyed keyed = Ticket.keyedIn(sent);
     if (commands >= maxCommands) {
-      KeyedAnswer.interrupted("troupe.sharding.entities.max-held-messages are waiting already")
-          .sendFor(sent.message());
+      if (!keyed.keying().getIsReminder()) {
+        KeyedAnswer.interrupted("troupe.sharding.entities.max-held-messages are waiting already")
+            .sendFor(sent.message());
+      }
       return false;
     }
-    Keyed keyed = Ticket.keyedIn(sent);
     OfEntity entity = entities.computeIfAbsent(sent.message().entityId(), id -> new OfEntity());
     Ticket ticket = entity.open.get(keyed.keying().getKey());
     if (ticket == null) {
@@ -96,7 +98,7 @@ public final class Tickets {
       Ticket.answer(ticket.receipt, sent).sendFor(sent.message());
     } else if (ticket.isStashed && keyed.isDelivery()) {
       STASHED.sendFor(sent.message());
-    } else {
+    } else if (!ticket.isOf(sent)) {
       ticket.repeats.add(sent);
       commands++;
     }
@@ -316,10 +318,8 @@ public final class Tickets {
   /** The entity can handle no command with a key, now or when one reaches it. */
   synchronized void failAll(String entityId, String why) {
     for (Ticket ticket : ticketsOf(entityId)) {
-      if (ticket.stage == Stage.DELIVERED) {
+      if (ticket.stage == Stage.WAITING || ticket.stage == Stage.DELIVERED) {
         answerAll(ticket, KeyedAnswer.failed(why));
-      } else if (ticket.stage == Stage.WAITING) {
-        answerAll(ticket, KeyedAnswer.refused(ticket.keyed, why));
       }
     }
   }
@@ -426,12 +426,9 @@ public final class Tickets {
     close(ticket);
   }
 
-  /** A copy with the first one's {@code replyTo} is left to the entity's reply. */
   private void answerRepeats(Ticket ticket, Function<ToHost, KeyedAnswer> answer) {
     for (ToHost copy : ticket.repeats) {
-      if (!Objects.equals(copy.message().sender(), ticket.sent.message().sender())) {
-        answer.apply(copy).sendFor(copy.message());
-      }
+      answer.apply(copy).sendFor(copy.message());
     }
     commands -= ticket.repeats.size();
     ticket.repeats.clear();

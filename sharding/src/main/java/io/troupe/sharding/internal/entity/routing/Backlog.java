@@ -44,6 +44,10 @@ public final class Backlog {
     return clock.getAsLong() - sinceNanos > maxTime.toNanos();
   }
 
+  long nowNanos() {
+    return clock.getAsLong();
+  }
+
   /** Returns whether nobody waits for an ask with a key any more. It is then not sent. */
   boolean isGivenUp(EntityMessage message) {
     return message.isKeyedAsk()

@@ -22,7 +22,8 @@ public record Keyed(Keying keying, Object command) implements NoSerializationVer
   }
 
   /** Returns the same for a host that must look whether an earlier copy was handled. */
-  Keyed repeated() {
-    return new Keyed(keying.toBuilder().setIsFirst(false).setIsRepeat(true).build(), command);
+  Keyed repeated(boolean isReminder) {
+    return new Keyed(
+        keying.toBuilder().setIsFirst(false).setIsReminder(isReminder).build(), command);
   }
 }

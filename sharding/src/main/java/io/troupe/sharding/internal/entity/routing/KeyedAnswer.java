@@ -26,11 +26,6 @@ public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
     return of(KeyOutcome.Kind.FAILED, why);
   }
 
-  /** Returns the answer to a command that is refused before its key was looked up. */
-  public static KeyedAnswer refused(Keyed command, String why) {
-    return command.keying().getIsRepeat() ? interrupted(why) : failed(why);
-  }
-
   /** Returns the answer to a command whose outcome is unknown. */
   public static KeyedAnswer interrupted(String why) {
     return of(KeyOutcome.Kind.INTERRUPTED, why);
@@ -44,7 +39,12 @@ public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
   /** Gives this answer to the sender of a message, if it has one. */
   public void sendFor(EntityMessage message) {
     ActorRef asker = message.sender();
-    if (asker != null) {
+    boolean saysNothingNew =
+        message.content() instanceof Keyed keyed
+            && keyed.keying().getIsReminder()
+            && outcome.getKind() == KeyOutcome.Kind.HANDLED
+            && !outcome.hasReply();
+    if (asker != null && !saysNothingNew) {
       asker.tell(this, ActorRef.noSender());
     }
   }

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public final class Route {
 
   /** So many held messages go out before the route waits for an answer: Artery's queue is short. */
   static final int MAX_AT_ONCE = 256;
+
+  private static final Duration CHECK_HOST_AFTER = Duration.ofSeconds(1);
 
   private static final String NO_LEADER = "their shard had no leader that could be reached";
 
@@ -124,13 +127,21 @@ public final class Route {
   /**
    * Looks after the asks that wait for answers. Call it at intervals while there are any. A host
    * may end without a change of leader, so its node is asked if an ask with a key has waited long.
-   *
-   * @param lateNanos asks that came before this time have waited long
    */
-  public void checkAnswers(long lateNanos) {
+  public void checkAnswers(long nowNanos) {
     unanswered.sweep();
-    if (host != null && unanswered.hasKeyedBefore(lateNanos)) {
-      ask(host.node());
+    Host last = host;
+    if (last != null && unanswered.hasKeyedBefore(nowNanos - CHECK_HOST_AFTER.toNanos())) {
+      if (takesMessages(last) && isReachable(last.node())) {
+        unanswered.remind(
+            nowNanos,
+            reminder -> {
+              if (!setup.backlog().isGivenUp(reminder)) {
+                setup.post().accept(last.node(), new ToHost(last.origin(), last.id(), reminder));
+              }
+            });
+      }
+      ask(last.node());
     }
     advance();
   }
@@ -312,8 +323,8 @@ public final class Route {
   private void post(Host to, EntityMessage message) {
     if (setup.backlog().isGivenUp(message)) {
       return;
-    } else if (message.isKeyedAsk() || (message.ask() != null && !to.node().equals(setup.self()))) {
-      unanswered.add(message, to.node());
+    } else if (message.ask() != null && (message.isKeyedAsk() || !to.node().equals(setup.self()))) {
+      unanswered.add(message, to.node(), setup.backlog().nowNanos());
     }
     if (silent != null) {
       silent.newest().merge(message.entityId(), message.number(), Math::max);

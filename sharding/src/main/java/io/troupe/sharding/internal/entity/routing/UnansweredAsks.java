@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.entity.routing;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AskInterruptedException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,10 @@ import java.util.function.Predicate;
 final class UnansweredAsks {
   private static final int MIN_SIZE_TO_SWEEP = 64;
 
-  private record Sent(EntityMessage message, NodeId node) {}
+  /** An ask with a key has waited long after this time, and again whenever the time has doubled. */
+  static final Duration LONG = Duration.ofSeconds(2);
+
+  private record Sent(EntityMessage message, NodeId node, long atNanos, long patienceNanos) {}
 
   /** By the numbers of their messages. */
   private final Map<Long, Sent> atHost = new LinkedHashMap<>();
@@ -29,11 +34,11 @@ final class UnansweredAsks {
 
   private int sizeToSweep = MIN_SIZE_TO_SWEEP;
 
-  void add(EntityMessage ask, NodeId node) {
+  void add(EntityMessage ask, NodeId node, long nowNanos) {
     if (atHost.size() >= sizeToSweep) {
       sweep();
     }
-    atHost.put(ask.number(), new Sent(ask, node));
+    atHost.put(ask.number(), new Sent(ask, node, nowNanos, LONG.toNanos()));
   }
 
   /** Forgets the asks that have ended. */
@@ -53,6 +58,30 @@ final class UnansweredAsks {
         .anyMatch(sent -> sent.message().isKeyedAsk() && sent.message().sinceNanos() - nanos < 0);
   }
 
+  /**
+   * Gives {@code post} the asks with a key that have waited long: they or their replies may be
+   * lost.
+   */
+  void remind(long nowNanos, Consumer<EntityMessage> post) {
+    List<EntityMessage> reminders = new ArrayList<>();
+    for (Map.Entry<Long, Sent> entry : atHost.entrySet()) {
+      Sent sent = entry.getValue();
+      if (sent.message().content() instanceof Keyed keyed
+          && !keyed.isDelivery()
+          && nowNanos - sent.atNanos() > sent.patienceNanos()) {
+        entry.setValue(
+            new Sent(sent.message(), sent.node(), sent.atNanos(), 2 * sent.patienceNanos()));
+        reminders.add(repeat(sent.message(), keyed, true));
+      }
+    }
+    reminders.forEach(post);
+  }
+
+  private static EntityMessage repeat(EntityMessage ask, Keyed keyed, boolean isReminder) {
+    Objects.requireNonNull(ask.ask()).noteRepeat();
+    return ask.withContent(keyed.repeated(isReminder));
+  }
+
   /** Returns a message that has come back as it was sent, with its ask, and forgets it. */
   EntityMessage takeBack(EntityMessage returned) {
     for (Map<Long, Sent> asks : List.of(atHost, atEarlierHosts)) {
@@ -70,7 +99,7 @@ final class UnansweredAsks {
     sweep();
     for (Sent sent : atHost.values()) {
       if (sent.message().content() instanceof Keyed keyed) {
-        again.accept(sent.message().withContent(keyed.repeated()));
+        again.accept(repeat(sent.message(), keyed, false));
       } else {
         atEarlierHosts.put(sent.message().number(), sent);
       }

@@ -6,21 +6,31 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
+import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;
+import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
+import io.troupe.sharding.internal.proto.store.Serialized;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class TicketsTest {
+  private static final ActorTestKit KIT = ActorTestKit.create();
+  private static final Origin ORIGIN = new Origin("type", 0, new NodeId("n"), 1);
   private static final KeyState USED = KeyState.newBuilder().setIsUsed(true).build();
 
   private final AtomicLong clock = new AtomicLong();
@@ -30,14 +40,36 @@ class TicketsTest {
   private static ToHost command(CommandKey.Builder key) {
     Keying keying =
         Keying.newBuilder().setKey(key).setTimeoutMillis(1_000).setIsFirst(true).build();
-    return new ToHost(
-        new Origin("type", 0, new NodeId("n"), 1),
-        1,
-        new EntityMessage("a", new Keyed(keying, "m"), 0, 0));
+    return new ToHost(ORIGIN, 1, new EntityMessage("a", new Keyed(keying, "m"), 0, 0));
   }
 
   private static ToHost command(String key) {
     return command(CommandKey.newBuilder().setGiven(key));
+  }
+
+  @AfterAll
+  static void stop() {
+    KIT.shutdownTestKit();
+  }
+
+  @Test
+  void a_reminder_gets_a_stored_reply_but_is_not_told_that_there_is_none() {
+    TestProbe<Object> asker = KIT.createTestProbe();
+    Keyed reminder = new Keyed(Keying.newBuilder().setIsReminder(true).build(), "m");
+    ToHost sent =
+        new ToHost(
+            ORIGIN,
+            1,
+            new EntityMessage(
+                "a", reminder, 0, 0, Adapter.toClassic(asker.ref()), null, false, null));
+    Receipt replied = Receipt.newBuilder().setReply(Serialized.getDefaultInstance()).build();
+
+    for (Receipt receipt : List.of(Receipt.getDefaultInstance(), replied)) {
+      tickets.admit(sent);
+      tickets.lookedUp(sent, USED.toBuilder().setReceipt(receipt).build());
+    }
+
+    asker.expectMessage(KeyedAnswer.handled(replied));
   }
 
   private Envelope deliver(ToHost sent) {
@@ -158,7 +190,11 @@ class TicketsTest {
   @Test
   void tickets_are_bounded_and_a_repeat_takes_the_place_of_a_command_that_was_lost() {
     Envelope lost = deliver(command("1"));
-    ToHost repeat = command("1");
+    EntityMessage other = command("1").message();
+    ActorRef asker = Adapter.toClassic(KIT.system().ignoreRef());
+    ToHost repeat =
+        new ToHost(
+            ORIGIN, 1, new EntityMessage("a", other.content(), 1, 0, asker, null, false, null));
     assertThat(tickets.admit(repeat)).isFalse();
     deliver(command("2"));
     assertThat(tickets.admit(command("3"))).isFalse();

@@ -303,10 +303,25 @@ class RouteTest {
   void an_ask_with_a_key_finds_the_next_host_on_the_same_node_without_a_further_message() {
     sendKeyed("k-1");
 
-    route.checkAnswers(1);
+    route.checkAnswers(Duration.ofMillis(1_500).toNanos());
     answer(OLD, 2);
 
     assertThat(sentTo(OLD)).filteredOn(sent -> sent.host() == 2).hasSize(1);
+  }
+
+  @Test
+  void the_same_host_is_reminded_of_an_ask_with_a_key_ever_more_rarely() {
+    sendKeyed("k-1");
+
+    for (int second = 1; second <= 10; second++) {
+      route.checkAnswers(Duration.ofSeconds(second).toNanos());
+      answer(OLD, 1);
+    }
+
+    assertThat(gotBy(OLD))
+        .filteredOn(Keyed.class::isInstance)
+        .map(it -> ((Keyed) it).keying().getIsReminder())
+        .containsExactly(false, true, true, true);
   }
 
   private void sendKeyed(String text) {
