@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -11,7 +12,6 @@ import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
-import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.ArrayDeque;
 import java.util.List;

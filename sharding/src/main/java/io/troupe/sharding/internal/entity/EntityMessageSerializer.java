@@ -143,7 +143,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     Serialized content;
     try {
       content =
-          travelling instanceof io.troupe.sharding.internal.proto.store.Serialized stored
+          travelling instanceof io.troupe.sharding.internal.proto.serialized.Serialized stored
                   && message.content() instanceof Keyed
               ? new Serialized(
                   stored.getSerializerId(), stored.getManifest(), stored.getPayload().toByteArray())
@@ -257,7 +257,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
   private static Keyed keyed(RegionEnvelope read) {
     return new Keyed(
         read.getKeying(),
-        io.troupe.sharding.internal.proto.store.Serialized.newBuilder()
+        io.troupe.sharding.internal.proto.serialized.Serialized.newBuilder()
             .setSerializerId(read.getSerializerId())
             .setManifest(read.getManifest())
             .setPayload(read.getMessage())

@@ -20,7 +20,7 @@ import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.SendKey;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;

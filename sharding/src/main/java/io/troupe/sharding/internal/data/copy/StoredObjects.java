@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.proto.store.Serialized;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.data.export;
 
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.Base64;
 import java.util.stream.Stream;
 import troupe.shaded.protobuf.ByteString;

@@ -8,7 +8,7 @@ import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.Receipt;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 
 /**
  * The fields of the lines for keys, sends and timers. They have no numbers, as an import gives new

@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

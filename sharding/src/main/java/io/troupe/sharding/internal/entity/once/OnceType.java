@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.persistence.plugin.ObjectCodec;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import org.apache.pekko.actor.ActorSystem;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.UnsafeByteOperations;

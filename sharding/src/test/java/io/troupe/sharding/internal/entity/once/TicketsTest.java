@@ -15,7 +15,7 @@ import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
-import io.troupe.sharding.internal.proto.store.Serialized;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Checkpoint;
@@ -20,7 +21,6 @@ import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.proto.store.Request;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
-import io.troupe.sharding.internal.proto.store.Serialized;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
