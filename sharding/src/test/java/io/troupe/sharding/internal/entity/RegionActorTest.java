@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.node.StoreNode;
+import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,7 +31,9 @@ class RegionActorTest {
               String.class, got.ref(), Behaviors.receiveMessage(any -> Behaviors.same()));
       ActorRef<Object> region =
           Regions.get(kit.system())
-              .init(Entity.of(EntityTypeKey.create(String.class, "type"), context -> entity))
+              .init(
+                  Entity.of(EntityTypeKey.create(String.class, "type"), context -> entity),
+                  Optional.empty())
               .unsafeUpcast();
       region.tell(new ShardingEnvelope<>(null, "does not end the region"));
       region.tell(new ShardingEnvelope<>("a", "first"));
