@@ -99,6 +99,11 @@
     -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!--
+      With less room for classes, loading them causes full collections. With C1's small default for
+      code, the JVM keeps throwing compiled methods away.
+    -->
+    <tests.memory>-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m</tests.memory>
+    <!--
       Test classes that run side by side in one JVM: two where they compute, more where they wait for
       timeouts. Further JVMs would load and warm up all of Pekko again.
     -->
@@ -430,7 +435,7 @@
             <groups>${tests.tags}</groups>
             <excludedGroups>${tests.excludedTags}</excludedGroups>
             <!-- Test probes, and ActorSystems that start, wait longer than usual: machines may be busy. -->
-            <argLine>-Xmx2g -XX:+UseSerialGC ${tests.compiler} --add-opens=java.base/java.nio=ALL-UNNAMED -Dpekko.actor.testkit.typed.timefactor=5 -Dpekko.test.timefactor=5 -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s</argLine>
+            <argLine>-Xmx2g -XX:+UseSerialGC ${tests.memory} ${tests.compiler} --add-opens=java.base/java.nio=ALL-UNNAMED -Dpekko.actor.testkit.typed.timefactor=5 -Dpekko.test.timefactor=5 -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s</argLine>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${tests.concurrent}

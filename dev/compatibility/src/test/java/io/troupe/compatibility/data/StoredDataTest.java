@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +48,7 @@ class StoredDataTest {
 
   @ParameterizedTest(name = "{0}: {1}, written by {2}, read by {3}")
   @MethodSource("stored")
+  @Execution(ExecutionMode.CONCURRENT) // each mostly waits for its nodes
   void it_opens_whole(Release release, Scenario scenario, Engine writer, Engine reader)
       throws Exception {
     release.unpack(scenario, writer, directory);
