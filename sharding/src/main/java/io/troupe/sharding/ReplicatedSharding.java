@@ -85,8 +85,9 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
 
   /**
    * Returns a reference whose asks survive a failover within their timeout, take effect once, and
-   * keep their order. Each ask gets a key of its own, and costs a write even if its command
-   * persists nothing. A timeout may be at most 5 minutes. A {@code tell} is a plain one.
+   * keep their order, unless a broken connection has lost one. Each ask gets a key of its own, and
+   * costs a write even if its command persists nothing. A timeout may be at most 5 minutes. A
+   * {@code tell} is a plain one.
    *
    * <p>Use the reference's own {@code ask}. {@code ActorContext.ask} and {@code AskPattern} would
    * only tell, and so throw an {@link IllegalArgumentException} if the command has their {@code
