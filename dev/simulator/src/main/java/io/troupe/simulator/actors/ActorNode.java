@@ -120,6 +120,11 @@ final class ActorNode<P> implements FaultyNode {
     return life;
   }
 
+  /** Returns whether the process is up, and not paused. */
+  boolean isRunning() {
+    return life != null && !life.process.isPaused();
+  }
+
   /** Returns whether requests of this node's clients take room, answered or not. */
   boolean hasRequests() {
     return life != null

@@ -61,6 +61,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   static final String NAME = "simulated";
 
   private static final int PORT = 1;
+  private static final long TIME_OF_DAY_MILLIS = 1_000_000;
 
   /** The settings that the nodes of all runs share. */
   private static final Config COMMON =
@@ -225,11 +226,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     }
   }
 
-  /** Lets time pass, 90 s at most. */
+  /** Lets time pass. */
   final void pass(Duration duration) {
     boolean[] isOver = new boolean[1];
     time.after(duration.toNanos(), () -> isOver[0] = true);
-    await("time stands still", () -> isOver[0]);
+    runUntil(() -> isOver[0], time.nowNanos() + duration.toNanos());
   }
 
   /** Lets the actors do all that they can do now. */
@@ -311,6 +312,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     return Duration.ZERO;
   }
 
+  /** Returns the time of day on a node. */
+  final long timeOfDayMillis(NodeId node) {
+    return TIME_OF_DAY_MILLIS + timeOfDayAhead(node).plusNanos(time.nowNanos()).toMillis();
+  }
+
   private final class Delivery implements SimulatedNetwork.Receiver<Parcel> {
     /** The number of the newest parcel with an order, by sender and receiver. */
     private final Map<List<NodeId>, Long> newest = new HashMap<>();
@@ -379,6 +385,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     if (other != null && !other.equals(node)) {
       fail("I1", node + " and " + other + " both lead term " + changed.term() + " of " + group);
     }
+  }
+
+  /** All nodes are down and empty, and will found another cluster, whose terms begin anew. */
+  final void forgetTerms() {
+    leaders.clear();
   }
 
   /** An actor has found a violation. The run ends after its turn. */

@@ -44,7 +44,7 @@ final class BackupOperator {
   /** The moment at which each backup was asked for, by its target and id, if it was done. */
   private final Map<String, Long> began = new HashMap<>();
 
-  private boolean isFinishing;
+  private boolean isWriting;
 
   BackupOperator(ActorWorld<?> world, Seed seed) {
     this.world = world;
@@ -63,19 +63,20 @@ final class BackupOperator {
   }
 
   void begin() {
+    isWriting = true;
     writers.forEach(this::keepWriting);
     keepAsking();
   }
 
   private void keepWriting(OrderedWriter writer) {
-    if (!isFinishing || !writer.isIdle()) {
+    if (isWriting || !writer.isIdle()) {
       writer.step();
       world.time().after(random.nextLong(2 * BETWEEN_WRITES_NANOS), () -> keepWriting(writer));
     }
   }
 
   private void onAcknowledged(int writer) {
-    if (bursts[writer] > 0 && !isFinishing) {
+    if (bursts[writer] > 0 && isWriting) {
       bursts[writer]--;
       count(BackupCase.WRITTEN_DURING_BACKUP);
       writers.get(writer).step();
@@ -83,7 +84,7 @@ final class BackupOperator {
   }
 
   private void keepAsking() {
-    if (!isFinishing) {
+    if (isWriting) {
       ask(targets.get(random.nextInt(4) == 0 ? 1 : 0), random.nextInt(10) == 0, result -> {});
       long pauseNanos = BETWEEN_BACKUPS_NANOS + world.time().nowNanos() / 40;
       world.time().after(random.nextLong(2 * pauseNanos), this::keepAsking);
@@ -114,22 +115,22 @@ final class BackupOperator {
   }
 
   private void hurryIf(boolean isHolding) {
-    for (int number = 0; isHolding && !isFinishing && number < WRITERS; number++) {
+    for (int number = 0; isHolding && isWriting && number < WRITERS; number++) {
       bursts[number] = BURST;
       OrderedWriter writer = writers.get(number);
-      world.time().after(0, () -> stepUnlessFinishing(writer));
+      world.time().after(0, () -> stepIfWriting(writer));
     }
   }
 
-  private void stepUnlessFinishing(OrderedWriter writer) {
-    if (!isFinishing) {
+  private void stepIfWriting(OrderedWriter writer) {
+    if (isWriting) {
       writer.step();
     }
   }
 
   /** All faults have ended. */
   void finish() {
-    isFinishing = true;
+    isWriting = false;
     world.await("a write has no answer", () -> writers.stream().allMatch(OrderedWriter::isIdle));
     world.pass(Duration.ofSeconds(5)); // the other clients come to rest
     List<Backup> last = targets.stream().map(target -> take(target, false)).toList();
@@ -151,7 +152,7 @@ final class BackupOperator {
   }
 
   /** L2: a backup succeeds. */
-  private Backup take(URI target, boolean isFull) {
+  Backup take(URI target, boolean isFull) {
     List<AdminResult<Backup>> results = new ArrayList<>();
     insist(target, isFull, results);
     world.await(

@@ -94,7 +94,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
             && scenario.plan().keepsClocks();
     Seed seed = new Seed(scenario.recipe().seed());
     this.clients = new EntityClients(this, seed.stream("clients"), underLease(scenario, seed));
-    this.operator = new ShardOperator(this, seed.stream("operator"));
+    this.operator = new ShardOperator(this, scenario, seed.stream("operator"));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   }
 
   /** Returns the group at whose leader faults aim. While shards move, that is often the ring. */
-  private static GroupId target(ActorScenario scenario) {
+  static GroupId target(ActorScenario scenario) {
     boolean isRing =
         scenario.moves() && new Seed(scenario.recipe().seed()).stream("target").nextBoolean();
     return new GroupId(isRing ? "ring" : "shard-0");
@@ -265,14 +265,6 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     if (scenario.isCalm() && waited.compareTo(LONGEST_WAIT) > 0) {
       fail("L7", "request " + request + " waited for " + waited.toMillis() + " ms");
     }
-  }
-
-  /** Returns the names of all groups. */
-  List<String> groups() {
-    int shards = scenario.settings().getInt("troupe.sharding.shards");
-    return Stream.concat(
-            Stream.of("ring"), IntStream.range(0, shards).mapToObj(shard -> "shard-" + shard))
-        .toList();
   }
 
   @Override

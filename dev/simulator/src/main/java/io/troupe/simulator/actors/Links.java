@@ -8,7 +8,6 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The surroundings of one life of a simulated node, in place of its machine. */
 final class Links implements Surroundings {
-  private static final long TIME_OF_DAY_MILLIS = 1_000_000;
-
   private record Gateway(String address, int uid) {}
 
   private final ActorNode.Parts parts;
@@ -54,8 +51,7 @@ final class Links implements Surroundings {
 
   @Override
   public long currentTimeMillis() {
-    Duration now = world.timeOfDayAhead(parts.id()).plusNanos(world.time().nowNanos());
-    return TIME_OF_DAY_MILLIS + now.toMillis();
+    return world.timeOfDayMillis(parts.id());
   }
 
   @Override

@@ -2,8 +2,14 @@ package io.troupe.simulator.actors;
 
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.protocols.Bytes;
+import io.troupe.protocols.GroupId;
+import io.troupe.sharding.internal.entity.link.Batch;
+import io.troupe.sharding.internal.proto.entity.RegionBatch;
+import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -11,6 +17,8 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /** A message from one node to an actor of another, as the bytes that Artery would send. */
 final class Parcel {
@@ -63,13 +71,54 @@ final class Parcel {
 
   /** Artery keeps the order of messages to one actor, and regions rely on that; Raft does not. */
   boolean keepsOrder() {
+    return isOfRegions();
+  }
+
+  /** Returns whether it carries messages to entities, or their replies. */
+  boolean isOfRegions() {
     return path.equals(TRANSPORT);
+  }
+
+  /** Returns this parcel without what it has for one group. */
+  Parcel without(GroupId group, ActorSystem<?> sender) {
+    if (!(message instanceof Envelope all)) {
+      return this;
+    }
+    List<Item> kept =
+        all.items().stream().filter(item -> !item.addressee().name().equals(group)).toList();
+    Envelope rest =
+        new Envelope(all.from(), all.fromIncarnation(), all.to(), kept, all.beat(), all.level());
+    return new Parcel(sender, path, rest, number);
   }
 
   /** Artery repeats no message, and requests of clients rely on that; Raft does not. */
   private boolean mayArriveAgain() {
     return message instanceof Envelope envelope
         && envelope.items().stream().allMatch(item -> item instanceof RaftItem);
+  }
+
+  /** Returns this parcel without the replies to asks. */
+  Parcel withoutReplies(ActorSystem<?> sender) {
+    return message instanceof Batch batch
+        ? new Parcel(sender, path, new Batch(withoutReplies(batch.content())), number)
+        : this;
+  }
+
+  private static RegionBatch withoutReplies(RegionBatch batch) {
+    return batch.toBuilder()
+        .clearEnvelopes()
+        .addAllEnvelopes(batch.getEnvelopesList().stream().filter(it -> !isReply(it)).toList())
+        .clearFollowing()
+        .addAllFollowing(batch.getFollowingList().stream().map(Parcel::withoutReplies).toList())
+        .build();
+  }
+
+  private static boolean isReply(ByteString envelope) {
+    try {
+      return !RegionEnvelope.parseFrom(envelope).getReplyTo().isEmpty();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** Returns whether it carries a client's write to a leader. */

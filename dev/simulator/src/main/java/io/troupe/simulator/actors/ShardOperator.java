@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Does what people do in a cluster with shards, at any node that runs: they drain nodes and admit
@@ -24,14 +26,20 @@ final class ShardOperator {
   /** The group does not count on the node. */
   private static final String NO_VOTER = "only another voter can be renewed";
 
-  private final EntitySimulation world;
+  private final ActorWorld<?> world;
+  private final List<String> groupNames;
   private final RandomGenerator random;
 
   /** The nodes whose disk was lost, and the groups that have not taken them in yet. */
   private final Map<NodeId, TreeSet<String>> lost = new LinkedHashMap<>();
 
-  ShardOperator(EntitySimulation world, RandomGenerator random) {
+  ShardOperator(ActorWorld<?> world, ActorScenario scenario, RandomGenerator random) {
+    int shards = scenario.settings().getInt("troupe.sharding.shards");
     this.world = world;
+    this.groupNames =
+        Stream.concat(
+                Stream.of("ring"), IntStream.range(0, shards).mapToObj(shard -> "shard-" + shard))
+            .toList();
     this.random = random;
   }
 
@@ -67,7 +75,7 @@ final class ShardOperator {
 
   /** Has all groups take in a node with the empty disk that it has now. */
   void renew(NodeId node) {
-    TreeSet<String> groups = new TreeSet<>(world.groups());
+    TreeSet<String> groups = new TreeSet<>(groupNames);
     if (lost.put(node, groups) == null) {
       renewNext(node);
     }

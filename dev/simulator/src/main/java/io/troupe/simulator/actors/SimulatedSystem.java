@@ -65,6 +65,7 @@ final class SimulatedSystem {
     all.add(
         BootstrapSetup.create(config)
             .withClassloader(CLASS_LOADER)
+            .withActorRefProvider(AddressedProvider.SELECTION)
             .withDefaultExecutionContext(ExecutionContext.fromExecutor(executor)));
     ActorSystemSetup setup = ActorSystemSetup.create(all.toArray(Setup[]::new));
     // A system that starts waits for its loggers, which are actors: so not in this thread.

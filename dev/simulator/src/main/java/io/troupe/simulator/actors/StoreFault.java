@@ -1,20 +1,22 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/** A fault of a {@link StoreSimulation}, as data. Nodes are named by their place, from 0. */
+/** A fault of an {@link OutageWorld}, as data. Nodes are named by their place, from 0. */
 sealed interface StoreFault {
   /** Lets the fault begin, and returns what ends it. */
-  Runnable strike(StoreSimulation world);
+  Runnable strike(OutageWorld world);
 
   /** Nodes stand still. */
   record Paused(List<Integer> nodes) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).pause());
       return () -> nodes.forEach(node -> world.all().get(node).resume());
     }
@@ -23,7 +25,7 @@ sealed interface StoreFault {
   /** Nodes can reach nobody, not even each other. */
   record Isolated(List<Integer> nodes) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       List<NodeId> ids = nodes.stream().map(world.nodes()::get).toList();
       SimulatedNetwork.Block block =
           new SimulatedNetwork.Block((from, to) -> ids.contains(from) || ids.contains(to));
@@ -35,7 +37,7 @@ sealed interface StoreFault {
   /** Nodes die, and are started again at the end. One node at least is left. */
   record Crashed(List<Integer> nodes, Loss loss) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).crash(loss));
       return () -> nodes.forEach(node -> world.all().get(node).restart());
     }
@@ -44,7 +46,7 @@ sealed interface StoreFault {
   /** The journals of nodes take no writes. */
   record JournalsFail(List<Integer> nodes) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).disk().fill());
       return () -> nodes.forEach(node -> world.all().get(node).disk().free());
     }
@@ -53,7 +55,7 @@ sealed interface StoreFault {
   /** The state databases of nodes take no writes and cannot be opened; maybe reads fail, too. */
   record StatesFail(List<Integer> nodes, boolean alsoReads) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).stateDisk().fail(alsoReads, world::count));
       return () -> nodes.forEach(node -> world.all().get(node).stateDisk().mend());
     }
@@ -62,7 +64,7 @@ sealed interface StoreFault {
   /** The state databases of nodes are damaged. That does not end by itself. */
   record StatesDamaged(List<Integer> nodes, int oneKeyIn) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       for (int node : nodes) {
         SimulatedStates states = world.all().get(node).stateDisk();
         states.countWith(world::count);
@@ -75,16 +77,46 @@ sealed interface StoreFault {
   /** Some requests to leaders wait in a buffer, also beyond the end of the fault. */
   record LateRequests(int percent, Duration longest) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       world.delayRequests(percent, longest);
       return () -> world.delayRequests(0, longest);
+    }
+  }
+
+  /** The replicas of one shard hear neither each other nor their clients. Other shards go on. */
+  record ShardSilenced(int shard) implements StoreFault {
+    @Override
+    public Runnable strike(OutageWorld world) {
+      GroupId group = new GroupId("shard-" + shard);
+      return world.filter((from, parcel) -> Optional.of(parcel.without(group, from.system())));
+    }
+  }
+
+  /** The messages of regions from some nodes are lost, and with them replies. Raft goes on. */
+  record RegionsMuted(List<Integer> nodes) implements StoreFault {
+    @Override
+    public Runnable strike(OutageWorld world) {
+      List<NodeId> ids = nodes.stream().map(world.nodes()::get).toList();
+      return world.filter(
+          (from, parcel) ->
+              ids.contains(from.node()) && parcel.isOfRegions()
+                  ? Optional.empty()
+                  : Optional.of(parcel));
+    }
+  }
+
+  /** Entities get their commands, but their replies to other nodes are lost. */
+  record RepliesLost() implements StoreFault {
+    @Override
+    public Runnable strike(OutageWorld world) {
+      return world.filter((from, parcel) -> Optional.of(parcel.withoutReplies(from.system())));
     }
   }
 
   /** The time of day on a node leaps, and leaps back at the end. */
   record WrongTimeOfDay(int node, Duration error) implements StoreFault {
     @Override
-    public Runnable strike(StoreSimulation world) {
+    public Runnable strike(OutageWorld world) {
       world.setTimeOfDayError(node, error);
       return () -> world.setTimeOfDayError(node, Duration.ZERO);
     }

@@ -8,6 +8,7 @@ import io.troupe.simulator.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,10 +46,10 @@ public final class StoreScenario {
   private final String settings;
   private final List<Outage> outages;
 
-  private StoreScenario(Recipe recipe) {
+  private StoreScenario(Recipe recipe, OptionalInt givenNodes) {
     this.recipe = recipe;
     this.random = new Seed(recipe.seed()).stream("shape");
-    this.nodes = 3 + random.nextInt(2);
+    this.nodes = givenNodes.orElse(3 + random.nextInt(2));
     this.damageRandom = new Seed(recipe.seed()).stream("damage");
     this.mayBeDamaged = damageRandom.ints(2, 0, nodes).distinct().sorted().boxed().toList();
     this.settings = drawSettings();
@@ -58,7 +59,12 @@ public final class StoreScenario {
 
   /** Returns the scenario of a recipe, of which the seed and the {@code faults} count. */
   public static StoreScenario draw(Recipe recipe) {
-    return new StoreScenario(recipe);
+    return new StoreScenario(recipe, OptionalInt.empty());
+  }
+
+  /** Returns such outages for a cluster of so many nodes. */
+  static List<Outage> drawOutages(long seed, int nodes) {
+    return new StoreScenario(Recipe.of(seed), OptionalInt.of(nodes)).outages;
   }
 
   Recipe recipe() {

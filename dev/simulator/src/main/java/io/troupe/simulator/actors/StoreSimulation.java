@@ -35,13 +35,10 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
  *
  * <p>{@link EntitySimulation} has the short faults in quick succession, and shards that move.
  */
-public final class StoreSimulation extends ActorWorld<NodeId> {
+public final class StoreSimulation extends OutageWorld {
   private static final Duration FOUNDING = Duration.ofSeconds(4);
   private static final Duration SERVES_AGAIN = Duration.ofSeconds(10);
   private static final long BETWEEN_STEPS_NANOS = Duration.ofMillis(300).toNanos();
-
-  /** Keeps the time of day positive when it leaps back. */
-  private static final Duration AGE = Duration.ofDays(20_000);
 
   private final StoreScenario scenario;
   private final RandomGenerator random;
@@ -49,10 +46,6 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
   private final List<StoreClient> clients = new ArrayList<>();
   private final TypedWriter entity;
   private final TagReader projection;
-  private final Map<NodeId, Duration> clockErrors = new HashMap<>();
-  private int latePercent;
-  private Duration longestDelay = Duration.ZERO;
-  private int lateRequests;
   private boolean isWriting = true;
   private long lastId;
 
@@ -72,7 +65,7 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
         traceSink);
     this.scenario = scenario;
     Seed seed = new Seed(scenario.recipe().seed());
-    this.random = seed.stream("store");
+    this.random = random();
     Map<String, EventHistory> tagged = new HashMap<>();
     for (String id : List.of("a", "b", "c")) {
       Kind kind = id.equals("c") ? Kind.WITHOUT_SNAPSHOT_STORE : Kind.PLAIN;
@@ -151,8 +144,7 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
         clients.forEach(StoreClient::relocate);
       }
       pass(outage.delay());
-      trace().record("-", "fault", outage);
-      List<Runnable> ends = outage.faults().stream().map(fault -> fault.strike(this)).toList();
+      Runnable end = strike(outage);
       for (int i = 0; i < outage.relocations(); i++) {
         time()
             .after(
@@ -160,12 +152,11 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
                 () -> clients.forEach(StoreClient::relocate));
       }
       pass(outage.length());
-      trace().record("-", "heal", outage);
-      ends.forEach(Runnable::run);
+      end.run();
       requireAllShardsServe();
       requireAllClientsGoOn();
     }
-    await("requests are still on their way", () -> lateRequests == 0);
+    awaitLateRequests();
     clients.forEach(StoreClient::relocate);
     requireAllClientsGoOn();
     isWriting = false;
@@ -222,46 +213,6 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
     }
   }
 
-  /** Holds back so many of the messages that carry a write to a leader. */
-  void delayRequests(int percent, Duration longest) {
-    latePercent = percent;
-    longestDelay = longest;
-  }
-
-  @Override
-  void post(NodeId from, NodeId to, Parcel parcel) {
-    if (latePercent == 0 || !parcel.hasWrite() || random.nextInt(100) >= latePercent) {
-      super.post(from, to, parcel);
-      return;
-    }
-    lateRequests++;
-    trace().record(from.value(), "held back", "a request to " + to);
-    time()
-        .after(
-            random.nextLong(longestDelay.toNanos()),
-            () -> {
-              lateRequests--;
-              count(StoreCase.REQUEST_ARRIVED_LATE);
-              trace().record(from.value(), "let go", "a request to " + to);
-              super.post(from, to, parcel);
-            });
-  }
-
-  void setTimeOfDayError(int node, Duration error) {
-    clockErrors.put(nodes().get(node), error);
-  }
-
-  @Override
-  Duration timeOfDayAhead(NodeId node) {
-    return AGE.plus(clockErrors.getOrDefault(node, Duration.ZERO));
-  }
-
-  /** Returns the process of a node that has not crashed. It may be paused. */
-  NodeProcess anyProcess(RandomGenerator choice) {
-    List<ActorNode<NodeId>> running = all().stream().filter(node -> node.life() != null).toList();
-    return NodeProcess.of(running.get(choice.nextInt(running.size())));
-  }
-
   /** Returns a number that was not used before in this run. */
   long nextId() {
     return ++lastId;
@@ -273,12 +224,8 @@ public final class StoreSimulation extends ActorWorld<NodeId> {
     if (process.lacksReplicaOf(persistenceId)) {
       count(StoreCase.WRITTEN_WITHOUT_REPLICA);
     }
-    if (!clockErrors.getOrDefault(process.node(), Duration.ZERO).isZero()) {
+    if (hasWrongTimeOfDay(process.node())) {
       count(StoreCase.WRITTEN_WITH_WRONG_CLOCK);
     }
-  }
-
-  void count(StoreCase what) {
-    coverage().count(what.name(), 1);
   }
 }

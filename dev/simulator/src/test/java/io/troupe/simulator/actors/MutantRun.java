@@ -26,6 +26,11 @@ public final class MutantRun {
     return violationOf(() -> StoreSimulation.run(StoreScenario.draw(Recipe.of(seed))));
   }
 
+  /** Returns what a run of transfers by keys, sends and timers finds, or an empty string. */
+  public static String violationOfTransfers(long seed) {
+    return violationOf(() -> TransferSimulation.run(TransferScenario.draw(seed)));
+  }
+
   /** Returns what a run of operators who stop nodes finds, or an empty string. */
   public static String violationOfStops(long seed) {
     return violationOf(() -> StopSimulation.run(Recipe.of(seed)));

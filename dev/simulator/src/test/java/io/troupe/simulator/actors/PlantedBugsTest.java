@@ -134,6 +134,45 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfPlugins", 2, 30, "L2");
   }
 
+  /** A host does not look up a key that it gets, unless the command's write fails. */
+  private static final OmittedCall NO_LOOK_UP =
+      new OmittedCall("Ticket", "<init>", "getIsFirst", "true");
+
+  /** A host lets the command of a cancelled timer reach its handler. */
+  private static final OmittedCall NO_VOIDING =
+      new OmittedCall("CommandWrite", "stored", "voidTimers");
+
+  /** A host makes it rare that a shard must refuse a write, so its part is left out as well. */
+  static Stream<Arguments> inRows() {
+    return Stream.of(
+        // The shard does not check the receipt.
+        arguments(
+            List.of(NO_LOOK_UP, new OmittedCall("ShardRows", "refusalOfKey", "getIsUsed")),
+            3,
+            "I39"),
+        // The shard takes the write of a cancelled timer's command.
+        arguments(
+            List.of(NO_VOIDING, new OmittedCall("ShardRows", "stateOf", "isEmpty")), 3, "I41"),
+        // The receipt of a send expires while the send waits.
+        arguments(List.of(new OmittedCall("Receipts", "expire", "contains")), 1, "I40"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inRows")
+  void a_command_that_takes_effect_wrongly_is_found(
+      List<OmittedCall> bug, int firstSeed, String invariant) throws ReflectiveOperationException {
+    requireFound(bug, "violationOfTransfers", firstSeed, 30, invariant);
+  }
+
+  /** The same seed finds the first two bugs above, so the shard's check is what protects here. */
+  @Test
+  void the_shards_check_is_enough_without_the_precautions_of_hosts()
+      throws ReflectiveOperationException {
+    MutantLoader mutant = new MutantLoader(List.of(NO_LOOK_UP, NO_VOIDING));
+
+    assertThat(mutant.violation("violationOfTransfers", 3)).isEmpty();
+  }
+
   static Stream<Arguments> inHealth() {
     return Stream.of(
         // A node whose disk was lost says that it counts.

@@ -1,0 +1,36 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.protocols.NodeId;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.DynamicAccess;
+import org.apache.pekko.actor.LocalActorRefProvider;
+import org.apache.pekko.actor.ProviderSelection;
+import org.apache.pekko.event.EventStream;
+
+/**
+ * Pekko's local provider, which also resolves the paths that have its simulated node's address, as
+ * a remote provider does. The {@code replyTo} of another node's ask has such a path.
+ */
+public final class AddressedProvider extends LocalActorRefProvider {
+  private static final String CLASS = AddressedProvider.class.getName();
+
+  /** Leaves {@code pekko.actor.provider} as "local", which Troupe reads. */
+  static final ProviderSelection SELECTION = new ProviderSelection(CLASS, CLASS, false) {};
+
+  private final String ownRoot;
+
+  /** Made by Pekko, with this signature. */
+  public AddressedProvider(
+      String name, ActorSystem.Settings settings, EventStream events, DynamicAccess access) {
+    super(name, settings, events, access);
+    NodeId node = new NodeId(settings.config().getString("troupe.node-id"));
+    this.ownRoot = ActorWorld.addressOf(node) + "/";
+  }
+
+  @Override
+  public ActorRef resolveActorRef(String path) {
+    return super.resolveActorRef(
+        path.startsWith(ownRoot) ? rootPath() + path.substring(ownRoot.length()) : path);
+  }
+}

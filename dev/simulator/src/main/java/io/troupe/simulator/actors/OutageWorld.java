@@ -1,0 +1,121 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.simulator.Seed;
+import io.troupe.simulator.actors.StoreScenario.Outage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.random.RandomGenerator;
+
+/** A sharded store that {@link StoreFault}s can strike, in outages that the simulation begins. */
+abstract class OutageWorld extends ActorWorld<NodeId> {
+  /** Keeps the time of day positive when it leaps back. */
+  private static final Duration AGE = Duration.ofDays(20_000);
+
+  private final RandomGenerator random;
+  private final Map<NodeId, Duration> clockErrors = new HashMap<>();
+  private final List<BiFunction<NodeProcess, Parcel, Optional<Parcel>>> filters = new ArrayList<>();
+  private long latestTimeOfDayMillis;
+  private int latePercent;
+  private Duration longestDelay = Duration.ZERO;
+  private int lateRequests;
+
+  OutageWorld(Setup setup, Optional<Appendable> traceSink) {
+    super(setup, traceSink);
+    this.random = new Seed(setup.recipe().seed()).stream("store");
+  }
+
+  final RandomGenerator random() {
+    return random;
+  }
+
+  /** Lets the faults of an outage begin, and returns what ends them. */
+  final Runnable strike(Outage outage) {
+    trace().record("-", "fault", outage);
+    List<Runnable> ends = outage.faults().stream().map(fault -> fault.strike(this)).toList();
+    return () -> {
+      trace().record("-", "heal", outage);
+      ends.forEach(Runnable::run);
+    };
+  }
+
+  /** Holds back so many of the messages that carry a write to a leader. */
+  final void delayRequests(int percent, Duration longest) {
+    latePercent = percent;
+    longestDelay = longest;
+  }
+
+  final void awaitLateRequests() {
+    await("requests are still on their way", () -> lateRequests == 0);
+  }
+
+  /** Gives the network only what {@code filter} leaves of each parcel. Returns what ends that. */
+  final Runnable filter(BiFunction<NodeProcess, Parcel, Optional<Parcel>> filter) {
+    filters.add(filter);
+    return () -> filters.remove(filter);
+  }
+
+  @Override
+  final void post(NodeId from, NodeId to, Parcel parcel) {
+    Optional<Parcel> rest = Optional.of(parcel);
+    for (var filter : filters) {
+      rest = rest.flatMap(it -> filter.apply(NodeProcess.of(node(from)), it));
+    }
+    rest.ifPresent(it -> postOrHoldBack(from, to, it));
+  }
+
+  private void postOrHoldBack(NodeId from, NodeId to, Parcel parcel) {
+    if (latePercent == 0 || !parcel.hasWrite() || random.nextInt(100) >= latePercent) {
+      super.post(from, to, parcel);
+      return;
+    }
+    lateRequests++;
+    trace().record(from.value(), "held back", "a request to " + to);
+    time()
+        .after(
+            random.nextLong(longestDelay.toNanos()),
+            () -> {
+              lateRequests--;
+              count(StoreCase.REQUEST_ARRIVED_LATE);
+              trace().record(from.value(), "let go", "a request to " + to);
+              super.post(from, to, parcel);
+            });
+  }
+
+  final void setTimeOfDayError(int node, Duration error) {
+    latestTimeOfDayMillis = latestTimeOfDayMillis();
+    clockErrors.put(nodes().get(node), error);
+  }
+
+  final boolean hasWrongTimeOfDay(NodeId node) {
+    return !clockErrors.getOrDefault(node, Duration.ZERO).isZero();
+  }
+
+  /** Returns the latest time of day that any node has had so far. */
+  final long latestTimeOfDayMillis() {
+    return nodes().stream()
+        .mapToLong(this::timeOfDayMillis)
+        .reduce(latestTimeOfDayMillis, Math::max);
+  }
+
+  @Override
+  final Duration timeOfDayAhead(NodeId node) {
+    return AGE.plus(clockErrors.getOrDefault(node, Duration.ZERO));
+  }
+
+  /** Returns the process of a node that has not crashed. It may be paused. */
+  final NodeProcess anyProcess(RandomGenerator choice) {
+    List<ActorNode<NodeId>> running = all().stream().filter(node -> node.life() != null).toList();
+    return NodeProcess.of(running.get(choice.nextInt(running.size())));
+  }
+
+  /** Counts what must happen sometimes under its name. */
+  final void count(Enum<?> what) {
+    coverage().count(what.name(), 1);
+  }
+}

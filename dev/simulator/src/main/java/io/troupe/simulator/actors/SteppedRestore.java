@@ -1,0 +1,104 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.data.restore.ClusterShards;
+import io.troupe.sharding.internal.data.restore.Destination;
+import io.troupe.sharding.internal.data.restore.Restore;
+import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Runs the real {@link Restore} in the thread of a simulation. A restore blocks, and has a thread
+ * of its own in production. Here each of its requests lets virtual time pass until it is answered.
+ */
+final class SteppedRestore implements Destination {
+  private final ActorWorld<?> world;
+  private final Destination real;
+  private int loadsLeft;
+
+  private SteppedRestore(ActorWorld<?> world, Destination real, int loads) {
+    this.world = world;
+    this.real = real;
+    this.loadsLeft = loads;
+  }
+
+  /**
+   * Restores the newest backup of a target through one node. Returns whether the restore is done.
+   *
+   * @param loads the restore is given up if it needs more steps of loading than these
+   */
+  static boolean run(ActorWorld<?> world, NodeProcess at, URI source, int loads) {
+    ShardAccess access = StoreNode.get(at.system()).shards();
+    world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
+    Destination shards =
+        new ClusterShards(access.placedNow().orElseThrow(), access.maxObjectBytes());
+    try (BackupTarget target = Targets.open(source)) {
+      new Restore(
+              new SteppedRestore(world, shards, loads),
+              target,
+              () -> world.timeOfDayMillis(at.node()),
+              new Job(JobKind.RESTORE, "restore", progress -> {}, Runnable::run))
+          .run(BackupChoice.newest(), access.restoreGate().isEnabled());
+      return true;
+    } catch (CancellationException givenUp) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  private <T> CompletionStage<T> answered(CompletionStage<T> request) {
+    CompletableFuture<T> answer = request.toCompletableFuture();
+    world.runAll();
+    world.await("a request of a restore has no answer", answer::isDone);
+    return answer;
+  }
+
+  @Override
+  public int shards() {
+    return real.shards();
+  }
+
+  @Override
+  public int shardOf(String persistenceId) {
+    return real.shardOf(persistenceId);
+  }
+
+  @Override
+  public int maxCommandBytes() {
+    return real.maxCommandBytes();
+  }
+
+  @Override
+  public CompletionStage<?> awaitRows() {
+    return answered(real.awaitRows());
+  }
+
+  @Override
+  public CompletionStage<LoadStatus> status(int shard) {
+    return answered(real.status(shard));
+  }
+
+  @Override
+  public CompletionStage<LoadStatus> load(int shard, Load step) {
+    if (!step.hasOpen() && --loadsLeft < 0) {
+      throw new CancellationException();
+    }
+    return answered(real.load(shard, step));
+  }
+}

@@ -1,0 +1,422 @@
+package io.troupe.simulator.actors;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.simulator.InvariantViolation;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.Recipe;
+import io.troupe.simulator.Seed;
+import io.troupe.simulator.actors.Booking.Kind;
+import io.troupe.simulator.actors.StoreScenario.Outage;
+import io.troupe.simulator.actors.TransferAccount.Whim;
+import io.troupe.simulator.group.SimulationResult;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * One run of transfers with timeouts, by asks with keys, sends and timers. It has the short faults
+ * and the moving shards of an {@link EntitySimulation}, then outages, of which one may outlast the
+ * receipts, and then perhaps a restore of a backup that was taken under load. {@link
+ * TransferClients} and {@link TransferAudit} check the accounts (I39 to I42). After a quiet time,
+ * no node may have a row (L11).
+ */
+public final class TransferSimulation extends OutageWorld {
+  /** As in transfers.conf. It outlasts the longest outage. */
+  private static final Duration KEY_RETENTION = Duration.ofMinutes(20);
+
+  private static final Duration BURST = Duration.ofMillis(1_500);
+  private static final int TRANSFERS_IN_BURST = 15;
+
+  /** The letters of the keys of receipts, sends, timers and their indexes: see {@code RowKeys}. */
+  private static final Set<Character> LETTERS_OF_ROWS = Set.of('R', 'X', 'W', 'N', 'P', 'D');
+
+  private final TransferScenario scenario;
+  private final TransferClients clients;
+  private final ShardOperator operator;
+  private final BackupOperator backups;
+  private final RandomGenerator whims;
+
+  private final HandledCommands handled = new HandledCommands(this::count);
+
+  /** While set, accounts have no whims: each one may put a send off by another minute. */
+  private boolean isAuditing;
+
+  private boolean hasHadFaults;
+  private Duration leapt = Duration.ZERO;
+  private long lastReply;
+
+  private TransferSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
+    super(
+        new Setup(
+            "TransferSimulationTest",
+            Recipe.of(scenario.first().recipe().seed()),
+            scenario,
+            scenario.first().nodes(),
+            EntitySimulation.target(scenario.first()),
+            scenario.first().horizonNanos(),
+            scenario.first().plan(),
+            scenario
+                .first()
+                .settings()
+                .withFallback(ConfigFactory.parseResources(ActorWorld.class, "transfers.conf"))),
+        traceSink);
+    Seed seed = new Seed(scenario.first().recipe().seed());
+    this.scenario = scenario;
+    this.clients = new TransferClients(this, seed.stream("clients"));
+    this.operator = new ShardOperator(this, scenario.first(), seed.stream("operator"));
+    this.backups = new BackupOperator(this, seed);
+    this.whims = seed.stream("whims");
+    this.hasHadFaults = !scenario.first().isCalm();
+  }
+
+  /**
+   * Runs {@code scenario}. Its coverage counts each {@link TransferCase} under its name.
+   *
+   * @throws InvariantViolation with the run's report
+   */
+  public static SimulationResult run(TransferScenario scenario) {
+    return new TransferSimulation(scenario, Optional.empty()).run();
+  }
+
+  /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
+  public static SimulationResult run(TransferScenario scenario, Appendable sink) {
+    return new TransferSimulation(scenario, Optional.of(sink)).run();
+  }
+
+  @Override
+  NodeId start(NodeId node, ActorSystem<?> system) {
+    TransferAccount.init(system, new Place(node, node(node).lives()));
+    return node;
+  }
+
+  /** One life of a node, as its accounts see it. */
+  private final class Place implements TransferAccount.Place {
+    private final NodeId node;
+    private final int life;
+
+    private Place(NodeId node, int life) {
+      this.node = node;
+      this.life = life;
+    }
+
+    @Override
+    public long timeOfDayMillis() {
+      return TransferSimulation.this.timeOfDayMillis(node);
+    }
+
+    @Override
+    public long nextReply() {
+      return ++lastReply;
+    }
+
+    @Override
+    public Whim begins(String account, Book book, Booking command) {
+      if (isOver(node, life)) {
+        return Whim.NONE;
+      }
+      Whim whim = isAuditing ? Whim.NONE : drawWhim(command);
+      trace().record(node.value(), account + " " + whim, command + " at " + book.lines().size());
+      if (command.kind() == Kind.EXPIRE && command.millis() > latestTimeOfDayMillis()) {
+        fail("I41", account + " gets " + command + " at " + latestTimeOfDayMillis());
+      } else if (command.kind().isRequest()) {
+        clients.begins(command, NodeProcess.of(node(node)));
+      }
+      handled.begins(account, book, command, whim, NodeProcess.of(node(node)));
+      if (command.kind().setsTimer() && hasWrongTimeOfDay(node) && leapt.isZero()) {
+        count(TransferCase.TIMER_SET_WITH_WRONG_CLOCK);
+      }
+      if (!command.kind().isRequest()
+          && leadersOf(command.kind().isSend() ? command.peer() : account) > 1) {
+        count(TransferCase.DELIVERED_WHILE_TWO_NODES_LEAD);
+      }
+      return whim;
+    }
+
+    @Override
+    public void stored(String account, Booking line) {
+      handled.stored(account, line);
+    }
+  }
+
+  /** Returns how many nodes believe that they lead an account's shard. */
+  private long leadersOf(String account) {
+    return all().stream()
+        .filter(
+            node ->
+                shardsAt(node)
+                    .anyMatch(it -> it.of(account).leader().equals(Optional.of(node.id()))))
+        .count();
+  }
+
+  private static Stream<Shards> shardsAt(ActorNode<?> node) {
+    return Stream.ofNullable(node.life())
+        .flatMap(life -> StoreNode.get(life.system()).shards().placedNow().stream());
+  }
+
+  /** A timer's command is often stashed, so that a cancellation overtakes it. */
+  private Whim drawWhim(Booking command) {
+    int percent = whims.nextInt(100);
+    if (percent < 2) {
+      return Whim.THROW;
+    } else if (percent < 5) {
+      return Whim.PASSIVATE;
+    }
+    return percent < (command.kind() == Kind.EXPIRE ? 40 : 12) ? Whim.STASH : Whim.NONE;
+  }
+
+  /** Returns a process that is not paused, if the node that is drawn has one. */
+  Optional<NodeProcess> anyRunning(RandomGenerator choice) {
+    return Optional.of(all().get(choice.nextInt(all().size())))
+        .filter(ActorNode::isRunning)
+        .map(NodeProcess::of);
+  }
+
+  /** L7: something has happened that only a fault can explain. */
+  void requireFault(String what) {
+    if (!hasHadFaults) {
+      fail("L7", what + ", without any fault");
+    }
+  }
+
+  @Override
+  void begin() {
+    ActorScenario first = scenario.first();
+    clients.transferWithin(
+        first.horizonNanos(), first.horizonNanos() / first.operationIntervalNanos() / 8);
+    if (first.moves()) {
+      operator.keepDraining(first.horizonNanos());
+    }
+  }
+
+  @Override
+  void renew(ActorNode<NodeId> node) {
+    operator.renew(node.id());
+  }
+
+  /** The short faults have ended. Now the outages come, and the restore. */
+  @Override
+  void recover() {
+    all().forEach(ActorNode::replaceLostDisk);
+    await("a node is not taken in again", () -> !operator.isBusy());
+    pass(Duration.ofSeconds(1));
+    all().forEach(ActorNode::restart); // those whose replicas have stopped for good
+    operator.admitAll();
+    clients.settle();
+    URI target = path("backups").toUri();
+    for (Outage outage : scenario.outages()) {
+      if (scenario.shardsOfRestore().isPresent()) {
+        backups.take(target, false);
+      }
+      undergo(outage);
+    }
+    if (scenario.shardsOfRestore().isPresent()) {
+      clients.forgetKeys();
+      burst();
+      long backupNanos = time().nowNanos();
+      backups.take(target, false);
+      audit();
+      restore(target, scenario.shardsOfRestore().getAsInt());
+      clients.restoredTo(backupNanos);
+      burst();
+    }
+    audit();
+    requireRowsToExpire();
+  }
+
+  /** Returns in the middle of a burst of transfers. */
+  private void burst() {
+    clients.transferWithin(BURST.toNanos(), TRANSFERS_IN_BURST);
+    pass(BURST.multipliedBy(2).dividedBy(3));
+  }
+
+  private void undergo(Outage outage) {
+    clients.forgetKeys();
+    hasHadFaults = true;
+    burst();
+    Runnable end = strike(outage);
+    clients.transferWithin(BURST.toNanos(), TRANSFERS_IN_BURST / 3);
+    clients.transferWithin(outage.length().toNanos(), TRANSFERS_IN_BURST / 3);
+    if (outage.length().compareTo(RowLimits.SHORT_RETENTION) > 0) {
+      pass(Duration.ofSeconds(15));
+      passMinutes(outage.length().toMinutes());
+      countLongWaits(outage);
+    } else {
+      pass(outage.length());
+    }
+    end.run();
+    clients.settle();
+  }
+
+  /** Idle nodes cost most of a run's time, so mostly their clocks leap over most of a minute. */
+  private void passMinutes(long minutes) {
+    Duration skipped = Duration.ofSeconds(scenario.skipsTime() ? 58 : 0);
+    for (int minute = 0; minute < minutes; minute++) {
+      all().forEach(node -> node.clock().freeze());
+      pass(skipped);
+      all().forEach(node -> node.clock().jump(skipped.toNanos()));
+      all().forEach(node -> node.clock().thaw());
+      pass(Duration.ofMinutes(1).minus(skipped));
+    }
+  }
+
+  private void countLongWaits(Outage outage) {
+    for (Shard shard : replicas().filter(it -> it.link().deliveries().sends() > 0).toList()) {
+      count(
+          outage.faults().contains(new StoreFault.ShardSilenced(shard.number()))
+              ? TransferCase.SENDERS_SHARD_AWAY_FOR_TEN_MINUTES
+              : TransferCase.SEND_WAITED_TEN_MINUTES);
+    }
+  }
+
+  private Stream<Shard> replicas() {
+    return all().stream()
+        .flatMap(TransferSimulation::shardsAt)
+        .flatMap(shards -> shards.all().stream())
+        .filter(Shard::isHere);
+  }
+
+  /** Returns the sum of a figure over all replicas. */
+  private long waiting(ToLongFunction<WaitingDeliveries> figure) {
+    return replicas().map(shard -> shard.link().deliveries()).mapToLong(figure).sum();
+  }
+
+  private List<WaitingDeliveries> deliveries() {
+    return replicas().map(shard -> shard.link().deliveries()).distinct().toList();
+  }
+
+  /** Lets all sends and timers take effect (L2), and checks the books. */
+  private void audit() {
+    clients.settle();
+    isAuditing = true;
+    awaitLateRequests();
+    await(() -> waiting(WaitingDeliveries::sends) == 0, () -> "sends wait: " + deliveries());
+    Map<String, Book> books = Map.of();
+    Map<String, Book> before;
+    do {
+      before = books;
+      leapBeyondAllTimers();
+      await(() -> waiting(it -> it.sends() + it.timers()) == 0, () -> "rows wait: " + deliveries());
+      books = readBooks();
+    } while (!books.equals(before) && leapt.toDays() < 30);
+    isAuditing = false;
+    handled.compareWith(books);
+    clients.check(books);
+    new TransferAudit(books, this::count).check();
+  }
+
+  /** The time of day leaps on all nodes, beyond any that a wrong clock has shown. */
+  private void leapBeyondAllTimers() {
+    if (waiting(WaitingDeliveries::timers) > 0 || leapt.isZero()) {
+      leapt =
+          leapt
+              .plusMillis(latestTimeOfDayMillis() - timeOfDayMillis(nodes().get(0)))
+              .plus(TransferClients.LONGEST_OFFER);
+      for (int node = 0; node < nodes().size(); node++) {
+        setTimeOfDayError(node, leapt);
+      }
+    }
+  }
+
+  private Map<String, Book> readBooks() {
+    Map<String, Book> books = new TreeMap<>();
+    TransferAccount.ALL.forEach(account -> keepReading(account, books));
+    await(
+        () -> books.size() == TransferAccount.ALL.size(),
+        () -> "only " + books.keySet() + " answer");
+    return books;
+  }
+
+  private void keepReading(String account, Map<String, Book> books) {
+    if (!books.containsKey(account)) {
+      clients.read(account, book -> books.putIfAbsent(account, book));
+      time().after(Duration.ofSeconds(1).toNanos(), () -> keepReading(account, books));
+    }
+  }
+
+  /** Another cluster takes the place of this one, on the same nodes. */
+  private void restore(URI source, int shards) {
+    hasHadFaults = true;
+    all().forEach(node -> node.crash(Loss.EVERYTHING));
+    pass(Duration.ofSeconds(10));
+    forgetTerms();
+    for (ActorNode<NodeId> node : all()) {
+      node.wipe();
+      node.configure(
+          ConfigFactory.parseString(
+              "troupe.sharding { await-restore = on, shards = " + shards + "}"));
+      node.restart();
+    }
+    if (!SteppedRestore.run(this, anyProcess(random()), source, random().nextInt(4 * shards))) {
+      count(TransferCase.RESTORE_RESUMED);
+      SteppedRestore.run(this, anyProcess(random()), source, Integer.MAX_VALUE);
+    }
+    if (waiting(WaitingDeliveries::sends) > 0) {
+      count(TransferCase.RESTORED_WAITING_SEND);
+    }
+    if (waiting(WaitingDeliveries::timers) > 0) {
+      count(TransferCase.RESTORED_WAITING_TIMER);
+    }
+    if (shards != scenario.shards()) {
+      count(TransferCase.RESTORED_INTO_OTHER_SHARDS);
+    }
+  }
+
+  /** L11. */
+  private void requireRowsToExpire() {
+    boolean hadRows = receipts() > 0 && !rowsOnDisks().isEmpty();
+    passMinutes(KEY_RETENTION.toMinutes() + 5);
+    long receipts = receipts();
+    for (int round = 0; round < 10 && !rowsOnDisks().isEmpty(); round++) {
+      fillLogs(round);
+    }
+    if (receipts > 0 || !rowsOnDisks().isEmpty()) {
+      throw new InvariantViolation(
+          "L11",
+          "after a quiet time, replicas count %d receipts, and disks have %s"
+              .formatted(receipts, rowsOnDisks()));
+    } else if (hadRows) {
+      count(TransferCase.ROWS_EXPIRED);
+    }
+  }
+
+  /** A replica keeps its last changes in memory until its log has grown. */
+  private void fillLogs(int round) {
+    for (int id = 0; id < 10; id++) {
+      StateWriter.storeAt(anyProcess(random()))
+          .upsertObject("filler-" + round + "-" + id, 1, "x".repeat(8_000), "");
+    }
+    pass(Duration.ofSeconds(1));
+  }
+
+  private long receipts() {
+    return replicas().mapToLong(shard -> shard.link().receipts().count()).sum();
+  }
+
+  private Set<String> rowsOnDisks() {
+    Set<String> found = new TreeSet<>();
+    for (ActorNode<NodeId> node : all()) {
+      for (byte[] key : node.states().keySet()) {
+        char letter = (char) key[Integer.BYTES];
+        if (LETTERS_OF_ROWS.contains(letter)) {
+          found.add(letter + " of shard " + SimulatedDamage.shardOf(key) + " on " + node.id());
+        }
+      }
+    }
+    return found;
+  }
+}
