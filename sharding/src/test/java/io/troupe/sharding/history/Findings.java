@@ -96,6 +96,31 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
   }
 
   /**
+   * Returns the entities with more versions than their acknowledged and their unanswered writes can
+   * explain: a write was applied twice, also if nobody has read it in between.
+   */
+  List<String> entitiesWithTooManyVersions() {
+    Map<Long, String> entityOfProcess = new HashMap<>();
+    Map<String, Long> writes = new HashMap<>();
+    Map<String, Long> versions = new TreeMap<>();
+    for (Note note : notes) {
+      if (note.isInvocation()) {
+        String[] words = note.event().split(" ", -1);
+        entityOfProcess.put(note.process(), words[2]);
+        writes.merge(words[2], words[1].equals("get") ? 0L : 1L, Long::sum);
+      } else {
+        String entity = entityOfProcess.get(note.process());
+        versions.merge(entity, note.version(), Math::max);
+        writes.merge(entity, note.isRead() || note.isWrite() ? 0L : -1L, Long::sum);
+      }
+    }
+    return versions.keySet().stream()
+        .filter(entity -> versions.get(entity) > writes.get(entity))
+        .map(entity -> entity + ": " + versions.get(entity) + " after " + writes.get(entity))
+        .toList();
+  }
+
+  /**
    * Returns how long clients waited for each answer, in milliseconds, or {@link #UNANSWERED}.
    *
    * @param clients the nodes whose clients count

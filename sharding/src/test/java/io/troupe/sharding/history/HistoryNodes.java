@@ -76,7 +76,7 @@ final class HistoryNodes implements AutoCloseable {
             .map(each -> address(each.publishedPort()))
             .collect(Collectors.joining(", "));
     return """
-    history { clients = 8, bursts = on, probes-on = nobody, projection = off }
+    history { clients = 8, bursts = on, probes-on = nobody, projection = off, keys = off }
     troupe.node-id = %s
     troupe.data-dir = "%s"
     troupe.gateway.contact-points = [%s]

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -23,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -64,17 +64,30 @@ final class NodeMain {
     Path directory = Path.of(arguments[1]);
     Config config = ConfigFactory.parseString(arguments[3]).withFallback(ConfigFactory.load());
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), SYSTEM, config.resolve());
-    ClusterSharding sharding = ReplicatedSharding.get(system);
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
     String life = node + "." + Long.toString(System.nanoTime(), Character.MAX_RADIX);
-    sharding.init(RegisterEntity.on(node, new Turns(directory, life)));
+    boolean hasKeys = config.getBoolean("history.keys");
+    var entities = RegisterEntity.on(node, new Turns(directory, life));
+    if (hasKeys) {
+      sharding.init(entities, DurableEffects.none(RegisterEntity.TYPE));
+    } else {
+      sharding.init(entities);
+    }
 
     BooleanSupplier isOver = () -> Files.exists(directory.resolve(END));
     BooleanSupplier isComing = () -> Files.exists(directory.resolve(FAULT_COMES));
     BooleanSupplier isThere = () -> Files.exists(directory.resolve(FAULT_IS_THERE));
     Random random = new Random(Long.parseLong(arguments[2]) + node.hashCode());
-    Questions questions = new Questions(sharding, new Notebook(directory, life), life);
+    FailedAsks failed = new FailedAsks(directory);
+    Questions questions =
+        new Questions(sharding, new Notebook(directory, life), life, hasKeys ? failed : null);
     List<Thread> threads = new ArrayList<>();
     threads.add(new Thread(() -> follow(system, node, directory, isOver), "placement"));
+    if (hasKeys) {
+      PlainReads plain = new PlainReads(sharding, failed);
+      plain.awaitAllEntities();
+      threads.add(new Thread(() -> plain.work(isComing, isOver), "plain reads"));
+    }
     if (config.getBoolean("history.bursts")) {
       Bursts bursts = new Bursts(questions, HistoryNodes.ALL.indexOf(node));
       threads.add(new Thread(() -> bursts.work(isComing, isThere, isOver), "bursts"));

@@ -1,5 +1,6 @@
 package io.troupe.sharding.history;
 
+import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.history.Message.Answer;
 import io.troupe.sharding.history.Message.Cas;
 import io.troupe.sharding.history.Message.Command;
@@ -8,10 +9,12 @@ import io.troupe.sharding.history.Message.Put;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.japi.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks entities, and writes down every question and answer. The answer is empty if there is none in
@@ -20,15 +23,23 @@ import org.apache.pekko.japi.function.Function;
 final class Questions {
   static final int ENTITIES = 100;
 
-  private final ClusterSharding sharding;
+  private final ReplicatedSharding sharding;
   private final Notebook notebook;
   private final String life;
+  private final @Nullable FailedAsks failedWithKey;
   private final AtomicLong numbers = new AtomicLong();
 
   /**
    * @param life a name that no other start of a node has
+   * @param failedWithKey if given, all asks have a key and the long timeout, and this takes those
+   *     that fail
    */
-  Questions(ClusterSharding sharding, Notebook notebook, String life) {
+  Questions(
+      ReplicatedSharding sharding,
+      Notebook notebook,
+      String life,
+      @Nullable FailedAsks failedWithKey) {
+    this.failedWithKey = failedWithKey;
     this.sharding = sharding;
     this.notebook = notebook;
     this.life = life;
@@ -78,8 +89,18 @@ final class Questions {
     return life + "-" + numbers.incrementAndGet();
   }
 
-  private static String name(int entity) {
+  static String name(int entity) {
     return "entity-" + entity;
+  }
+
+  /** Half of the keys are automatic. */
+  private EntityRef<Command> referenceTo(String entity) {
+    if (failedWithKey == null) {
+      return sharding.entityRefFor(RegisterEntity.TYPE, entity);
+    }
+    return ThreadLocalRandom.current().nextBoolean()
+        ? sharding.entityRefOnce(RegisterEntity.TYPE, entity)
+        : sharding.entityRefOnce(RegisterEntity.TYPE, entity, newValue());
   }
 
   private interface Wording {
@@ -94,13 +115,15 @@ final class Questions {
       Wording wording,
       Duration timeout) {
     notebook.invoke(process, words);
-    return sharding
-        .entityRefFor(RegisterEntity.TYPE, name(entity))
-        .ask(question, timeout)
+    long askedNanos = System.nanoTime();
+    return referenceTo(name(entity))
+        .ask(question, failedWithKey == null ? timeout : EntityClient.LONG)
         .toCompletableFuture()
         .handle(
             (answer, failure) -> {
               if (failure != null) {
+                Optional.ofNullable(failedWithKey)
+                    .ifPresent(it -> it.add(true, askedNanos, failure));
                 return Optional.empty();
               }
               notebook.returned(process, wording.of(answer), answer);
