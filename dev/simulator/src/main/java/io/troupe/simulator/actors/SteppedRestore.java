@@ -42,6 +42,7 @@ final class SteppedRestore implements Destination {
   static boolean run(ActorWorld<?> world, NodeProcess at, URI source, int loads) {
     ShardAccess access = StoreNode.get(at.system()).shards();
     world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
+    answered(world, access.placedNow().orElseThrow().all().get(0).awaitRows());
     Destination shards =
         new ClusterShards(access.placedNow().orElseThrow(), access.maxObjectBytes());
     try (BackupTarget target = Targets.open(source)) {
@@ -62,7 +63,7 @@ final class SteppedRestore implements Destination {
     }
   }
 
-  private <T> CompletionStage<T> answered(CompletionStage<T> request) {
+  private static <T> CompletionStage<T> answered(ActorWorld<?> world, CompletionStage<T> request) {
     CompletableFuture<T> answer = request.toCompletableFuture();
     world.runAll();
     world.await("a request of a restore has no answer", answer::isDone);
@@ -85,13 +86,13 @@ final class SteppedRestore implements Destination {
   }
 
   @Override
-  public CompletionStage<?> awaitRows() {
-    return answered(real.awaitRows());
+  public boolean storesRows() {
+    return real.storesRows();
   }
 
   @Override
   public CompletionStage<LoadStatus> status(int shard) {
-    return answered(real.status(shard));
+    return answered(world, real.status(shard));
   }
 
   @Override
@@ -99,6 +100,6 @@ final class SteppedRestore implements Destination {
     if (!step.hasOpen() && --loadsLeft < 0) {
       throw new CancellationException();
     }
-    return answered(real.load(shard, step));
+    return answered(world, real.load(shard, step));
   }
 }

@@ -134,9 +134,9 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfPlugins", 2, 30, "L2");
   }
 
-  /** A host does not look up a key that it gets, unless the command's write fails. */
+  /** An ask that goes to the next host passes for a new one, so that host does not look it up. */
   private static final OmittedCall NO_LOOK_UP =
-      new OmittedCall("Ticket", "<init>", "getIsFirst", "true");
+      new OmittedCall("Keyed", "repeated", "setIsFirst", "clearSeen");
 
   /** A host lets the command of a cancelled timer reach its handler. */
   private static final OmittedCall NO_VOIDING =
@@ -148,13 +148,13 @@ class PlantedBugsTest {
         // The shard does not check the receipt.
         arguments(
             List.of(NO_LOOK_UP, new OmittedCall("ShardRows", "refusalOfKey", "getIsUsed")),
-            3,
+            2,
             "I39"),
         // The shard takes the write of a cancelled timer's command.
         arguments(
             List.of(NO_VOIDING, new OmittedCall("ShardRows", "stateOf", "isEmpty")), 3, "I41"),
         // The receipt of a send expires while the send waits.
-        arguments(List.of(new OmittedCall("Receipts", "expire", "contains")), 1, "I40"));
+        arguments(List.of(new OmittedCall("Receipts", "expire", "contains")), 23, "I40"));
   }
 
   @ParameterizedTest
@@ -164,12 +164,13 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfTransfers", firstSeed, 30, invariant);
   }
 
-  /** The same seed finds the first two bugs above, so the shard's check is what protects here. */
+  /** These seeds find the first two bugs above, so the shard's check is what protects here. */
   @Test
   void the_shards_check_is_enough_without_the_precautions_of_hosts()
       throws ReflectiveOperationException {
     MutantLoader mutant = new MutantLoader(List.of(NO_LOOK_UP, NO_VOIDING));
 
+    assertThat(mutant.violation("violationOfTransfers", 2)).isEmpty();
     assertThat(mutant.violation("violationOfTransfers", 3)).isEmpty();
   }
 
