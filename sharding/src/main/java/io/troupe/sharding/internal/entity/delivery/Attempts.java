@@ -115,7 +115,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
   private static Optional<String> failureIn(@Nullable KeyedAnswer answer) {
     if (answer == null) {
       return failure(
-          ("the entity has not handled it within %d s: it is busy, or its shard has no leader")
+          "the entity has not handled it within %d s: it is busy, or its shard has no leader"
               .formatted(TIMEOUT.toSeconds()));
     }
     return answer.outcome().getKind() == KeyOutcome.Kind.HANDLED
