@@ -51,7 +51,14 @@ public final class StoreScenario {
     this.random = new Seed(recipe.seed()).stream("shape");
     this.nodes = givenNodes.orElse(3 + random.nextInt(2));
     this.damageRandom = new Seed(recipe.seed()).stream("damage");
-    this.mayBeDamaged = damageRandom.ints(2, 0, nodes).distinct().sorted().boxed().toList();
+    this.mayBeDamaged =
+        damageRandom
+            .ints(2, 0, nodes)
+            .distinct()
+            .sorted()
+            .limit(givenNodes.isPresent() ? 1 : 2)
+            .boxed()
+            .toList();
     this.settings = drawSettings();
     List<Outage> all = IntStream.range(0, OUTAGES).mapToObj(number -> drawOutage()).toList();
     this.outages = recipe.faults().map(kept -> kept.stream().map(all::get).toList()).orElse(all);
@@ -62,7 +69,10 @@ public final class StoreScenario {
     return new StoreScenario(recipe, OptionalInt.empty());
   }
 
-  /** Returns such outages for a cluster of so many nodes. */
+  /**
+   * Returns such outages for a cluster of so many nodes. They damage the states of one node only,
+   * as another may not have caught up after earlier faults.
+   */
   static List<Outage> drawOutages(long seed, int nodes) {
     return new StoreScenario(Recipe.of(seed), OptionalInt.of(nodes)).outages;
   }

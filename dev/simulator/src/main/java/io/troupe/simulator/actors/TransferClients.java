@@ -71,6 +71,9 @@ final class TransferClients {
   /** The requests with a caller's key that may still be repeated. */
   private final List<Request> recent = new ArrayList<>();
 
+  /** The process of each ask with a key that has not ended. */
+  private final List<NodeProcess> asking = new ArrayList<>();
+
   private long lastNumber;
   private int planned;
   private long restoredNanos;
@@ -161,6 +164,11 @@ final class TransferClients {
         () -> "no reply to " + recent.stream().filter(it -> it.mustBeAnswered).toList());
   }
 
+  /** Returns whether an ask with a key is under way. */
+  boolean isAsking() {
+    return asking.stream().anyMatch(process -> !process.isOver());
+  }
+
   /** Repeats none of the requests so far any more, as their keys do not last for ever. */
   void forgetKeys() {
     recent.clear();
@@ -187,6 +195,7 @@ final class TransferClients {
     String id = TransferAccount.entityIdOf(request.account);
     Duration timeout = TIMEOUTS.get(random.nextInt(TIMEOUTS.size()));
     boolean isRepeat = request.reply != null;
+    asking.add(process);
     ask(
         process,
         request.hasKey
@@ -194,8 +203,14 @@ final class TransferClients {
             : sharding.entityRefOnce(type, id),
         command,
         timeout,
-        reply -> onReply(request, command, reply, isRepeat),
-        failure -> onFailure(request, command, failure, timeout));
+        reply -> {
+          asking.remove(process);
+          onReply(request, command, reply, isRepeat);
+        },
+        failure -> {
+          asking.remove(process);
+          onFailure(request, command, failure, timeout);
+        });
   }
 
   /** Asks for an account's book with a plain ask, which may fail. */

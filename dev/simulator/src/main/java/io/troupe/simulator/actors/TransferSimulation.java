@@ -304,6 +304,9 @@ public final class TransferSimulation extends OutageWorld {
     clients.settle();
     isAuditing = true;
     awaitLateRequests();
+    for (int minute = 0; minute < 6 && clients.isAsking(); minute++) {
+      passMinutes(1); // the leap below ends the keys that are older than ten minutes
+    }
     await(() -> waiting(WaitingDeliveries::sends) == 0, () -> "sends wait: " + deliveries());
     Map<String, Book> books = Map.of();
     Map<String, Book> before;
