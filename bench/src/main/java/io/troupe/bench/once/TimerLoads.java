@@ -16,6 +16,9 @@ import org.HdrHistogram.Histogram;
 
 /** Measures timers that are due together, and timers that wait. */
 final class TimerLoads {
+  /** So many timers are being set at a time. */
+  private static final int TIMERS_AT_ONCE = 5_000;
+
   /** So many timers that wait are set in one write, so that a million take little time. */
   private static final int WAITING_IN_WRITE = 100;
 
@@ -134,6 +137,7 @@ final class TimerLoads {
   private void schedule(String prefix, int first, int entities, int each, long due) {
     wallets.forEach(
         entities,
+        Math.max(1, Math.min(wallets.callers(), TIMERS_AT_ONCE / each)),
         number ->
             wallets
                 .wallet(prefix, first + number)

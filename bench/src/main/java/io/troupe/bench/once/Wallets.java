@@ -85,6 +85,7 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
         pekko.persistence.journal.plugin = troupe.sharding.journal
         troupe.data-dir = "%s"
         troupe.sharding.entities.refuse-hopeless-asks = off
+        troupe.management.server = off
         """
             .formatted(Wallet.Cbor.class.getName(), spec.addresses("wallets"), spec.directory());
     return Nodes.start("wallets", spec.ports().get(node), settings);
@@ -185,11 +186,16 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
    * Makes a request for each number below {@code count}, as many at a time as there are callers.
    */
   void forEach(int count, IntFunction<CompletionStage<?>> request) {
+    forEach(count, callers, request);
+  }
+
+  /** Does the same with another number of requests at a time. */
+  void forEach(int count, int atOnce, IntFunction<CompletionStage<?>> request) {
     AtomicLong left = new AtomicLong(count);
     AtomicLong next = new AtomicLong();
     requireAll(
         ClosedLoop.run(
-            callers,
+            atOnce,
             () -> left.getAndDecrement() > 0,
             (caller, number) -> request.apply((int) next.getAndIncrement())));
   }

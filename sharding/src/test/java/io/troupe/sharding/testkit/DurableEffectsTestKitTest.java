@@ -82,12 +82,12 @@ class DurableEffectsTestKitTest {
   @Test
   void sends_wait_in_their_order_until_those_of_a_receiver_are_taken() {
     persist(out -> out.send(TYPE, "ben", "from " + out.entityId()));
-    persist(out -> out.send(TYPE, "a|b", "second"));
+    persist(out -> out.send(TYPE, "a-b", "second"));
     persist(out -> out.send(TYPE, "ben", "third"));
 
     assertThat(kit.takeSends(EntityTypeKey.create(Object.class, "Other"), "ben")).isEmpty();
     assertThat(kit.takeSends(TYPE, "ben")).containsExactly("from anna", "third");
-    assertThat(kit.sends()).containsExactly(new Send("Clerk", "a|b", "second"));
+    assertThat(kit.sends()).containsExactly(new Send("Clerk", "a-b", "second"));
   }
 
   @Test
