@@ -55,7 +55,12 @@ class OnceFailoverTest {
       CompletionStage<List<String>> second = ask(once, Command.of("2").with(How.WAIT_IF_CLOSED));
       CompletionStage<List<String>> plain =
           ask(sharding.entityRefFor(Purse.TYPE, "dying"), Command.of("plain").with(How.NO_REPLY));
-      untilAsserted(() -> assertThat(Purse.HANDLED).contains("dying:plain"));
+      String waits = "troupe.node-id = \"\", troupe.sharding.entities.interrupt-asks = off";
+      EntityRef<Command> fromGuest =
+          ReplicatedSharding.get(cluster.start("node-4", waits)).entityRefFor(Purse.TYPE, "dying");
+      CompletionStage<List<String>> patient =
+          ask(fromGuest, Command.of("patient").with(How.NO_REPLY));
+      untilAsserted(() -> assertThat(Purse.HANDLED).contains("dying:plain", "dying:patient"));
 
       cluster.kill(dying);
 
@@ -64,6 +69,10 @@ class OnceFailoverTest {
       assertThat(get(first)).containsExactly("before", "open", "1");
       assertThat(get(second)).containsExactly("before", "open", "1", "2");
       assertThat(get(ask(keyed, Command.of("before")))).containsExactly("before");
+      EntityRef<Command> keyedFromGuest =
+          ReplicatedSharding.get(cluster.system("node-4")).entityRefOnce(Purse.TYPE, "dying");
+      get(ask(keyedFromGuest, Command.of("the guest has found the next host")));
+      assertThat(patient).as("with interrupt-asks = off").isNotDone();
     }
   }
 

@@ -67,7 +67,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("EntityActors", "terminated", "forEach"), 28),
         arguments(new OmittedCall("Hosts", "onLeader", "leave"), 7),
         arguments(new OmittedCall("ShardHost", "onUndelivered", "forEach"), 29),
-        arguments(new OmittedCall("RegionActor", "seekLeader", "isOf", "true"), 3),
+        arguments(new OmittedCall("Routes", "seekLeader", "isOf", "true"), 3),
         arguments(new OmittedCall("Route", "onNoHost", "follow"), 107),
         arguments(new OmittedCall("RingCoordinatorActor", "onTick", "join"), 3),
         arguments(new OmittedCall("PlacementActor", "placeRing", "update"), 3),

@@ -8,7 +8,6 @@ import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
@@ -17,25 +16,19 @@ import io.troupe.sharding.internal.entity.hosting.Hosts.HandOver;
 import io.troupe.sharding.internal.entity.routing.Backlog;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
-import io.troupe.sharding.internal.entity.routing.HeldMessages;
 import io.troupe.sharding.internal.entity.routing.Keyed;
-import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.FindHost;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.entity.routing.Route;
+import io.troupe.sharding.internal.entity.routing.Routes;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef.Marked;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -58,9 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one type of entity on this node. It gives the messages that are sent here to the {@link
- * Route} of their shard, and those that routes send here to the {@link Hosts}. Without hosts it is
- * a proxy.
+ * Serves one type of entity on this node. It gives the messages that are sent here to its {@link
+ * Routes}, and those that routes send here to the {@link Hosts}. Without hosts it is a proxy.
  */
 final class RegionActor extends AbstractBehavior<Object> {
   private static final Logger LOG = LoggerFactory.getLogger(RegionActor.class);
@@ -68,16 +60,8 @@ final class RegionActor extends AbstractBehavior<Object> {
   /** The time between two attempts to find a host for held messages. */
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
 
-  /** The time between two checks that the leader to which messages go still leads. */
-  private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(1);
-
   /** The time between two checks of the asks that wait for their answers. */
   private static final Duration ANSWER_CHECK_INTERVAL = Duration.ofMillis(250);
-
-  /**
-   * A command with a key waits so long for its level of compatibility, which a new cluster raises.
-   */
-  private static final Duration LEVEL_TIMEOUT = Duration.ofSeconds(5);
 
   /** A node that ends gives up its held messages if their number does not fall in this time. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
@@ -114,18 +98,6 @@ final class RegionActor extends AbstractBehavior<Object> {
       Duration maxHeldTime,
       boolean interruptsAsks) {}
 
-  /** The route to one shard, and the search for its leader. */
-  private static final class Destination {
-    private final Route route;
-    private Leadership leadership = new Leadership(0, Optional.empty());
-    private boolean isSeeking;
-    private long nextSeekNanos = Long.MIN_VALUE;
-
-    private Destination(Route route) {
-      this.route = route;
-    }
-  }
-
   private final Setup setup;
   private final TimerScheduler<Object> timers;
   private final org.apache.pekko.actor.ActorContext classic;
@@ -134,17 +106,14 @@ final class RegionActor extends AbstractBehavior<Object> {
   private final RegionQueries queries;
   private final Measurements.OfType measured;
   private final Backlog backlog;
-  private final Route.Setup routes;
-  private final HeldMessages early;
-  private final HeldMessages belowLevel;
-  private final Map<Integer, Destination> destinations = new HashMap<>();
+  private final Routes routes;
   private Extractor extractor;
   private @Nullable Hosts hosts;
-  private @Nullable Shards shards;
+
   private @Nullable CompletableFuture<Done> flushed;
   private boolean isRetryDue;
   private boolean isAnswerCheckDue;
-  private long belowLevelSinceNanos;
+
   private long lastNumber;
 
   private RegionActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
@@ -165,15 +134,18 @@ final class RegionActor extends AbstractBehavior<Object> {
             setup.maxHeldTime(),
             setup.run().clock());
     this.routes =
-        new Route.Setup(
-            setup.type(),
-            setup.run().self(),
-            this::post,
-            host::isReachable,
-            random::nextLong,
-            backlog);
-    this.early = new HeldMessages(backlog);
-    this.belowLevel = new HeldMessages(backlog);
+        new Routes(
+            new Route.Setup(
+                setup.type(),
+                setup.run().self(),
+                this::post,
+                host::isReachable,
+                random::nextLong,
+                backlog),
+            compatibility::level,
+            shard ->
+                context.pipeToSelf(
+                    shard.findLeader(), (found, failure) -> new LeaderSought(shard.number())));
     ActorRef<Object> self = context.getSelf();
     setup.shards().open().thenAccept(known -> self.tell(new ShardsKnown(known)));
   }
@@ -222,7 +194,7 @@ final class RegionActor extends AbstractBehavior<Object> {
             this::post);
     hosts = started;
     extractor = start.extractor();
-    destinations.forEach((shard, destination) -> started.onLeader(shard, destination.leadership));
+    routes.forEachLeadership(started::onLeader);
     return this;
   }
 
@@ -267,7 +239,7 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> accept(Addressed addressed) {
     org.apache.pekko.actor.ActorRef sender = classic.sender();
-    route(
+    routes.send(
         new EntityMessage(
             addressed.entityId(),
             addressed.message(),
@@ -294,19 +266,10 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onCheckAnswers() {
     isAnswerCheckDue = false;
-    long nowNanos = setup.run().clock().getAsLong();
-    destinations.forEach(
-        (shard, destination) -> {
-          if (destination.route.awaitsAnswers()) {
-            destination.route.checkAnswers(nowNanos);
-            seekLeader(shard, destination);
-          }
-        });
-    if (!backlog.isEmpty()
-        || destinations.values().stream().anyMatch(it -> it.route.awaitsAnswers())) {
+    if (routes.checkAnswers() || !backlog.isEmpty()) {
       checkAnswersSoon();
     }
-    return destinations.values().stream().anyMatch(it -> it.route.isBusy()) ? tryAgainSoon() : this;
+    return routes.isBusy() ? tryAgainSoon() : this;
   }
 
   private Behavior<Object> onToHost(ToHost sent) {
@@ -328,58 +291,9 @@ final class RegionActor extends AbstractBehavior<Object> {
     RegionTransport.refusal(message).ifPresent(answer -> post(message.origin().node(), answer));
   }
 
-  private void route(EntityMessage message) {
-    if (shards == null) {
-      early.add(message);
-    } else if (message.content() instanceof Keyed
-        && (!belowLevel.isEmpty() || compatibility.level() < RowLimits.LEVEL)) {
-      if (belowLevel.isEmpty()) {
-        belowLevelSinceNanos = setup.run().clock().getAsLong();
-      }
-      belowLevel.add(message);
-    } else {
-      int shard = shards.numberOf(setup.type() + "|" + message.entityId());
-      Destination destination = destination(shard);
-      destination.route.send(message);
-      seekLeader(shard, destination);
-    }
-  }
-
-  /** An older node would give its entity the command without the key. */
-  private void retryBelowLevel() {
-    if (compatibility.level() >= RowLimits.LEVEL) {
-      List<EntityMessage> waiting = new ArrayList<>();
-      belowLevel.drainTo(Integer.MAX_VALUE, waiting::add);
-      waiting.forEach(this::route);
-    } else if (setup.run().clock().getAsLong() - belowLevelSinceNanos > LEVEL_TIMEOUT.toNanos()) {
-      belowLevel.drainTo(
-          Integer.MAX_VALUE,
-          message ->
-              refuseKeyed(
-                  message,
-                  ("keys need compatibility level %d: upgrade all nodes, and do not set"
-                          + " troupe.compatibility.max-level lower")
-                      .formatted(RowLimits.LEVEL)));
-    }
-  }
-
-  private void refuseKeyed(EntityMessage message, String why) {
-    KeyedAnswer.failed(why).sendFor(message);
-    backlog.drop(message, why);
-  }
-
-  private Destination destination(int shard) {
-    Destination destination = destinations.get(shard);
-    if (destination == null) {
-      destination = new Destination(new Route(routes, shard));
-      destinations.put(shard, destination);
-    }
-    return destination;
-  }
-
   /** A message for a host of this node does not pass the region's mailbox again. */
   private void post(NodeId node, RegionMessage message) {
-    if (!node.equals(routes.self())) {
+    if (!node.equals(setup.run().self())) {
       Optional<String> whyDropped = setup.transport().send(node, message);
       if (whyDropped.isPresent()) {
         drop(message, whyDropped.get());
@@ -396,7 +310,7 @@ final class RegionActor extends AbstractBehavior<Object> {
     if (message instanceof ToHost sent) {
       Optional<String> fault = BatchedTraffic.faultOfMessage(why);
       if (sent.message().content() instanceof Keyed && fault.isPresent()) {
-        refuseKeyed(sent.message(), fault.get());
+        backlog.refuse(sent.message(), fault.get());
       } else {
         backlog.drop(sent.message(), why);
       }
@@ -412,54 +326,27 @@ final class RegionActor extends AbstractBehavior<Object> {
     } else {
       hosts.onFindHost(find.origin());
     }
-    if (shards != null) {
-      seekLeader(find.origin().shard(), destination(find.origin().shard()));
-    }
+    routes.seekLeader(find.origin().shard());
     return this;
   }
 
   private Behavior<Object> onHostFound(HostFound found) {
-    destination(found.origin().shard()).route.onHostFound(found);
+    routes.onHostFound(found);
     return keepTrying();
   }
 
   private Behavior<Object> onReturned(Returned returned) {
-    destination(returned.origin().shard()).route.onReturned(returned);
+    routes.onReturned(returned);
     return keepTrying();
   }
 
-  private Shard shard(int number) {
-    return Objects.requireNonNull(shards, "the shards are not known yet").all().get(number);
-  }
-
-  /**
-   * A node without a replica of the shard hears of its leader only if it asks the group. A known
-   * leader is asked now and then, too, as messages to entities get no answer that would show its
-   * end.
-   */
-  private void seekLeader(int number, Destination destination) {
-    Leadership leadership = destination.leadership;
-    if (leadership.isOf(setup.run().self())) {
-      return;
-    }
-    Shard shard = shard(number);
-    long now = setup.run().clock().getAsLong();
-    boolean isDue =
-        leadership.leader().isEmpty() ? !shard.isHere() : now >= destination.nextSeekNanos;
-    if (isDue && !destination.isSeeking) {
-      destination.nextSeekNanos = now + LEADER_CHECK_INTERVAL.toNanos();
-      destination.isSeeking = true;
-      getContext().pipeToSelf(shard.findLeader(), (found, failure) -> new LeaderSought(number));
-    }
-  }
-
   private Behavior<Object> onLeaderSought(LeaderSought sought) {
-    destination(sought.shard()).isSeeking = false;
+    routes.onLeaderSought(sought.shard());
     return this;
   }
 
   private Behavior<Object> onShardsKnown(ShardsKnown known) {
-    shards = known.shards();
+
     ActorRef<Object> self = getContext().getSelf();
     for (int number = 0; number < known.shards().all().size(); number++) {
       int shard = number;
@@ -472,43 +359,25 @@ final class RegionActor extends AbstractBehavior<Object> {
             return finished;
           });
     }
-    early.drainTo(Integer.MAX_VALUE, this::route);
+    routes.onShardsKnown(known.shards());
     return this;
   }
 
   private Behavior<Object> onLeader(LeaderChanged changed) {
-    Destination destination = destination(changed.shard());
-    destination.leadership = changed.leadership();
     if (hosts != null) {
       hosts.onLeader(changed.shard(), changed.leadership());
     }
-    destination.route.leaderIs(changed.leadership().leader());
-    if (destination.route.holdsMessages()) {
-      seekLeader(changed.shard(), destination);
-    }
-    return destination.route.isBusy() ? tryAgainSoon() : this;
+    return routes.onLeader(changed.shard(), changed.leadership()) ? tryAgainSoon() : this;
   }
 
   private Behavior<Object> tryAgain() {
-    early.expire("no shard table was found");
-    if (!belowLevel.isEmpty()) {
-      retryBelowLevel();
-    }
-    destinations.forEach(
-        (shard, destination) -> {
-          if (destination.route.isBusy()) {
-            destination.route.retry();
-            seekLeader(shard, destination);
-          }
-        });
+    routes.retry();
     backlog.report();
     measured.setHeld(backlog.size());
     if (flushed != null && !flushed.isDone()) {
-      destinations.values().forEach(destination -> destination.route.checkHost());
+      routes.checkHosts();
     }
-    if (!early.isEmpty()
-        || !belowLevel.isEmpty()
-        || destinations.values().stream().anyMatch(destination -> destination.route.isBusy())) {
+    if (routes.isBusy()) {
       return tryAgainSoon();
     } else if (flushed != null) {
       flushed.complete(Done.getInstance());

@@ -1,13 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
-import java.io.NotSerializableException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import io.troupe.sharding.internal.common.Serializers;
 import java.util.function.IntSupplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.serialization.DisabledJavaSerializer;
-import org.apache.pekko.serialization.Serialization;
-import org.apache.pekko.serialization.SerializationExtension;
 
 /**
  * Decides whether the application's envelope of a typed entity travels to other nodes, or only its
@@ -18,25 +13,15 @@ final class TypedEnvelopes {
   /** The level of compatibility from which nodes open envelopes. */
   private static final int LEVEL = 2;
 
-  private final Serialization serialization;
+  private final Serializers serializers;
   private final IntSupplier level;
-  private final Map<Class<?>, Boolean> hasSerializer = new ConcurrentHashMap<>();
 
   TypedEnvelopes(ClassicActorSystemProvider system, IntSupplier level) {
-    this.serialization = SerializationExtension.get(system);
+    this.serializers = new Serializers(system);
     this.level = level;
   }
 
   boolean travels(Object envelope) {
-    return level.getAsInt() >= LEVEL
-        && hasSerializer.computeIfAbsent(envelope.getClass(), this::findsSerializer);
-  }
-
-  private boolean findsSerializer(Class<?> envelope) {
-    try {
-      return !(serialization.serializerFor(envelope) instanceof DisabledJavaSerializer);
-    } catch (NotSerializableException none) {
-      return false;
-    }
+    return level.getAsInt() >= LEVEL && serializers.hasOneFor(envelope.getClass());
   }
 }

@@ -14,7 +14,6 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
@@ -48,7 +47,7 @@ record StoreRows(NodeRun run, Shards shards) {
 
   /** Returns how many receipts were stored. */
   long write(String id, ImportRows.Builder step) {
-    step.setPersistenceId(id).setTime(TimeUnit.MICROSECONDS.toMillis(run.currentMicros()));
+    step.setPersistenceId(id).setTime(run.currentMillis());
     Reply reply =
         Blocking.await(shards.of(id).write(Command.newBuilder().setImportRows(step).build()));
     StoreDestination.require(reply);

@@ -98,17 +98,13 @@ public final class DeliveryActor {
     shard.group().watchLeader(now -> part.onLeader(now.isOf(run.self())));
   }
 
-  private long nowMillis() {
-    return TimeUnit.MICROSECONDS.toMillis(run.currentMicros());
-  }
-
   /** Not by a timer of this actor, which a test's manual time would stop. */
   private void advance(ShardDeliveries shard) {
     long due = shard.advance();
     if (due == WaitingDeliveries.NEVER) {
       return;
     }
-    long now = nowMillis();
+    long now = run.currentMillis();
     long at = Math.min(due, now + LONGEST_SLEEP_MILLIS);
     if (at < wakeAtMillis) {
       if (wake != null) {
@@ -192,7 +188,7 @@ public final class DeliveryActor {
 
     @Override
     public long nowMillis() {
-      return DeliveryActor.this.nowMillis();
+      return run.currentMillis();
     }
 
     @Override

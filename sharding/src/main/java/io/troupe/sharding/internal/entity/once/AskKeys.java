@@ -7,6 +7,7 @@ import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.KeyReusedException;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.Serializers;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
@@ -15,17 +16,11 @@ import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
-import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.serialization.DisabledJavaSerializer;
-import org.apache.pekko.serialization.Serialization;
-import org.apache.pekko.serialization.SerializationExtension;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Future$;
@@ -40,15 +35,14 @@ public final class AskKeys {
 
   private final NodeRun run;
   private final PayloadCodec codec;
-  private final Serialization serialization;
+  private final Serializers serializers;
   private final ExecutionContext usersCode;
   private final boolean isAlone;
-  private final Map<Class<?>, Boolean> hasSerializer = new ConcurrentHashMap<>();
 
   public AskKeys(ActorSystem<?> system, NodeRun run) {
     this.run = run;
     this.codec = new PayloadCodec(system.classicSystem());
-    this.serialization = SerializationExtension.get(system);
+    this.serializers = new Serializers(system);
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.isAlone = system.address().hasLocalScope();
   }
@@ -70,7 +64,7 @@ public final class AskKeys {
           ("an ask with a key has a timeout of %d s: use at most %d s, and repeat the ask with a"
                   + " key of your own to wait longer")
               .formatted(TimeUnit.NANOSECONDS.toSeconds(timeoutNanos), MAX_TIMEOUT.toSeconds()));
-    } else if (!isAlone && !hasSerializer.computeIfAbsent(command.getClass(), this::isBound)) {
+    } else if (!isAlone && !serializers.hasOneFor(command.getClass())) {
       throw new CommandFailedException(
           ("the command %s has no serializer: bind its class to one in"
                   + " pekko.actor.serialization-bindings")
@@ -89,14 +83,6 @@ public final class AskKeys {
           .setIsFirst(true);
     }
     return new Keyed(keying.build(), command);
-  }
-
-  private boolean isBound(Class<?> command) {
-    try {
-      return !(serialization.serializerFor(command) instanceof DisabledJavaSerializer);
-    } catch (NotSerializableException none) {
-      return false;
-    }
   }
 
   private void complete(Promise<Object> reply, KeyOutcome outcome, String type) {

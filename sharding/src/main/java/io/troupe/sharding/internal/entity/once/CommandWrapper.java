@@ -88,10 +88,13 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
     }
   }
 
-  /** The first event carries the rows, which are complete before Pekko sends the write. */
+  /**
+   * The first event carries the rows, which are complete before Pekko sends the write. A write that
+   * is known to have none goes as it is.
+   */
   @Override
   public Object toPlugin(Object adapted) {
-    if (write == null || isAttached) {
+    if (write == null || isAttached || (eventsToApply == 0 && !write.hasRows())) {
       return adapted;
     }
     isAttached = true;

@@ -8,7 +8,6 @@ import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,7 @@ final class CommandWrite implements WithRows.Source {
     ActorRef asker = asker();
     this.replyOfState =
         asker == null ? null : effect.takeReply(asker, this::inPlaceOfReply).orElse(null);
-    builder.setTime(TimeUnit.MICROSECONDS.toMillis(host.type().plugins().run().currentMicros()));
+    builder.setTime(host.type().plugins().run().currentMillis());
   }
 
   private @Nullable ActorRef asker() {
@@ -110,9 +109,12 @@ final class CommandWrite implements WithRows.Source {
     if (envelope != null && !host.tickets().beginWrite(envelope)) {
       throw new IllegalStateException("the actor that has made this write has stopped");
     }
-    return rows.hasKey() || rows.getSendsCount() + rows.getTimersCount() > 0
-        ? Optional.of(rows)
-        : Optional.empty();
+    return hasRows() ? Optional.of(rows) : Optional.empty();
+  }
+
+  /** Call it after {@link #finish}. */
+  boolean hasRows() {
+    return rows.hasKey() || rows.getSendsCount() + rows.getTimersCount() > 0;
   }
 
   @Override

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,10 +57,21 @@ final class Fingerprints {
         }
       };
 
+  private static final ClassValue<Boolean> IS_OF_LIBRARY =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return LIBRARIES.stream().anyMatch(type.getName()::startsWith);
+        }
+      };
+
+  /** By depth. Objects that refer to one another are hashed once, not once for each path. */
+  private final Map<Integer, Map<Object, Long>> hashed = new HashMap<>();
+
   private Fingerprints() {}
 
   static long of(Object command) {
-    return add(hash(nameOf(command)), hash(command, 0));
+    return add(hash(nameOf(command)), new Fingerprints().hash(command, 0));
   }
 
   /** Returns whether a command has the {@code replyTo} of an ask in one of its fields. */
@@ -83,7 +96,7 @@ final class Fingerprints {
     return type.isHidden() || type.isAnonymousClass() ? "" : type.getName();
   }
 
-  private static long hash(@Nullable Object value, int depth) {
+  private long hash(@Nullable Object value, int depth) {
     if (value == null || depth > MAX_DEPTH) {
       return 0;
     } else if (value instanceof String text) {
@@ -135,15 +148,26 @@ final class Fingerprints {
   }
 
   private static boolean isOfLibrary(Class<?> type) {
-    return LIBRARIES.stream().anyMatch(type.getName()::startsWith);
+    return IS_OF_LIBRARY.get(type);
   }
 
-  private static long hashFields(Object value, int depth) {
+  private long hashFields(Object value, int depth) {
+    Long known = depth == 0 ? null : hashedAt(depth).get(value);
+    if (known != null) {
+      return known;
+    }
     long hash = hash(nameOf(value));
     for (Field field : FIELDS.get(value.getClass())) {
       hash = add(hash, hash(read(field, value), depth + 1));
     }
+    if (depth > 0) {
+      hashedAt(depth).put(value, hash);
+    }
     return hash;
+  }
+
+  private Map<Object, Long> hashedAt(int depth) {
+    return hashed.computeIfAbsent(depth, any -> new IdentityHashMap<>());
   }
 
   private static List<Field> fieldsOf(Class<?> type) {
@@ -168,7 +192,7 @@ final class Fingerprints {
         || CACHE.matcher(field.getName()).matches();
   }
 
-  private static long inOrder(Iterable<?> values, int depth) {
+  private long inOrder(Iterable<?> values, int depth) {
     long hash = 0;
     for (Object value : values) {
       hash = add(hash, hash(value, depth + 1));
@@ -176,7 +200,7 @@ final class Fingerprints {
     return hash;
   }
 
-  private static long inAnyOrder(Iterable<?> values, int depth) {
+  private long inAnyOrder(Iterable<?> values, int depth) {
     long hash = 0;
     for (Object value : values) {
       hash += add(0, hash(value, depth + 1));

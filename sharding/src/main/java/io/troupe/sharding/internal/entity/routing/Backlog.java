@@ -61,6 +61,12 @@ public final class Backlog {
     dropped.add(message, reason);
   }
 
+  /** Drops a command with a key that can never be sent, and fails its ask. */
+  public void refuse(EntityMessage keyed, String reason) {
+    KeyedAnswer.failed(reason).sendFor(keyed);
+    drop(keyed, reason);
+  }
+
   /** Returns the number of messages that are held. */
   public int size() {
     return held;

@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /** Messages that wait for a place to go to, in the order of their numbers. Belongs to a region. */
-public final class HeldMessages {
+final class HeldMessages {
   private final PriorityQueue<EntityMessage> held =
       new PriorityQueue<>(Comparator.comparingLong(EntityMessage::number));
 
@@ -14,12 +14,12 @@ public final class HeldMessages {
 
   private final Backlog backlog;
 
-  public HeldMessages(Backlog backlog) {
+  HeldMessages(Backlog backlog) {
     this.backlog = backlog;
   }
 
   /** Holds a message, or drops it if the region has no room. */
-  public void add(EntityMessage message) {
+  void add(EntityMessage message) {
     if (backlog.admit(message)) {
       held.add(message);
     }
@@ -29,12 +29,12 @@ public final class HeldMessages {
     return held.size() + overdue.size();
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return held.isEmpty() && overdue.isEmpty();
   }
 
   /** Gives the oldest messages to {@code next}, which must not add any. */
-  public void drainTo(int most, Consumer<EntityMessage> next) {
+  void drainTo(int most, Consumer<EntityMessage> next) {
     for (int i = 0; i < most && !isEmpty(); i++) {
       backlog.release();
       boolean isOverdueFirst =
@@ -58,7 +58,7 @@ public final class HeldMessages {
   }
 
   /** Drops the messages that have waited too long. */
-  public void expire(String why) {
+  void expire(String why) {
     while (!held.isEmpty() && backlog.hasExpired(held.element().sinceNanos())) {
       EntityMessage late = held.remove();
       if (late.isKeyedAsk()) {

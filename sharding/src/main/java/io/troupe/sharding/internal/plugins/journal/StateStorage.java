@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
@@ -164,7 +163,7 @@ public final class StateStorage {
         .setPersistenceId(id)
         .setRevision(revision)
         .setChange(plugins.run().newRequest())
-        .setTimestamp(TimeUnit.MICROSECONDS.toMillis(plugins.run().currentMicros()));
+        .setTimestamp(plugins.run().currentMillis());
   }
 
   private CompletionStage<Done> write(ChangeState.Builder change) {

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -71,6 +75,30 @@ class FingerprintsTest {
     assertThat(of(new Object())).isEqualTo(of(new Object()));
     assertThat(of(new LinkedHashSet<>(List.of(1, 2))))
         .isEqualTo(of(new LinkedHashSet<>(List.of(2, 1))));
+  }
+
+  @Test
+  void objects_that_refer_to_one_another_are_not_read_once_for_each_path() {
+    AtomicInteger reads = new AtomicInteger();
+    List<Order> all = new ArrayList<>();
+    List<Order> counted =
+        new AbstractList<>() {
+          @Override
+          public Order get(int index) {
+            reads.incrementAndGet();
+            return all.get(index);
+          }
+
+          @Override
+          public int size() {
+            return all.size();
+          }
+        };
+    IntStream.range(0, 100).forEach(i -> all.add(new Order(counted)));
+
+    of(counted);
+
+    assertThat(reads).hasValueLessThan(3 * 100 * 100);
   }
 
   /** Receipts hold fingerprints, so a later release must compute the same. */
