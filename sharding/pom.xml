@@ -17,6 +17,7 @@
   <properties>
     <javadoc.internalSources>**/internal/**,**/spi/**,**/sharding/store/**,**/RingNode.java</javadoc.internalSources>
     <tests.parallelism>4</tests.parallelism>
+    <tests.directories>io.troupe.persistence.disk.DirectoriesInMemory</tests.directories>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
   </properties>
@@ -150,4 +151,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- The longer tests have real disks. -->
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
+      </properties>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -12,7 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For a while, LevelDB can make no file on any node: its directory is not there. */
+/**
+ * For a while, LevelDB can make no file on any node: its directory is not there. The simulator's
+ * {@code FailingStatesTest} has the short form.
+ */
+@Tag("ci")
 class FailingDiskTest {
   @TempDir Path directory;
 
@@ -22,7 +26,6 @@ class FailingDiskTest {
   }
 
   @Test
-  @Tag("ci")
   void they_do_so_on_the_java_engine() throws IOException {
     failAndGoOn(false);
   }

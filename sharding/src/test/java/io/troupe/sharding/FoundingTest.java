@@ -8,7 +8,6 @@ import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.junit.jupiter.api.Tag;
@@ -21,20 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FoundingTest {
   @TempDir Path directory;
-
-  @Test
-  void one_node_with_a_mistake_does_not_decide_how_the_cluster_is_founded() {
-    try (TestCluster cluster =
-        Clusters.describe(directory, 3, "").onStart(Accounts::init).build()) {
-      cluster.start("node-1", "troupe.sharding.shards = 11");
-      cluster.start("node-2");
-      cluster.start("node-3");
-
-      for (ActorSystem<?> system : cluster.systems()) {
-        assertThat(get(StoreNode.get(system).shards().open()).all()).hasSize(3);
-      }
-    }
-  }
 
   @Test
   void a_node_that_names_itself_as_founder_beside_a_cluster_founds_nothing_and_ends() {

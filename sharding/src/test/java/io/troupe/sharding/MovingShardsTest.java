@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shards follow the nodes of the cluster. */
+/** Shards follow the nodes of the cluster. The simulator's {@code PlacesTest} has a short form. */
 class MovingShardsTest {
   private static final int ACCOUNTS = 20;
 
@@ -65,6 +65,7 @@ class MovingShardsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_node_that_comes_gets_its_share_and_one_that_leaves_gives_up_all() {
     try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 7")) {
       deposit(cluster, "node-1");

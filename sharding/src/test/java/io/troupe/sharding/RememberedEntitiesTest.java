@@ -23,9 +23,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** On real nodes. The simulator's {@code RememberedIdsTest} has the short forms. */
+@Tag("ci")
 class RememberedEntitiesTest {
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Alarm");
   private static final String REMEMBER =

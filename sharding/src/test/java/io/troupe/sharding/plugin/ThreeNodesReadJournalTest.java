@@ -3,8 +3,10 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.ReadJournalContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("ci")
 class ThreeNodesReadJournalTest extends ReadJournalContract {
   @RegisterExtension final ThreeNodes nodes = ThreeNodes.inOneJvm("journal");
 
