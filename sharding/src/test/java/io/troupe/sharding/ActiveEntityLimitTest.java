@@ -10,12 +10,15 @@ import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
-import org.junit.jupiter.api.AfterEach;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The limit of active entities, as Cluster Sharding's passivation strategies have it. */
 class ActiveEntityLimitTest {
 
-  private final ActorTestKit kit =
+  private static final ActorTestKit KIT =
       ActorTestKit.create(
           ConfigFactory.parseString(
                   """
@@ -37,11 +40,28 @@ class ActiveEntityLimitTest {
                   """)
               .withFallback(ConfigFactory.load()));
 
-  private final ReplicatedSharding sharding = ReplicatedSharding.get(kit.system());
+  private final ReplicatedSharding sharding = ReplicatedSharding.get(KIT.system());
 
-  @AfterEach
-  void shutDown() {
-    kit.shutdownTestKit();
+  /** The limit holds for each type, so each test has its own. */
+  private final EntityTypeKey<Account.Command> type =
+      EntityTypeKey.create(Account.Command.class, "Account-" + UUID.randomUUID());
+
+  @AfterAll
+  static void shutDown() {
+    KIT.shutdownTestKit();
+  }
+
+  private Entity<Account.Command, ?> accounts() {
+    return Entity.of(type, entity -> Account.storedAs(type.name() + "|" + entity.getEntityId()));
+  }
+
+  private long deposit(String id, long amount) {
+    return get(
+        sharding.entityRefFor(type, id).<Long>ask(to -> new Account.Deposit(amount, to), PATIENCE));
+  }
+
+  private long balance(String id) {
+    return get(sharding.entityRefFor(type, id).<Long>ask(Account.GetBalance::new, PATIENCE));
   }
 
   private Set<String> awake() {
@@ -49,9 +69,9 @@ class ActiveEntityLimitTest {
         get(
             AskPattern.ask(
                 sharding.shardState(),
-                to -> new GetShardRegionState(Account.TYPE, to),
+                to -> new GetShardRegionState(type, to),
                 PATIENCE,
-                kit.scheduler()));
+                KIT.scheduler()));
     Set<String> ids = new HashSet<>();
     state.getShards().forEach(shard -> ids.addAll(shard.getEntityIds()));
     return ids;
@@ -59,19 +79,19 @@ class ActiveEntityLimitTest {
 
   @Test
   void an_idle_entity_stops_and_comes_back() {
-    ClusterShardingSettings settings = ClusterShardingSettings.create(kit.system());
+    ClusterShardingSettings settings = ClusterShardingSettings.create(KIT.system());
     sharding.init(
-        Account.entity()
+        accounts()
             .withSettings(
                 settings.withPassivationStrategy(
                     settings
                         .passivationStrategySettings()
                         .withIdleEntityPassivation(Duration.ofMillis(100)))));
-    Accounts.deposit(kit.system(), "anna", 5);
+    deposit("anna", 5);
 
     until("no entity is awake", this::awake, Set::isEmpty);
 
-    assertThat(Accounts.balance(kit.system(), "anna")).isEqualTo(5);
+    assertThat(balance("anna")).isEqualTo(5);
   }
 
   @ParameterizedTest
@@ -82,12 +102,12 @@ class ActiveEntityLimitTest {
     Config config =
         ConfigFactory.parseString(limits + strategy)
             .atKey("passivation")
-            .withFallback(kit.system().settings().config().getConfig("pekko.cluster.sharding"));
-    sharding.init(Account.entity().withSettings(ClusterShardingSettings.fromConfig(config)));
+            .withFallback(KIT.system().settings().config().getConfig("pekko.cluster.sharding"));
+    sharding.init(accounts().withSettings(ClusterShardingSettings.fromConfig(config)));
 
     for (int i = 0; i < 80; i++) {
       String id = i < 20 && i % 2 == 0 ? "regular" : "passer-" + i;
-      Accounts.balance(kit.system(), id);
+      balance(id);
     }
 
     Set<String> left =
@@ -97,15 +117,15 @@ class ActiveEntityLimitTest {
 
   @Test
   void entities_that_were_used_least_recently_make_room_and_come_back() {
-    sharding.init(Account.entity());
+    sharding.init(accounts());
 
     for (int i = 0; i < 12; i++) {
-      assertThat(Accounts.deposit(kit.system(), "account-" + i, i)).isEqualTo(i);
+      assertThat(deposit("account-" + i, i)).isEqualTo(i);
     }
 
     Set<String> left =
         until("only few entities are awake", this::awake, awake -> awake.size() <= 4);
     assertThat(left).contains("account-11").doesNotContain("account-0");
-    assertThat(Accounts.balance(kit.system(), "account-7")).isEqualTo(7);
+    assertThat(balance("account-7")).isEqualTo(7);
   }
 }

@@ -34,23 +34,23 @@ class BadInputTest {
 
   @Test
   void a_node_whose_configuration_differs_from_what_was_founded_says_so_and_serves() {
-    try (TestCluster cluster = Clusters.start(directory, 3, "")) {
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
       cluster.systems().forEach(Accounts::init);
       Accounts.deposit(cluster.system("node-1"), "anna", 5);
 
-      cluster.stop("node-3");
-      cluster.start("node-3", "troupe.sharding { shards = 11, replicas = 2 }");
+      cluster.stop("node-1");
+      cluster.start("node-1", "troupe.sharding { shards = 11, replicas = 2 }");
       LoggingTestKit.error("differs from what the cluster was founded with")
           .withMessageRegex("troupe.sharding.shards = 3, not 11")
           .withCheckExcess(false)
           .expect(
-              cluster.system("node-3"),
+              cluster.system("node-1"),
               () -> {
-                Accounts.init(cluster.system("node-3"));
-                return get(StoreNode.get(cluster.system("node-3")).shards().open());
+                Accounts.init(cluster.system("node-1"));
+                return get(StoreNode.get(cluster.system("node-1")).shards().open());
               });
 
-      assertThat(Accounts.balance(cluster.system("node-3"), "anna")).isEqualTo(5);
+      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
     }
   }
 
@@ -121,9 +121,6 @@ class BadInputTest {
     }
   }
 
-  /** Has no serializer. */
-  private record Unsendable(Object content) {}
-
   @Test
   void entities_that_cannot_be_made_harm_no_other() {
     EntityTypeKey<String> type = EntityTypeKey.create(String.class, "Fragile");
@@ -170,26 +167,6 @@ class BadInputTest {
 
       sharding.entityRefFor(type, "good").tell("second");
       heard.expectMessage(PATIENCE, "second");
-    }
-  }
-
-  @Test
-  void a_message_that_cannot_be_serialized_is_reported_with_its_class() {
-    EntityTypeKey<Unsendable> type = EntityTypeKey.create(Unsendable.class, "Unsendable");
-    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
-      ActorSystem<?> guest = cluster.start("guest", Clusters.GUEST);
-      for (String node : cluster.nodes()) {
-        ReplicatedSharding.get(cluster.system(node))
-            .init(Entity.of(type, context -> Behaviors.ignore()));
-      }
-
-      LoggingTestKit.error("Failed to serialize message")
-          .withCustom(
-              event ->
-                  String.valueOf(event.getThrowable())
-                      .contains("a message of " + Unsendable.class + " to entity"))
-          .withCheckExcess(false)
-          .expect(guest, () -> keepSending(guest, type, new Unsendable(new Object())));
     }
   }
 

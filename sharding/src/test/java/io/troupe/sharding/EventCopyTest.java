@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -25,20 +26,38 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The present journal is an embedded one here. */
+/** The present journal is an embedded one here. Each test has persistence ids of its own. */
 class EventCopyTest {
-  @TempDir private Path directory = Path.of("");
-  private ActorTestKit kit = ActorTestKit.create();
-
   private static final String OLD = "troupe.persistence.leveldb";
   private static final String NEW = "troupe.sharding";
+
+  private static ActorTestKit kit;
+
+  private final String prefix = UUID.randomUUID() + "-";
+  private final String anna = prefix + "anna";
+  private final String berta = prefix + "berta";
+
+  /** The part of a journal whose ids have a prefix. */
+  private record Part(LeveldbReadJournal journal, String prefix)
+      implements CurrentPersistenceIdsQuery, CurrentEventsByPersistenceIdQuery {
+    @Override
+    public Source<String, NotUsed> currentPersistenceIds() {
+      return journal.currentPersistenceIds().filter(id -> id.startsWith(prefix));
+    }
+
+    @Override
+    public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
+        String id, long from, long to) {
+      return journal.currentEventsByPersistenceId(id, from, to);
+    }
+  }
 
   /** A notebook in the store of some plugins, which may delete its older events. */
   private static final class Words extends Notebook {
@@ -69,9 +88,8 @@ class EventCopyTest {
     }
   }
 
-  @BeforeEach
-  void start() {
-    kit.shutdownTestKit();
+  @BeforeAll
+  static void start(@TempDir Path directory) {
     kit =
         ActorTestKit.create(
             ConfigFactory.parseString(
@@ -84,8 +102,8 @@ class EventCopyTest {
                 .withFallback(ConfigFactory.load()));
   }
 
-  @AfterEach
-  void stop() {
+  @AfterAll
+  static void stop() {
     kit.shutdownTestKit();
   }
 
@@ -105,7 +123,9 @@ class EventCopyTest {
             .getReadJournalFor(LeveldbReadJournal.class, LeveldbReadJournal.IDENTIFIER);
     return get(
         EventCopy.run(
-            kit.system(), old, event -> event.equals("late") ? Set.of("rare") : Set.of()));
+            kit.system(),
+            new Part(old, prefix),
+            event -> event.equals("late") ? Set.of("rare") : Set.of()));
   }
 
   private ReplicatedReadJournal replicated() {
@@ -123,41 +143,41 @@ class EventCopyTest {
 
   @Test
   void events_are_copied_with_their_numbers_and_a_repetition_copies_what_is_new() {
-    say(OLD, "anna", false, "one", "two", "three");
-    say(OLD, "berta", false, "one");
+    say(OLD, anna, false, "one", "two", "three");
+    say(OLD, berta, false, "one");
 
     assertThat(copy()).isEqualTo(new Copied(2, 4, new TreeMap<>()));
-    say(OLD, "anna", false, "late");
+    say(OLD, anna, false, "late");
 
     assertThat(copy()).isEqualTo(new Copied(2, 1, new TreeMap<>()));
     assertThat(copy()).isEqualTo(new Copied(2, 0, new TreeMap<>()));
-    assertThat(events(replicated(), "anna")).containsExactly("1 one", "2 two", "3 three", "4 late");
-    assertThat(events(replicated(), "berta")).containsExactly("1 one");
+    assertThat(events(replicated(), anna)).containsExactly("1 one", "2 two", "3 three", "4 late");
+    assertThat(events(replicated(), berta)).containsExactly("1 one");
     assertThat(
             get(
                 replicated()
                     .currentEventsByTag("rare", Offset.noOffset())
                     .map(EventEnvelope::persistenceId)
                     .runWith(Sink.seq(), kit.system())))
-        .containsExactly("anna");
+        .containsExactly(anna);
   }
 
   @Test
   void who_has_lost_its_first_events_is_named_and_not_copied() {
-    say(OLD, "anna", false, "one");
-    say(OLD, "old", true, "one", "two", "three", "four", "five", "six");
+    say(OLD, anna, false, "one");
+    say(OLD, berta, true, "one", "two", "three", "four", "five", "six");
 
     assertThat(copy())
-        .isEqualTo(new Copied(2, 1, new TreeMap<>(Map.of("old", "its first events were deleted"))));
-    assertThat(events(replicated(), "old")).isEmpty();
+        .isEqualTo(new Copied(2, 1, new TreeMap<>(Map.of(berta, "its first events were deleted"))));
+    assertThat(events(replicated(), berta)).isEmpty();
   }
 
   /** A journal that lacks one event. A write that was rejected leaves such a gap. */
-  private record WithGap(long last, long missing)
+  private record WithGap(String persistenceId, long last, long missing)
       implements CurrentPersistenceIdsQuery, CurrentEventsByPersistenceIdQuery {
     @Override
     public Source<String, NotUsed> currentPersistenceIds() {
-      return Source.single("anna");
+      return Source.single(persistenceId);
     }
 
     @Override
@@ -179,21 +199,21 @@ class EventCopyTest {
   void who_lacks_an_event_is_named_each_time(long last, long missing, String why) {
     for (int run = 0; run < 2; run++) {
       Copied copied =
-          get(EventCopy.run(kit.system(), new WithGap(last, missing), event -> Set.of()));
+          get(EventCopy.run(kit.system(), new WithGap(anna, last, missing), event -> Set.of()));
 
-      assertThat(copied.refused()).isEqualTo(Map.of("anna", why));
+      assertThat(copied.refused()).isEqualTo(Map.of(anna, why));
     }
   }
 
   @Test
   void timestamps_and_metadata_are_kept() {
     EventEnvelope old =
-        EventEnvelope.apply(Offset.noOffset(), "anna", 1, "e", 1_234).withMetadata("from eu");
+        EventEnvelope.apply(Offset.noOffset(), anna, 1, "e", 1_234).withMetadata("from eu");
     record One(EventEnvelope event)
         implements CurrentPersistenceIdsQuery, CurrentEventsByPersistenceIdQuery {
       @Override
       public Source<String, NotUsed> currentPersistenceIds() {
-        return Source.from(List.of("anna", "eve\ud83d"));
+        return Source.from(List.of(event.persistenceId(), "eve\ud83d"));
       }
 
       @Override
@@ -208,7 +228,7 @@ class EventCopyTest {
     EventEnvelope copy =
         get(
             replicated()
-                .currentEventsByPersistenceId("anna", 1, 1)
+                .currentEventsByPersistenceId(anna, 1, 1)
                 .runWith(Sink.head(), kit.system()));
     assertThat(copy.timestamp()).isEqualTo(1_234);
     assertThat(copy.getEventMetaData()).contains("from eu");
@@ -217,16 +237,15 @@ class EventCopyTest {
 
   @Test
   void who_has_run_here_already_is_named_and_not_mixed_up() {
-    say(OLD, "anna", false, "one", "two");
-    say(NEW, "anna", false, "uno");
+    say(OLD, anna, false, "one", "two");
+    say(NEW, anna, false, "uno");
 
     assertThat(copy())
         .isEqualTo(
             new Copied(
                 1,
                 0,
-                new TreeMap<>(
-                    Map.of("anna", "the replicated journal has different events for it"))));
-    assertThat(events(replicated(), "anna")).containsExactly("1 uno");
+                new TreeMap<>(Map.of(anna, "the replicated journal has different events for it"))));
+    assertThat(events(replicated(), anna)).containsExactly("1 uno");
   }
 }

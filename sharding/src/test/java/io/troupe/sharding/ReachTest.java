@@ -3,35 +3,29 @@ package io.troupe.sharding;
 import static io.troupe.sharding.Clusters.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
-import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.Group;
-import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Command;
 import io.troupe.sharding.Account.GetBalance;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.cluster.TestCluster;
-import java.io.IOException;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.SuppressedDeadLetter;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream.Subscribe;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every node reaches all entities, whatever it holds and whenever it started. */
 class ReachTest {
+  private static final Duration BETWEEN_ASKS = Duration.ofMillis(20);
+
   @TempDir Path directory;
 
   /** Artery abbreviates names of actors after a while, also of those that were not there yet. */
@@ -65,6 +59,7 @@ class ReachTest {
       long untilNanos = System.nanoTime() + Duration.ofSeconds(3).toNanos();
       for (int i = 0; System.nanoTime() - untilNanos < 0; i++) {
         Accounts.balance(cluster.systems().get(i % 3), "account-" + i % 20);
+        Waiting.pause(BETWEEN_ASKS.toNanos());
       }
     }
   }
@@ -90,32 +85,5 @@ class ReachTest {
         account
             .<Long>ask(GetBalance::new, Duration.ofSeconds(3))
             .exceptionallyCompose(lost -> account.<Long>ask(GetBalance::new, PATIENCE)));
-  }
-
-  @Test
-  void a_guest_finds_the_next_leader_when_the_replica_of_the_last_has_stopped_on_a_live_node() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 2")) {
-      ActorSystem<?> guest = cluster.start("guest", GUEST);
-      EntityRef<Account.Command> account = Accounts.ref(guest, "anna");
-      Accounts.deposit(guest, "anna", 5);
-      Group<?, ?, ?> group = get(StoreNode.get(guest).shards().open()).of("Account|anna").group();
-      CompletableFuture<NodeId> known = new CompletableFuture<>();
-      group.watchLeader(now -> now.leader().ifPresent(known::complete));
-      ActorSystem<?> leader = cluster.system(get(known).value());
-
-      Adapter.toClassic(leader)
-          .actorSelection("/system/troupe/keeper/group-" + group.id() + ":replica")
-          .tell(new ReplicaCommand.Failed("a test", new IOException("broken"), true), null);
-
-      long balance =
-          untilPresent(
-              "the account answers",
-              () ->
-                  get(
-                      account
-                          .<Long>ask(Account.GetBalance::new, Duration.ofMillis(500))
-                          .handle((answer, timeout) -> Optional.ofNullable(answer))));
-      assertThat(balance).isEqualTo(5);
-    }
   }
 }

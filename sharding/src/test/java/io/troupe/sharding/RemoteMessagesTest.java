@@ -9,6 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.testkit.cluster.TestCluster;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -16,31 +23,43 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import troupe.shaded.protobuf.ByteString;
 
 /** Node 1 runs all entities. Guests send to them: node 2 directly, node 3 through Artery. */
 @Execution(ExecutionMode.SAME_THREAD) // one test breaks the connection of all
 class RemoteMessagesTest {
+  private static final int BYTE_ARRAY_SERIALIZER = 4;
+
   @SuppressWarnings("NullAway.Init")
   private static TestCluster cluster;
 
   private record Question(ActorRef<Object> replyTo) implements Serializable {}
+
+  /** Has no serializer. */
+  private record Unsendable(Object content) {}
 
   private final TestProbe<Object> got = TestProbe.create(cluster.system("node-1"));
 
@@ -163,5 +182,63 @@ class RemoteMessagesTest {
 
       assertThat(get(answer)).isEqualTo(new byte[bytes]);
     }
+  }
+
+  @Test
+  void a_message_that_cannot_be_serialized_is_reported_with_its_class() {
+    EntityRef<Object> entity = entity("node-2", "unsendable");
+
+    LoggingTestKit.error("Failed to serialize message")
+        .withCustom(
+            event ->
+                String.valueOf(event.getThrowable())
+                    .contains("a message of " + Unsendable.class + " to entity"))
+        .withCheckExcess(false)
+        .expect(
+            cluster.system("node-2"),
+            () -> {
+              entity.tell(new Unsendable(new Object()));
+              return true;
+            });
+  }
+
+  /** A guest reads through messages, which have a limit. */
+  @Test
+  void a_guest_reads_many_tiny_events_whatever_the_length_of_their_id() {
+    Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
+    String cart = "ShoppingCartOfCustomer|" + UUID.randomUUID();
+    String longest = "x".repeat(120 << 10);
+    get(shards.of(cart).write(append(cart, 2_000, 1)));
+    get(shards.of(longest).write(append(longest, 2, 150_000)));
+
+    for (String node : List.of("node-2", "node-3")) {
+      ActorSystem<?> guest = cluster.system(node);
+      ReplicatedReadJournal queries =
+          PersistenceQuery.get(guest)
+              .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
+      List<Long> numbers =
+          get(
+              queries
+                  .currentEventsByTag("red", Offset.noOffset())
+                  .map(event -> event.sequenceNr())
+                  .runWith(Sink.seq(), guest));
+
+      assertThat(numbers).hasSize(2_002);
+      assertThat(
+              get(queries.currentEventsByPersistenceId(longest, 1, 2).runWith(Sink.seq(), guest)))
+          .hasSize(2);
+    }
+  }
+
+  private static Command append(String id, int events, int bytes) {
+    Append.Builder append = Append.newBuilder().setPersistenceId(id).setWriter("w".repeat(36));
+    Serialized.Builder payload =
+        Serialized.newBuilder()
+            .setSerializerId(BYTE_ARRAY_SERIALIZER)
+            .setPayload(ByteString.copyFrom(new byte[bytes]));
+    for (int number = 1; number <= events; number++) {
+      append.addEvents(Event.newBuilder().setSequenceNr(number).addTags("red").setEvent(payload));
+    }
+    return Command.newBuilder().setAppend(append).build();
   }
 }

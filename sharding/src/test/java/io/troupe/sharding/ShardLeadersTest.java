@@ -3,12 +3,18 @@ package io.troupe.sharding;
 import static io.troupe.sharding.Clusters.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Account.Deposit;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,16 +28,21 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leaders of shards change without harm. The tests of hand-overs share one cluster. */
+/** The leaders of shards change without harm. The tests share one cluster. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShardLeadersTest {
   private static TestCluster cluster;
 
@@ -131,6 +142,31 @@ class ShardLeadersTest {
       missing.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       assertThat(missing.getCount()).isZero();
     }
+  }
+
+  /** The replica stays broken, so this test is the last. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void a_guest_finds_the_next_leader_when_the_replica_of_the_last_has_stopped_on_a_live_node() {
+    Shard shard = get(StoreNode.get(cluster.system("node-1")).shards().open()).of("Account|carl");
+    NodeId leader = shard.preferredLeader();
+    until("the preferred leader leads", shard::leader, Optional.of(leader)::equals);
+    EntityRef<Account.Command> account = Accounts.ref(cluster.system("guest"), "carl");
+    Accounts.deposit(cluster.system("guest"), "carl", 5);
+
+    Adapter.toClassic(cluster.system(leader.value()))
+        .actorSelection("/system/troupe/keeper/group-" + shard.group().id() + ":replica")
+        .tell(new ReplicaCommand.Failed("a test", new IOException("broken"), true), null);
+
+    long balance =
+        untilPresent(
+            "the account answers",
+            () ->
+                get(
+                    account
+                        .<Long>ask(Account.GetBalance::new, Duration.ofMillis(500))
+                        .handle((answer, timeout) -> Optional.ofNullable(answer))));
+    assertThat(balance).isEqualTo(5);
   }
 
   private static final class Sender {

@@ -30,8 +30,8 @@ class TlsTest {
   static void makeKeys() throws IOException, InterruptedException, GeneralSecurityException {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     String arguments =
-        "-genkeypair -alias node -keyalg EC -dname CN=node -ext san=ip:127.0.0.1 -storepass"
-            + " changeit -keystore node.p12";
+        "-J-XX:TieredStopAtLevel=1 -genkeypair -alias node -keyalg EC -dname CN=node"
+            + " -ext san=ip:127.0.0.1 -storepass changeit -keystore node.p12";
     List<String> command =
         Stream.concat(Stream.of(keytool), Stream.of(arguments.split(" ", -1))).toList();
     assertThat(new ProcessBuilder(command).directory(keys.toFile()).start().waitFor()).isZero();

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -42,33 +41,34 @@ class RecommendedCommandsTest {
   @Test
   void each_command_in_a_message_is_complete_and_understood() throws IOException {
     List<String> found = new ArrayList<>();
-    SoftAssertions softly = new SoftAssertions();
+    List<String> mistakes = new ArrayList<>();
     for (Path source : librarySources()) {
       String text = Files.readString(source);
       if (Stream.of("`troupe", "./troupe", "ShardingAdmin").noneMatch(text::contains)) {
         continue;
       }
       String messages = messagesOf(text);
-      softly
-          .assertThat(messages.lines().filter(OUT_OF_REACH.asPredicate()))
-          .as("%s", source)
-          .isEmpty();
+      messages
+          .lines()
+          .filter(OUT_OF_REACH.asPredicate())
+          .forEach(line -> mistakes.add(source + " is out of reach: " + line));
       for (String command : all(QUOTED, messages)) {
         found.add(command);
-        softly
-            .assertThatCode(() -> parse(command))
-            .as("%s: %s", source, command)
-            .doesNotThrowAnyException();
+        try {
+          parse(command);
+        } catch (ParameterException e) {
+          mistakes.add(source + ": " + command + ": " + e.getMessage());
+        }
       }
     }
-    softly.assertAll();
+    assertThat(mistakes).isEmpty();
     assertThat(found).anyMatch(command -> command.startsWith("replace "));
   }
 
   /** A sentence may name a command without its arguments. */
   @Test
   void each_command_in_the_manual_is_understood() throws IOException {
-    SoftAssertions softly = new SoftAssertions();
+    List<String> mistakes = new ArrayList<>();
     List<String> found = new ArrayList<>();
     try (Stream<Path> files = Files.list(Path.of("../../docs"))) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
@@ -79,15 +79,14 @@ class RecommendedCommandsTest {
           try {
             parse(command.replaceAll("[\\[\\]]", ""));
           } catch (ParameterException e) {
-            softly
-                .assertThat(e.getMessage())
-                .as("%s: %s", page, command)
-                .startsWith("Missing required");
+            if (!e.getMessage().startsWith("Missing required")) {
+              mistakes.add(page + ": " + command + ": " + e.getMessage());
+            }
           }
         }
       }
     }
-    softly.assertAll();
+    assertThat(mistakes).isEmpty();
     assertThat(found).contains("drain node-3");
   }
 

@@ -187,7 +187,8 @@ class StateQueriesTest extends OnJournal {
         .toList()
         .forEach(Streams::get);
 
-    restartWith(data);
+    // A node that ran before keeps its level for ten seek intervals.
+    restartWith(data + "troupe.gateway.seek-interval = 20ms");
 
     assertThat(all(states().currentChanges(type(), START).map(it -> it.persistenceId())))
         .containsExactlyInAnyOrderElementsOf(ids);
