@@ -188,7 +188,13 @@ class DocumentationTest {
   }
 
   private static String withoutSpace(String code) {
-    return code.replaceAll("\\s+", "");
+    StringBuilder rest = new StringBuilder(code.length()); // a pattern is much slower
+    for (char each : code.toCharArray()) {
+      if (each > ' ') {
+        rest.append(each);
+      }
+    }
+    return rest.toString();
   }
 
   private static String method(String name) {

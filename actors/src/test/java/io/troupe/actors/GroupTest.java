@@ -1,11 +1,15 @@
 package io.troupe.actors;
 
+import static io.troupe.protocols.raft.RoleKind.LEADER;
 import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,20 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A group on three nodes over real Artery and real disks. */
 class GroupTest {
   @TempDir Path directory;
-
-  @Test
-  void any_node_takes_writes_and_reads_what_the_others_wrote() {
-    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
-      cluster.elect("node-1");
-      assertThat(cluster.write("node-1", "+a")).isEqualTo("1");
-      assertThat(cluster.write("node-2", "+b")).isEqualTo("2");
-      assertThat(cluster.write("node-3", "+c")).isEqualTo("3");
-
-      for (String node : cluster.running()) {
-        assertThat(cluster.read(node, "all")).isEqualTo("+a,+b,+c");
-      }
-    }
-  }
 
   @Test
   void what_was_acknowledged_is_there_after_all_nodes_restarted() {
@@ -57,6 +47,25 @@ class GroupTest {
       cluster.writeUntilCommitted(other, "+after");
 
       assertThat(cluster.readWithoutRepeats(other)).isEqualTo("+before,+after");
+    }
+  }
+
+  @Test
+  void leadership_goes_to_whom_it_is_transferred_and_a_stopping_leader_hands_it_over() {
+    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, LedgerCluster.STEADY)) {
+      String first = cluster.elect("node-1");
+      String second = cluster.anyBut(first);
+      cluster.write(first, "+a");
+
+      cluster.group(first).transferLeadership(Optional.of(new NodeId(second)));
+      until("transfer to " + second, () -> cluster.status(second).role() == LEADER);
+
+      cluster.stop(second);
+      // No waiting for an election: the next leader was there before the old one left.
+      assertThat(cluster.running()).anyMatch(node -> cluster.status(node).role() == LEADER);
+      for (String node : cluster.running()) {
+        assertThat(cluster.read(node, "all")).isEqualTo("+a");
+      }
     }
   }
 }

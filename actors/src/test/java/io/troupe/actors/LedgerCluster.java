@@ -123,6 +123,11 @@ final class LedgerCluster implements AutoCloseable {
     return cluster.running().stream().filter(groups::containsKey).toList();
   }
 
+  /** Returns the running guests. */
+  List<String> guests() {
+    return cluster.running().stream().filter(node -> !groups.containsKey(node)).toList();
+  }
+
   /** Waits until exactly one of the running nodes leads. */
   String awaitLeader() {
     return until("one leader", this::leaders, leaders -> leaders.size() == 1).get(0);

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,7 +91,9 @@ class LostDataTest {
     }
   }
 
+  /** The simulator's {@code CatchUpTest} has the same case. */
   @Test
+  @Tag("ci")
   void a_node_that_was_down_while_the_log_was_compacted_gets_the_snapshot_in_chunks() {
     String small =
         "troupe.raft { snapshot-after-bytes = 8KiB, retained-bytes = 1KiB,"

@@ -16,7 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,13 +29,8 @@ class OverloadTest {
   private final BlockingQueue<Outcome<String>> outcomes = new LinkedBlockingQueue<>();
   private final CountDownLatch released = new CountDownLatch(1);
 
-  @BeforeEach
-  void start() {
-    start("troupe.client.request-timeout = 1s");
-  }
-
   private void start(String settings) {
-    node = new TestNode(directory, settings);
+    node = new TestNode(directory, "troupe.client.request-timeout = 1s\n" + settings);
     group =
         Troupe.get(node.kit.system())
             .start(
@@ -55,6 +49,7 @@ class OverloadTest {
   @Test
   @Timeout(60)
   void in_an_overload_what_can_be_done_in_time_is_done_and_the_rest_refused() throws Exception {
+    start("");
     for (int i = 0; i < CLIENTS; i++) {
       ask("");
     }
@@ -66,6 +61,7 @@ class OverloadTest {
 
   @Test
   void a_machine_that_hangs_leaves_nobody_without_an_outcome() throws Exception {
+    start("");
     ask("hang");
     for (int i = 0; i < 10; i++) {
       ask("");
@@ -79,10 +75,7 @@ class OverloadTest {
   /** The group comes to rest while the first caller waits in vain. */
   @Test
   void a_leader_at_rest_refuses_what_waits_too_long_for_its_machine() {
-    String settings =
-        "troupe { client.request-timeout = 1s, dispatcher.fork-join-executor.parallelism-min = 2 }";
-    node.close();
-    start(settings);
+    start("troupe.dispatcher.fork-join-executor.parallelism-min = 2");
     until("hanging", () -> get(group.write("hang")), outcome -> !(outcome instanceof Rejected));
 
     // After a pause of the node, the caller may be told that its time is over before it is refused.

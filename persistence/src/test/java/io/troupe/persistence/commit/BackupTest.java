@@ -3,7 +3,6 @@ package io.troupe.persistence.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.JournalException;
@@ -21,8 +20,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.testkit.javadsl.TestKit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,13 +37,8 @@ class BackupTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  private final ActorSystem serializers = ActorSystem.create("serializers", ConfigFactory.load());
+  private final ActorSystem serializers = Serializers.SYSTEM;
   private final List<String> said = new ArrayList<>();
-
-  @AfterEach
-  void stop() {
-    TestKit.shutdownActorSystem(serializers);
-  }
 
   private synchronized void say(String line) {
     said.add(line);

@@ -3,7 +3,6 @@ package io.troupe.persistence.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
@@ -28,8 +27,6 @@ import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.testkit.javadsl.TestKit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -54,19 +51,8 @@ class CommitLogTest {
   private static final FiniteDuration TIMEOUT = FiniteDuration.create(2, TimeUnit.MINUTES);
 
   @TempDir Path parent;
-  private ActorSystem serializers = ActorSystem.create("unused", ConfigFactory.load());
+  private final ActorSystem serializers = Serializers.SYSTEM;
   private int journals;
-
-  @BeforeAll
-  void start() {
-    TestKit.shutdownActorSystem(serializers);
-    serializers = ActorSystem.create("serializers", ConfigFactory.load());
-  }
-
-  @AfterAll
-  void stop() {
-    TestKit.shutdownActorSystem(serializers);
-  }
 
   private Path newJournal() {
     return parent.resolve("journal-" + journals++);

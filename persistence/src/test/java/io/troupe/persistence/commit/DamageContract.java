@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
@@ -32,9 +31,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
-import org.apache.pekko.testkit.javadsl.TestKit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -53,20 +49,9 @@ abstract class DamageContract {
   @TempDir Path parent;
   private int directories;
   private Path directory = Path.of("");
-  private ActorSystem system = ActorSystem.create("unused", ConfigFactory.load());
+  private final ActorSystem system = Serializers.SYSTEM;
 
   abstract boolean useNative();
-
-  @BeforeAll
-  void startSerializers() {
-    TestKit.shutdownActorSystem(system);
-    system = ActorSystem.create("serializers", ConfigFactory.load());
-  }
-
-  @AfterAll
-  void stopSerializers() {
-    TestKit.shutdownActorSystem(system);
-  }
 
   @BeforeEach
   void newDirectory() {

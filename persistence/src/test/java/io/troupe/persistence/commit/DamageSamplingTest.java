@@ -2,7 +2,6 @@ package io.troupe.persistence.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.store.EventStore;
 import java.io.IOException;
@@ -16,8 +15,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.testkit.javadsl.TestKit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,14 +34,9 @@ class DamageSamplingTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  private final ActorSystem serializers = ActorSystem.create("serializers", ConfigFactory.load());
+  private final ActorSystem serializers = Serializers.SYSTEM;
   private final Random random = new Random(SEED);
   private final Ledger ledger = new Ledger();
-
-  @AfterEach
-  void stop() {
-    TestKit.shutdownActorSystem(serializers);
-  }
 
   private enum Kind {
     FLIP {

@@ -3,7 +3,6 @@ package io.troupe.persistence.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.disk.DiskLoader;
 import io.troupe.persistence.disk.DiskOp;
 import io.troupe.persistence.disk.PowerLoss;
@@ -22,8 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.testkit.javadsl.TestKit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,17 +36,12 @@ class DiskFaultTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  private final ActorSystem serializers = ActorSystem.create("serializers", ConfigFactory.load());
+  private final ActorSystem serializers = Serializers.SYSTEM;
   private final Random random = new Random(SEED);
   private int runs;
 
   /** The number of random places at which a fault is tried. */
   private int rounds = 2;
-
-  @AfterEach
-  void stop() {
-    TestKit.shutdownActorSystem(serializers);
-  }
 
   /** Runs a workload on a failing disk; what it threw, if it did, and what had been promised. */
   private record Outcome(Path journal, Optional<Throwable> thrown, List<DiskOp> operations) {}
@@ -66,7 +58,7 @@ class DiskFaultTest {
       Object[] workload = {serializers, journal, false, random.nextLong(), 1, writes};
       Optional<Throwable> thrown = Optional.empty();
       try {
-        new DiskLoader().run(Workload.class.getName(), Workload.TYPES, workload);
+        DiskLoader.run(Workload.class.getName(), Workload.TYPES, workload);
       } catch (Exception e) {
         thrown = Optional.of(e);
       }

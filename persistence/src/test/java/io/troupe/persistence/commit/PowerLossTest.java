@@ -3,7 +3,6 @@ package io.troupe.persistence.commit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.LogFile;
 import io.troupe.persistence.disk.DiskLoader;
@@ -25,8 +24,6 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.testkit.javadsl.TestKit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -44,15 +41,10 @@ class PowerLossTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  private final ActorSystem serializers = ActorSystem.create("serializers", ConfigFactory.load());
+  private final ActorSystem serializers = Serializers.SYSTEM;
   private final Random random = new Random(SEED);
   private int crashes;
   private int cuts;
-
-  @AfterEach
-  void stop() {
-    TestKit.shutdownActorSystem(serializers);
-  }
 
   private List<DiskOp> run(int lives, int writes) throws Exception {
     return run(Files.createDirectories(directory.resolve("live-" + ++crashes)), lives, writes);
@@ -62,7 +54,7 @@ class PowerLossTest {
     try (RecordedDisk disk = RecordedDisk.at(root)) {
       Path journal = root.resolve("journal");
       Object[] workload = {serializers, journal, false, random.nextLong(), lives, writes};
-      new DiskLoader().run(Workload.class.getName(), Workload.TYPES, workload);
+      DiskLoader.run(Workload.class.getName(), Workload.TYPES, workload);
       return disk.operations();
     }
   }

@@ -51,13 +51,16 @@ public final class DiskLoader extends ClassLoader {
     registerAsParallelCapable();
   }
 
-  public DiskLoader() {
+  /** Each further loader would have the JVM rewrite and compile all these classes again. */
+  private static final DiskLoader INSTANCE = new DiskLoader();
+
+  private DiskLoader() {
     super(DiskLoader.class.getClassLoader());
   }
 
   /** Creates an object of a class as this loader sees it, and runs it. */
-  public void run(String className, Class<?>[] types, Object... arguments) throws Exception {
-    Class<?> loaded = Class.forName(className, true, this);
+  public static void run(String className, Class<?>[] types, Object... arguments) throws Exception {
+    Class<?> loaded = Class.forName(className, true, INSTANCE);
     var constructor = loaded.getDeclaredConstructor(types);
     constructor.setAccessible(true);
     try {

@@ -2,9 +2,9 @@ package io.troupe.persistence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.commit.JournalSettings;
+import io.troupe.persistence.commit.Serializers;
 import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.commit.Workload;
 import io.troupe.persistence.contract.JournalDriver;
@@ -13,8 +13,6 @@ import io.troupe.persistence.database.Puts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,10 +94,9 @@ class DeletedEventsPurgeTest {
   void events_that_are_deleted_as_soon_as_they_are_written_leave_nothing(boolean useNative)
       throws Exception {
     JournalSettings settings = Workload.settings(journal, useNative);
-    ActorSystem serializers = ActorSystem.create("serializers", ConfigFactory.load());
     int ids = 100;
     EventStore store = EventStore.open(settings);
-    PersistentReprCodec codec = new PersistentReprCodec(serializers);
+    PersistentReprCodec codec = new PersistentReprCodec(Serializers.SYSTEM);
     for (int i = 1; i <= ids; i++) {
       Await.result(
           store.write(JournalDriver.atomic("id-" + i, "w", 1, "x".repeat(1_024)), codec),
@@ -117,8 +114,6 @@ class DeletedEventsPurgeTest {
             .as("event of %d", i)
             .isFalse();
       }
-    } finally {
-      TestKit.shutdownActorSystem(serializers);
     }
   }
 }

@@ -82,7 +82,7 @@ class JournalFromFormat3Test {
   private List<DiskOp> upgrade(RecordedDisk.Fault fault) throws Exception {
     try (RecordedDisk disk = RecordedDisk.at(root)) {
       disk.failBy(fault);
-      new DiskLoader().run(Upgrade.class.getName(), new Class<?>[] {Path.class}, journal);
+      DiskLoader.run(Upgrade.class.getName(), new Class<?>[] {Path.class}, journal);
       return disk.operations();
     }
   }

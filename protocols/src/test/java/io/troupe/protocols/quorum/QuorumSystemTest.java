@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -176,14 +177,21 @@ class QuorumSystemTest {
   /** By the definition, without the shortcut of the production code. */
   private static boolean everyPairMeets(QuorumSystem system) {
     List<Set<NodeId>> all = subsets(system.members());
-    List<Set<NodeId>> phase1 = all.stream().filter(system::isPhase1Quorum).toList();
-    List<Set<NodeId>> phase2 = all.stream().filter(system::isPhase2Quorum).toList();
-    return !phase1.isEmpty()
-        && !phase2.isEmpty()
-        && phase1.stream()
-            .allMatch(one -> phase2.stream().allMatch(two -> one.stream().anyMatch(two::contains)));
+    int[] phase1 = masks(all, system::isPhase1Quorum);
+    int[] phase2 = masks(all, system::isPhase2Quorum);
+    return phase1.length > 0
+        && phase2.length > 0
+        && IntStream.of(phase1)
+            .allMatch(one -> IntStream.of(phase2).allMatch(two -> (one & two) != 0));
   }
 
+  private static int[] masks(List<Set<NodeId>> subsets, Predicate<Set<NodeId>> isQuorum) {
+    return IntStream.range(0, subsets.size())
+        .filter(mask -> isQuorum.test(subsets.get(mask)))
+        .toArray();
+  }
+
+  /** Returns all subsets. The place of each in the list has a bit for each of its nodes. */
   private static List<Set<NodeId>> subsets(List<NodeId> nodes) {
     List<Set<NodeId>> subsets = new ArrayList<>();
     for (int mask = 0; mask < 1 << nodes.size(); mask++) {

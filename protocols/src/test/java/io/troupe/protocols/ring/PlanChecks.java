@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What every plan must fulfil, with the numbers of docs/internals/ring.md. Counts for itself and
@@ -51,10 +52,12 @@ final class PlanChecks {
 
   /** T1. */
   private void everyShardHasItsReplicasOnDifferentMembers() {
-    List<NodeId> nodes = members.stream().map(RingMember::node).toList();
-    for (List<NodeId> row : plan.table().replicas()) {
-      assertThat(row).as(context).hasSize(placed()).doesNotHaveDuplicates().isSubsetOf(nodes);
-    }
+    Set<NodeId> nodes = new HashSet<>(members.stream().map(RingMember::node).toList());
+    assertThat(plan.table().replicas())
+        .as(context)
+        .allMatch(row -> row.size() == placed(), "has all replicas")
+        .allMatch(row -> new HashSet<>(row).size() == row.size(), "has no node twice")
+        .allMatch(nodes::containsAll, "has members only");
   }
 
   /** T2. */
@@ -62,12 +65,11 @@ final class PlanChecks {
     Map<NodeId, Rack> racks = new HashMap<>();
     members.forEach(member -> racks.put(member.node(), member.rack()));
     int most = mostOfARack();
-    for (List<NodeId> row : plan.table().replicas()) {
-      List<Rack> used = row.stream().map(racks::get).toList();
-      used.forEach(
-          rack ->
-              assertThat(Collections.frequency(used, rack)).as(context).isLessThanOrEqualTo(most));
-    }
+    assertThat(plan.table().replicas().stream().map(row -> row.stream().map(racks::get).toList()))
+        .as(context)
+        .allMatch(
+            used -> used.stream().allMatch(rack -> Collections.frequency(used, rack) <= most),
+            "has no rack more than " + most + " times");
   }
 
   /** Deals the replicas of one shard out, one to each rack that has a node left, in rounds. */

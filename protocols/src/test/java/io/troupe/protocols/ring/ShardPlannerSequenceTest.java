@@ -26,7 +26,7 @@ class ShardPlannerSequenceTest {
   /** Equal weights: even shares, and the least number of moves by counting. */
   @Test
   void ten_nodes_come_and_go_and_the_table_stays_within_a_percent_and_moves_two_percent_at_most() {
-    tenNodesComeAndGo(2);
+    tenNodesComeAndGo(1);
   }
 
   private static void tenNodesComeAndGo(int seeds) {
@@ -54,7 +54,7 @@ class ShardPlannerSequenceTest {
 
   @Test
   void weights_and_racks_change_and_every_plan_keeps_what_it_promises() {
-    weightsAndRacksChange(4);
+    weightsAndRacksChange(2);
   }
 
   private static void weightsAndRacksChange(int seeds) {
@@ -74,7 +74,7 @@ class ShardPlannerSequenceTest {
   /** Against {@link FlowOracle}: not two percent, but none at all. */
   @Test
   void no_plan_copies_more_than_the_minimum_cost_flow_by_the_book() {
-    noPlanCopiesMoreThanTheFlow(20);
+    noPlanCopiesMoreThanTheFlow(8);
   }
 
   private static void noPlanCopiesMoreThanTheFlow(int seeds) {

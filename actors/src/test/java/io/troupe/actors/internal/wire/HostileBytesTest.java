@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,8 +23,6 @@ import troupe.shaded.protobuf.ByteString;
 
 /** Whatever bytes arrive, they are a valid object or a {@link WireFormatException}. */
 class HostileBytesTest {
-  private static final int MUTANTS_PER_FILE = 1_000;
-
   /** Fixed, so that a build does not fail by luck; try others with -Dtroupe.seed. */
   private static final long SEED = Long.getLong("troupe.seed", 20_261_123);
 
@@ -44,10 +43,21 @@ class HostileBytesTest {
   @ParameterizedTest
   @MethodSource("names")
   void every_mutant_is_valid_or_refused(String name) {
+    mutate(name, 200);
+  }
+
+  @Tag("ci")
+  @ParameterizedTest
+  @MethodSource("names")
+  void further_mutants_are_valid_or_refused(String name) {
+    mutate(name, 1_000);
+  }
+
+  private static void mutate(String name, int mutants) {
     Encoded golden = GoldenFilesTest.read(name);
     Random random = new Random(SEED ^ name.hashCode());
 
-    for (int i = 0; i < MUTANTS_PER_FILE; i++) {
+    for (int i = 0; i < mutants; i++) {
       byte[] mutant = golden.bytes().clone();
       for (int flips = 1 + random.nextInt(4); flips > 0; flips--) {
         mutant[random.nextInt(mutant.length)] = (byte) random.nextInt(256);
@@ -59,9 +69,20 @@ class HostileBytesTest {
   @ParameterizedTest
   @ValueSource(strings = {"E", "H"})
   void random_bytes_are_valid_or_refused(String manifest) {
+    drawBytes(manifest, 4_000);
+  }
+
+  @Tag("ci")
+  @ParameterizedTest
+  @ValueSource(strings = {"E", "H"})
+  void further_random_bytes_are_valid_or_refused(String manifest) {
+    drawBytes(manifest, 20_000);
+  }
+
+  private static void drawBytes(String manifest, int times) {
     Random random = new Random(SEED);
 
-    for (int i = 0; i < 20_000; i++) {
+    for (int i = 0; i < times; i++) {
       byte[] bytes = new byte[random.nextInt(64)];
       random.nextBytes(bytes);
       assertValidOrRefused(

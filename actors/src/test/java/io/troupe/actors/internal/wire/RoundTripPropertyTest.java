@@ -37,13 +37,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever can be said is read back as it was written, also with counters near their end. */
 class RoundTripPropertyTest {
-  private static final int VALUES_OF_EACH_KIND = 300;
-
   static Stream<Class<?>> kinds() {
     return Stream.of(
             RaftMessage.class,
@@ -60,7 +59,18 @@ class RoundTripPropertyTest {
   @ParameterizedTest
   @MethodSource("kinds")
   void p14_p13_every_field_is_read_back_as_it_was_written(Class<?> kind) {
-    for (int seed = 0; seed < VALUES_OF_EACH_KIND; seed++) {
+    writeAndReadBack(kind, 60);
+  }
+
+  @Tag("ci")
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void so_it_is_with_further_seeds(Class<?> kind) {
+    writeAndReadBack(kind, 300);
+  }
+
+  private static void writeAndReadBack(Class<?> kind, int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       Object written = whole(new Drawn(new SplittableRandom(seed)), kind);
 
       Encoded encoded = Encoded.of(written);

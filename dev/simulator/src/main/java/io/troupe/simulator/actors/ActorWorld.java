@@ -95,6 +95,14 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   private record Term(GroupId group, long number) {}
 
+  /** An event of the trace. Its text is costly, and is made only if somebody reads it. */
+  private record InputOf(GroupId group, RaftInput input) {
+    @Override
+    public String toString() {
+      return group + " " + input;
+    }
+  }
+
   private final Setup setup;
   private final VirtualTime time = new VirtualTime();
   private final RunQueue turns = new RunQueue();
@@ -265,6 +273,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
     return ConfigFactory.parseString(
             """
             troupe.node-id = %s
+            simulated-host = %1$s
             troupe.data-dir = "%s"
             troupe.gateway.contact-points = [%s]
             """
@@ -354,7 +363,8 @@ abstract class ActorWorld<P> implements FaultyWorld {
     if (isOver(node, life)) {
       return;
     }
-    trace.record(node.value(), "input", group.equals(setup.target()) ? input : group + " " + input);
+    trace.record(
+        node.value(), "input", group.equals(setup.target()) ? input : new InputOf(group, input));
     for (Output output : outputs) {
       trace.record(node.value(), "output", output);
       if (output instanceof Output.RoleChanged changed) {

@@ -24,7 +24,7 @@ public final class AddressedProvider extends LocalActorRefProvider {
   public AddressedProvider(
       String name, ActorSystem.Settings settings, EventStream events, DynamicAccess access) {
     super(name, settings, events, access);
-    NodeId node = new NodeId(settings.config().getString("troupe.node-id"));
+    NodeId node = new NodeId(settings.config().getString("simulated-host"));
     this.ownRoot = ActorWorld.addressOf(node) + "/";
   }
 

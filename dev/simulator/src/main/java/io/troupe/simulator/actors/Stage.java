@@ -208,6 +208,7 @@ public final class Stage implements AutoCloseable {
     return ConfigFactory.parseString(
             """
             troupe.node-id = %s
+            simulated-host = %1$s
             troupe.data-dir = "%s"
             troupe.gateway.contact-points = [%s]
             troupe.groups.%s.voters = [%s]

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class ActorSimulationTest {
   private static final String GIVEN = System.getProperty("simulation.scenario", "");
-  private static final int MIN_SEEDS = 10;
+  private static final int MIN_SEEDS = 3;
+  private static final int SEEDS_OF_CI = 10;
   private static final int MAX_SEEDS = 200;
 
   private static final List<Sometimes> EXPECTED =
@@ -59,6 +60,12 @@ class ActorSimulationTest {
       coverage.add(run(seed, 1));
     }
     assertThat(coverage.missing()).doesNotContainAnyElementsOf(EXPECTED);
+  }
+
+  @Test
+  @Tag("ci")
+  void real_actors_keep_their_promises_with_further_seeds() {
+    run(MIN_SEEDS + 1, SEEDS_OF_CI - MIN_SEEDS);
   }
 
   /** Only one drawn scenario in about seventy has this. Of two nodes, one is a follower. */

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
  */
 class EntitySimulationTest {
   private static final String GIVEN = System.getProperty("simulation.scenario", "");
-  private static final int MIN_SEEDS = 4;
+  private static final int MIN_SEEDS = 1;
+  private static final int SEEDS_OF_CI = 4;
   private static final int MAX_SEEDS = 20;
   private static final int ENOUGH_FOR_RARE_EVENTS = 500;
 
@@ -49,6 +50,12 @@ class EntitySimulationTest {
       coverage.add(run(seed, 1));
     }
     assertThat(coverage.missing()).doesNotContainAnyElementsOf(EXPECTED);
+  }
+
+  @Test
+  @Tag("ci")
+  void entities_keep_their_promises_with_further_seeds() {
+    run(MIN_SEEDS + 1, SEEDS_OF_CI - MIN_SEEDS);
   }
 
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */

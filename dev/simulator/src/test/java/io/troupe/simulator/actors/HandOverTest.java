@@ -63,7 +63,6 @@ class HandOverTest {
   void a_user_that_begins_while_others_finish_is_waited_for_too() {
     new GroupWorld(
             "",
-            new StringBuilder(),
             world -> {
               int leader = world.leader().orElseThrow();
               CompletableFuture<Done> first = beginHandOver(world, leader);
@@ -85,7 +84,6 @@ class HandOverTest {
   void users_that_were_asked_in_an_earlier_term_do_not_let_go_of_this_one() {
     new GroupWorld(
             "",
-            new StringBuilder(),
             world -> {
               int leader = world.leader().orElseThrow();
               CompletableFuture<Done> finished = beginHandOver(world, leader);

@@ -130,7 +130,6 @@ class LeaseSettingTest {
   private static void run(int leader, int followers, Consumer<GroupWorld> test) {
     new GroupWorld(
             "raft.leases = on, preferred-leader = n1",
-            new StringBuilder(),
             world -> {
               assertThat(leaseFile(world, 0)).doesNotExist();
               for (int node = 0; node < 3; node++) {

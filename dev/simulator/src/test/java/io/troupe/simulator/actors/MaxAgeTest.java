@@ -42,8 +42,7 @@ class MaxAgeTest {
   private void assertNoReadIsTooOld(Consumer<GroupWorld> faults) {
     Consumer<GroupWorld> load = this::writeAndRead;
 
-    new GroupWorld("preferred-leader = n1", new StringBuilder(), load.andThen(faults).andThen(load))
-        .run();
+    new GroupWorld("preferred-leader = n1", load.andThen(faults).andThen(load)).run();
 
     assertThat(reads)
         .anyMatch(read -> read.seen() < read.acknowledged())

@@ -6,6 +6,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.register.RegisterContention.Figures;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,12 +49,23 @@ class ContentionTest {
 
   static Stream<Arguments>
       nodes_that_change_a_key_at_once_do_not_starve_each_other_and_seldom_lose_track() {
+    return contests(1);
+  }
+
+  @Tag("ci")
+  @ParameterizedTest(name = "down {0}, pauses up to {1} ms, seed {2}")
+  @MethodSource
+  void so_it_is_with_further_seeds(Set<NodeId> down, long pauseMs, long seed) {
+    nodes_that_change_a_key_at_once_do_not_starve_each_other_and_seldom_lose_track(
+        down, pauseMs, seed);
+  }
+
+  static Stream<Arguments> so_it_is_with_further_seeds() {
+    return Stream.concat(contests(2), contests(3));
+  }
+
+  private static Stream<Arguments> contests(long seed) {
     return Stream.of(NONE, ONE)
-        .flatMap(
-            down ->
-                Stream.of(0L, 20L, 100L)
-                    .flatMap(
-                        pause ->
-                            Stream.of(1L, 2L, 3L).map(seed -> Arguments.of(down, pause, seed))));
+        .flatMap(down -> Stream.of(0L, 20L, 100L).map(pause -> Arguments.of(down, pause, seed)));
   }
 }

@@ -9,7 +9,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -17,14 +16,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Groups live longer than their nodes. */
+/**
+ * The cases of the simulator's {@code MembersTest} that move or delete data, over real Artery and
+ * real disks.
+ */
+@Tag("ci")
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
-class MembersTest {
+class MembersOnDiskTest {
   @TempDir Path directory;
 
   private static List<NodeId> nodes(String... names) {
@@ -53,35 +55,6 @@ class MembersTest {
           Members members = cluster.status(node).members();
           return members.stage() == Members.Stage.SETTLED && members.voters().equals(nodes(names));
         });
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void a_change_that_starts_from_an_old_list_removes_no_member(int level) {
-    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
-      Stream.of("node-1", "node-2", "node-3")
-          .forEach(node -> ReplicaHost.get(cluster.system(node)).compatibility().require(level));
-      cluster.start("node-4");
-      cluster.writeUntilCommitted("node-4", "+a");
-      change(cluster.group("node-1"), "node-1", "node-2", "node-3", "node-4");
-      String leader = cluster.awaitLeader();
-      awaitMembers(cluster, leader, "node-1", "node-2", "node-3", "node-4");
-      String follower = cluster.anyBut(leader);
-      List<NodeId> old = nodes("node-1", "node-2", "node-3");
-
-      for (String asked : List.of(leader, follower)) {
-        assertThatThrownBy(() -> get(cluster.group(asked).changeMembers(old, old.subList(0, 2))))
-            .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-            .hasMessageContaining("node-1,node-2,node-3,node-4");
-        assertThatThrownBy(() -> get(cluster.group(asked).changeMembers(old, old)))
-            .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
-      }
-
-      List<NodeId> present = nodes("node-4", "node-3", "node-2", "node-1");
-      assertThat(get(cluster.group(follower).changeMembers(present, present)).next())
-          .containsExactlyInAnyOrderElementsOf(present);
-      assertThat(get(cluster.group(follower).changeMembers(present, old)).next()).isEqualTo(old);
-    }
   }
 
   @Test
@@ -203,30 +176,6 @@ class MembersTest {
   }
 
   @Test
-  void a_group_is_closed_on_one_node_and_started_again_while_the_others_go_on() {
-    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
-      cluster.writeUntilCommitted("node-1", "+a");
-      String leader = cluster.awaitLeader();
-      Troupe troupe = Troupe.get(cluster.system(leader));
-      Group<String, String, String> closed = cluster.group(leader);
-
-      get(troupe.close(closed.id()));
-
-      assertThat(get(closed.write("+no"))).isInstanceOf(Outcome.Rejected.class);
-      String other = cluster.anyBut(leader);
-      cluster.writeUntilCommitted(other, "+b");
-      Group<String, String, String> again = troupe.start(Ledger.GROUP);
-      until(
-          "the log at " + leader,
-          () ->
-              get(again.readLocal("all"))
-                  .match(all -> all.reply().endsWith("+b"), no -> false, no -> false));
-      assertThatThrownBy(() -> troupe.close(new GroupId("other")))
-          .hasMessage("group other is not started on this node");
-    }
-  }
-
-  @Test
   void a_destroyed_group_leaves_no_state_and_its_name_is_not_free() throws IOException {
     try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
@@ -254,45 +203,5 @@ class MembersTest {
   private static boolean isGone(LedgerCluster cluster, String node) {
     GroupStatus status = cluster.status(node);
     return status.members().isDestroyed() && status.snapshotIndex() == status.lastIndex();
-  }
-
-  @Test
-  void a_change_that_a_leader_has_begun_without_a_quorum_is_unknown_and_a_later_one_refused() {
-    String patientLeader = "troupe { client.request-timeout = 1s, raft.disk-stall-timeout = 60s }";
-    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, patientLeader)) {
-      cluster.writeUntilCommitted("node-1", "+a");
-      String leader = cluster.awaitLeader();
-      Group<?, ?, ?> leading = cluster.group(leader);
-      cluster.writeUntilCommitted(leader, "+b");
-      cluster.running().stream()
-          .filter(node -> !node.equals(leader))
-          .forEach(node -> get(Troupe.get(cluster.system(node)).close(leading.id())));
-
-      assertThatThrownBy(() -> get(leading.changeMembers(nodes(leader))))
-          .hasRootCauseInstanceOf(MembersChangeException.Unknown.class);
-      assertThatThrownBy(() -> get(leading.destroy()))
-          .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
-    }
-  }
-
-  @Test
-  void a_change_that_cannot_be_is_refused_with_the_reason() {
-    try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
-      cluster.writeUntilCommitted("node-1", "+a");
-      String leader = cluster.awaitLeader();
-      Group<?, ?, ?> leading = cluster.group(leader);
-      Group<?, ?, ?> other = cluster.group(cluster.anyBut(leader));
-
-      assertThatThrownBy(() -> get(other.changeMembers(nodes("node-3", "node-2", "node-1"))))
-          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-          .hasRootCauseMessage("group ledger: the members are node-1,node-2,node-3 already");
-      assertThatThrownBy(() -> get(leading.renewMember(new NodeId(leader))))
-          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-          .hasRootCauseMessage(
-              "group ledger: only another voter can be renewed; the members are"
-                  + " node-1,node-2,node-3");
-      assertThatThrownBy(() -> leading.changeMembers(nodes()))
-          .isInstanceOf(IllegalArgumentException.class);
-    }
   }
 }
