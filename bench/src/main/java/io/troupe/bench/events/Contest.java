@@ -7,7 +7,10 @@ import io.troupe.bench.driver.ResourceUse;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.events.Phase.Entry;
 import io.troupe.bench.events.Phase.Stage;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts and warms up contestants, and has them take turns in one phase after the other. */
 final class Contest {
@@ -111,12 +116,20 @@ final class Contest {
             forks,
             name.toLowerCase(Locale.ROOT),
             stage == Stage.COLD ? List.of() : WARM_UP_FLAGS,
-            contestant.isRelease() ? Release.classPath(contestant.option()) : ForkedJvm.CLASS_PATH,
+            contestant.isRelease() ? Release.classPath(contestant.option()) : withoutMetrics(),
             ContestantMain.class,
             List.of(contestant.option(), stage.name(), String.valueOf(entities)));
     running.put(contestant, jvm);
     say("starting " + contestant.option() + ", pid " + jvm.pid());
     jvm.ask(ContestantMain.READY);
+  }
+
+  /** Returns this JVM's class path without the module that records metrics: a release has none. */
+  private static String withoutMetrics() {
+    return Stream.of(ForkedJvm.CLASS_PATH.split(File.pathSeparator, -1))
+        .filter(entry -> !entry.contains("troupe-management"))
+        .filter(entry -> !Files.isDirectory(Path.of(entry, "io/troupe/management")))
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /**

@@ -3,22 +3,23 @@ package io.troupe.sharding.internal.pekko;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.pattern.PromiseActorRef;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.Promise;
 
 /** An ask of this node, for those who may end it before its timeout. Thread-safe. */
 public final class OpenAsk {
-  private final PromiseActorRef promise;
+  private final Promise<Object> answer;
 
   /** Null for an ask without a key. */
   private final @Nullable AtomicBoolean isRepeated;
 
   OpenAsk(PromiseActorRef promise, @Nullable AtomicBoolean isRepeated) {
     this.isRepeated = isRepeated;
-    this.promise = promise;
+    this.answer = promise.result();
   }
 
   /** Returns whether it has an answer, has failed or has timed out. */
   public boolean isOver() {
-    return promise.result().isCompleted();
+    return answer.isCompleted();
   }
 
   /** Notes that the command is sent again, so that a failure of one copy proves nothing. */
@@ -29,6 +30,6 @@ public final class OpenAsk {
   }
 
   public void fail(Throwable why) {
-    promise.result().tryFailure(why);
+    answer.tryFailure(why);
   }
 }
