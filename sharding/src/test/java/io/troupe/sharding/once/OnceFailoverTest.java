@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.AskInterruptedException;
-import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -87,9 +86,9 @@ class OnceFailoverTest {
             .start()) {
       ReplicatedSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));
 
-      assertThat(failureOf(ask(sharding.entityRefOnce(Purse.TYPE, "old"), Command.of("keyed"))))
-          .isInstanceOf(CommandFailedException.class)
-          .hasMessageContaining("compatibility level 3");
+      OnceTest.assertCommandFails(
+          ask(sharding.entityRefOnce(Purse.TYPE, "old"), Command.of("keyed")),
+          "compatibility level 3");
       assertThat(get(ask(sharding.entityRefFor(Purse.TYPE, "old"), Command.of("plain"))))
           .containsExactly("plain");
     }

@@ -114,6 +114,21 @@ class OnceTest {
         get(ask.handle((reply, failure) -> failure == null ? new AssertionError(reply) : failure)));
   }
 
+  /**
+   * The ask fails because its command did. An ask that is slow is sent again, and then cannot know
+   * what became of the other copy: it fails for the same reason, with an unknown outcome.
+   */
+  static void assertCommandFails(CompletionStage<?> ask, String reason) {
+    assertThat(failureOf(ask))
+        .hasMessageContaining(reason)
+        .satisfiesAnyOf(
+            failure -> assertThat(failure).isInstanceOf(CommandFailedException.class),
+            failure ->
+                assertThat(failure)
+                    .isInstanceOf(AskInterruptedException.class)
+                    .hasMessageContaining("sent more than once"));
+  }
+
   private static EntityTypeKey<Command> start(
       String name, Function<PersistenceId, Behavior<Command>> create) {
     EntityTypeKey<Command> type = EntityTypeKey.create(Command.class, name);
@@ -213,7 +228,7 @@ class OnceTest {
       ask("node-2", "f", "good" + i, Command.of("" + i));
     }
 
-    failing.forEach(ask -> assertThat(failureOf(ask)).isInstanceOf(CommandFailedException.class));
+    failing.forEach(ask -> assertCommandFails(ask, ""));
     assertThat(get(ask("node-2", "f", "bad1", Command.of("9"))))
         .isEqualTo(List.of("0123456789".split("")));
   }
@@ -251,9 +266,7 @@ class OnceTest {
 
     types.forEach(
         (fix, type) ->
-            assertThat(failureOf(ask(on("node-1").entityRefOnce(type, "a"), Command.of("x"))))
-                .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining(fix));
+            assertCommandFails(ask(on("node-1").entityRefOnce(type, "a"), Command.of("x")), fix));
   }
 
   @Test
@@ -318,15 +331,8 @@ class OnceTest {
 
     bad.forEach(
         (why, step) ->
-            assertThat(
-                    failureOf(
-                        ask(
-                            "node-1",
-                            "h",
-                            "k",
-                            Command.of("x", send("h2", Command.of("y")), step))))
-                .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining(why));
+            assertCommandFails(
+                ask("node-1", "h", "k", Command.of("x", send("h2", Command.of("y")), step)), why));
     assertThat(eventsOf("h")).isEmpty();
     assertThat(waitingOf("Purse|h")).isEmpty();
     assertThat(eventsOf("h2")).isEmpty();
@@ -389,9 +395,8 @@ class OnceTest {
 
   @Test
   void a_command_that_cannot_be_deserialized_fails_its_ask() {
-    assertThat(failureOf(ask("node-2", "p", "k", Command.of("x", new Unreadable()))))
-        .isInstanceOf(CommandFailedException.class)
-        .hasMessageContaining("cannot be deserialized");
+    assertCommandFails(
+        ask("node-2", "p", "k", Command.of("x", new Unreadable())), "cannot be deserialized");
   }
 
   @Test
