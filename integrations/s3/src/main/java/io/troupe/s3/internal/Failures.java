@@ -42,7 +42,7 @@ final class Failures {
     return new IOException("cannot " + action + " " + location + ": " + why);
   }
 
-  private static String advice(S3Exception refusal) {
+  private String advice(S3Exception refusal) {
     String code = codeOf(refusal);
     if (code.equals("NoSuchBucket")) {
       return "; create the bucket";
@@ -53,6 +53,10 @@ final class Failures {
     } else if (refusal.statusCode() == 401 || refusal.statusCode() == 403) {
       return "; check troupe.s3.access-key-id and secret-access-key, and that they may list,"
           + " read, write and delete there";
+    } else if (refusal.statusCode() == 501) {
+      return settings.hasConditionalWrites()
+          ? "; if the server does not know If-None-Match, set troupe.s3.conditional-writes = off"
+          : "; the server lacks a part of the API of S3";
     }
     return refusal.statusCode() >= 500 ? "; see whether the server is well and has space" : "";
   }

@@ -18,6 +18,7 @@ record S3Settings(
     Optional<URI> endpoint,
     String region,
     boolean isPathStyle,
+    boolean hasConditionalWrites,
     Optional<Keys> keys,
     Duration timeout,
     int maxAttempts) {
@@ -47,6 +48,7 @@ record S3Settings(
               .filter(REGION.asMatchPredicate())
               .orElseThrow(() -> wrong("region", "the bucket's region, such as eu-central-1")),
           flag(section, "path-style", endpoint.isPresent()),
+          flag(section, "conditional-writes", true),
           keys(section),
           Duration.ofSeconds(number(section, "timeout-seconds", 60, 3_600)),
           number(section, "max-attempts", 5, 20));

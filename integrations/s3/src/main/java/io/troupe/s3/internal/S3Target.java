@@ -34,6 +34,7 @@ public final class S3Target implements BackupTarget {
   private final Location location;
   private final S3Client client;
   private final Failures failures;
+  private final boolean hasConditionalWrites;
   private final int keysInPage;
   private final int bytesInRange;
 
@@ -41,6 +42,7 @@ public final class S3Target implements BackupTarget {
     this.location = location;
     this.client = Clients.create(settings);
     this.failures = new Failures(location, settings);
+    this.hasConditionalWrites = settings.hasConditionalWrites();
     this.keysInPage = keysInPage;
     this.bytesInRange = bytesInRange;
   }
@@ -53,7 +55,7 @@ public final class S3Target implements BackupTarget {
 
   /**
    * The condition on the upload decides between two calls at once. The look before it protects
-   * existing objects on a server that ignores conditions.
+   * existing objects on a server that ignores conditions, or gets none.
    */
   @Override
   public boolean create(String name, byte[] content, int length) throws IOException {
@@ -71,7 +73,7 @@ public final class S3Target implements BackupTarget {
           put ->
               put.bucket(location.bucket())
                   .key(key)
-                  .ifNoneMatch("*")
+                  .ifNoneMatch(hasConditionalWrites ? "*" : null)
                   .contentMD5(Md5Utils.md5AsBase64(content)),
           RequestBody.fromBytes(content));
       return true;
