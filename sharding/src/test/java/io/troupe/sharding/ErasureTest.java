@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -42,6 +43,8 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
@@ -151,6 +154,54 @@ class ErasureTest {
       assertThat(filesWithSecret("node-1")).isEmpty();
       assertQueriesFindOnlyOthers(system);
       assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
+    }
+  }
+
+  /** Persists on a timer, and restarts soon after a write that fails. */
+  private static Behavior<Write> restless(String id) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  Write tick = new Write("tick", context.getSystem().ignoreRef());
+                  timers.startTimerWithFixedDelay(tick, Duration.ofMillis(20));
+                  Duration backoff = Duration.ofMillis(20);
+                  return new EventSourcedBehavior<Write, String, String>(
+                      PersistenceId.of(TYPE.name(), id),
+                      SupervisorStrategy.restartWithBackoff(backoff, backoff, 0)) {
+                    @Override
+                    public String emptyState() {
+                      return "";
+                    }
+
+                    @Override
+                    public CommandHandler<Write, String, String> commandHandler() {
+                      return (state, write) ->
+                          Effect().persist("tick").thenReply(write.replyTo(), after -> after);
+                    }
+
+                    @Override
+                    public EventHandler<String, String> eventHandler() {
+                      return (state, event) -> event;
+                    }
+                  };
+                }));
+  }
+
+  @Test
+  @Tag("ci")
+  void an_entity_that_writes_and_restarts_by_itself_is_stopped_before_it_is_erased() {
+    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ReplicatedSharding.get(system).init(Entity.of(TYPE, it -> restless(it.getEntityId())));
+      write(system, SECRET, "start");
+      List<String> ids =
+          IntStream.range(0, 300).mapToObj(n -> n == 0 ? "Diary|" + SECRET : "child" + n).toList();
+
+      done(ShardingAdmin.get(system).erase("Diary", SECRET, ids, progress -> {}));
+
+      assertThat(filesWithSecret("node-1")).isEmpty();
+      assertThat(StoreNode.get(system).shards().hosted().startingWith("Diary|")).isEmpty();
     }
   }
 

@@ -20,12 +20,14 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,9 @@ final class Erasure {
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
   private static final int MAX_IDS = 1_000;
+
+  /** The time for an actor to end, and for the writes that it has begun to arrive. */
+  private static final Duration LAST_WRITES = Duration.ofMillis(250);
 
   private final Job job;
   private final RingClient ring;
@@ -96,25 +101,55 @@ final class Erasure {
             (events, states) -> events.getDone().getNewest() > 0 || states.getItemsCount() > 0);
   }
 
+  /**
+   * Stops the actor first, as it would write again. Without events or a state it is not stopped
+   * yet, because the call may still be refused. Then all is done a second time: a durable timer may
+   * have started the actor again, and an actor ends a little later than its shard answers.
+   */
   private CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, List<String> persistenceIds) {
     String key = type + "|" + entityId;
-    CompletionStage<Boolean> isKnown = CompletableFuture.completedStage(persistenceIds.isEmpty());
-    for (String id : persistenceIds) {
+    List<String> ids =
+        persistenceIds.stream().sorted(Comparator.comparing(id -> !id.equals(key))).toList();
+    EraseEntity entity = EraseEntity.newBuilder().setType(type).setEntityId(entityId).build();
+    Supplier<CompletionStage<Reply>> stop =
+        () -> write(shards.of(key), Command.newBuilder().setEraseEntity(entity));
+    return anyHasData(ids)
+        .thenCompose(
+            hasData ->
+                hasData
+                    ? stop.get().thenCompose(done -> eraseAll(ids)).thenApply(known -> true)
+                    : eraseAll(ids))
+        .thenCompose(
+            known -> {
+              if (!known && !ids.isEmpty()) {
+                throw new Refusal(
+                    "nothing is stored under this persistence id. Check type and id; if the"
+                        + " entity's persistence id is not TYPE|ID, name it; if it has none, give"
+                        + " --not-persistent, or an empty list");
+              }
+              return stop.get();
+            })
+        .thenCompose(done -> steps.pause(LAST_WRITES))
+        .thenCompose(paused -> eraseAll(ids))
+        .thenCompose(known -> scrub());
+  }
+
+  private CompletionStage<Boolean> anyHasData(List<String> ids) {
+    CompletionStage<Boolean> any = CompletableFuture.completedStage(false);
+    for (String id : ids) {
+      any = any.thenCompose(found -> found ? CompletableFuture.completedStage(true) : hasData(id));
+    }
+    return any;
+  }
+
+  /** Returns whether the shards knew any of the ids. */
+  private CompletionStage<Boolean> eraseAll(List<String> ids) {
+    CompletionStage<Boolean> isKnown = CompletableFuture.completedStage(false);
+    for (String id : ids) {
       isKnown = isKnown.thenCompose(before -> erase(id).thenApply(now -> before || now));
     }
-    EraseEntity entity = EraseEntity.newBuilder().setType(type).setEntityId(entityId).build();
-    return isKnown.thenCompose(
-        known -> {
-          if (!known) {
-            throw new Refusal(
-                "nothing is stored under this persistence id. Check type and id; if the entity's"
-                    + " persistence id is not TYPE|ID, name it; if it has none, give"
-                    + " --not-persistent, or an empty list");
-          }
-          return write(shards.of(key), Command.newBuilder().setEraseEntity(entity))
-              .thenCompose(done -> scrub());
-        });
+    return isKnown;
   }
 
   private static boolean isNoId(String id) {
