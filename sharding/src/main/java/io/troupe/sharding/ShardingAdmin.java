@@ -146,7 +146,8 @@ public final class ShardingAdmin implements Extension {
    * offsets.
    *
    * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
-   * backup that it began. Refused if the target has backups of several clusters.
+   * backup that it began. Refused if the target has backups of several clusters, or a later backup
+   * without its manifest: name one by its id then.
    *
    * @param source such as {@code file:///var/backups}; only this node reads it
    * @return the backup that was restored

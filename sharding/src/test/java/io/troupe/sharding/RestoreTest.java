@@ -18,9 +18,11 @@ import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
@@ -34,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.persistence.query.Offset;
@@ -157,6 +160,27 @@ class RestoreTest {
       assertThat(ofNew.isFull()).isTrue();
       assertThat(ofNew.store()).isNotEqualTo(increment.store());
       assertThat(Backups.verify(target, progress -> {})).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void the_largest_snapshot_that_a_cluster_takes_is_restored_with_the_same_settings() {
+    int maxBytes = 200 << 10;
+    String limit = "troupe.sharding.max-object-bytes = " + maxBytes + "\n";
+    Command largest =
+        IntStream.iterate(maxBytes, bytes -> bytes - 1)
+            .mapToObj(bytes -> Commands.saveSnapshot("large", 1, 1, "x".repeat(bytes)))
+            .filter(command -> command.getSerializedSize() <= maxBytes)
+            .findFirst()
+            .orElseThrow();
+    try (TestCluster old = Clusters.start(directory.resolve("old"), 1, limit);
+        TestCluster fresh = Clusters.start(directory.resolve("new"), 1, limit + AWAIT)) {
+      Shard shard = get(StoreNode.get(old.system("node-1")).shards().open()).of("large");
+      assertThat(get(shard.write(largest)).hasDone()).isTrue();
+      Backup backup = done(admin(old, "node-1").backup(target, true, progress -> {}));
+
+      assertThat(done(admin(fresh, "node-1").restore(target, progress -> {}))).isEqualTo(backup);
     }
   }
 

@@ -3,7 +3,6 @@ package io.troupe.simulator.actors;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.data.backup.format.Targets;
-import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.data.restore.ClusterShards;
 import io.troupe.sharding.internal.data.restore.Destination;
 import io.troupe.sharding.internal.data.restore.Restore;
@@ -15,6 +14,7 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +35,8 @@ final class SteppedRestore implements Destination {
   }
 
   /**
-   * Restores the newest backup of a target through one node. Returns whether the restore is done.
+   * Restores the newest complete backup of a target through one node. Returns whether the restore
+   * is done.
    *
    * @param loads the restore is given up if it needs more steps of loading than these
    */
@@ -51,7 +52,9 @@ final class SteppedRestore implements Destination {
               target,
               () -> world.timeOfDayMillis(at.node()),
               new Job(JobKind.RESTORE, "restore", progress -> {}, Runnable::run))
-          .run(BackupChoice.newest(), access.restoreGate().isEnabled());
+          .run(
+              (catalog, begun) -> catalog.lastBefore(Instant.MAX),
+              access.restoreGate().isEnabled());
       return true;
     } catch (CancellationException givenUp) {
       return false;

@@ -17,6 +17,7 @@ import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.Loss;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -33,6 +34,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** Backups of real actors in virtual time, with one fault at a time. */
@@ -121,6 +124,37 @@ class TakingBackupsTest {
               .isLessThan(Duration.ofSeconds(4));
           assertThat(listed()).doesNotContain(first).anyMatch(Backup::isFull).hasSizeBetween(1, 12);
           assertThat(problems(other)).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".manifest", ".piece"})
+  void the_schedule_begins_a_new_chain_when_its_chain_loses_an_object_and_says_so(String ending) {
+    run(
+        3,
+        "troupe.sharding.backup { target = \"%s\", interval = 1s, full-interval = 20s }"
+            .formatted(target()),
+        () -> {
+          for (int second = 0; second < 5; second++) {
+            put(0, "id", 1);
+            world.pass(Duration.ofSeconds(1));
+          }
+          String chain = listed().get(0).id().replace("-1.0", "-1");
+          File[] lost =
+              Path.of(target())
+                  .resolve(chain)
+                  .toFile()
+                  .listFiles((in, name) -> name.startsWith("000000001") && name.endsWith(ending));
+          assertThat(lost).hasSize(1).allMatch(File::delete);
+          int left = listed().size();
+
+          world.pass(Duration.ofSeconds(3));
+
+          assertThat(listed().get(left).id()).endsWith("-2.0");
+          int leader = world.leader().orElseThrow();
+          assertThat(problems(leader)).singleElement().asString().contains(lost[0].getName());
+          world.pass(Duration.ofSeconds(20));
+          assertThat(problems(leader)).isEmpty();
         });
   }
 

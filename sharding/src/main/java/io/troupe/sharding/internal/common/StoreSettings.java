@@ -34,6 +34,15 @@ public record StoreSettings(
   /** The number of writes of the largest size that may wait on a node. */
   public static final int MAX_LARGE_WRITES = 4;
 
+  /**
+   * A record of a backup may exceed {@code maxObjectBytes} by so much: it has more fields than the
+   * command that stored it, and may join 32 KiB of small events under one long id.
+   */
+  public static final int RECORD_EXCESS_BYTES = 33 << 10;
+
+  /** The same for the command that loads such a record. */
+  public static final int LOAD_EXCESS_BYTES = RECORD_EXCESS_BYTES + (1 << 10);
+
   /** The shards' changes that wait to be written take at most the write buffer divided by this. */
   private static final int SHARE_OF_UNWRITTEN = 8;
 

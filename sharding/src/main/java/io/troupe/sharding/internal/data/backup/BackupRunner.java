@@ -10,7 +10,6 @@ import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Retention;
 import io.troupe.sharding.internal.data.backup.format.Targets;
-import io.troupe.sharding.internal.data.backup.format.UnreadableBackupException;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.ring.BackupRun;
 import io.troupe.sharding.internal.proto.ring.EndBackup;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,11 +58,16 @@ final class BackupRunner {
 
   private record Request(URI target, boolean isFull, boolean isScheduled, Job job) {}
 
+  /** An object that the schedule's chain has lost. */
+  private record Damage(String what, long foundNanos) {}
+
   private final Setup setup;
   private final Steps steps;
 
-  /** The last scheduled backup of this node, which spares the next one a listing. */
-  private volatile @Nullable Manifest lastScheduled;
+  /** The chain that the schedule extends, so that its manifests need not be read each time. */
+  private volatile List<Manifest> scheduledChain = List.of();
+
+  private volatile @Nullable Damage damage;
 
   private volatile long retentionDueNanos;
 
@@ -86,6 +91,14 @@ final class BackupRunner {
     Job unwatched = new Job(JobKind.BACKUP, "take a backup", progress -> {}, Runnable::run);
     return run(new Request(target, false, true, unwatched))
         .handle((result, failure) -> Optional.ofNullable(failure).map(Job::reasonOf));
+  }
+
+  /** Returns a line for the operator if this node has found a broken chain in a full interval. */
+  Optional<String> problem() {
+    Duration shown = setup.settings().fullInterval();
+    return Optional.ofNullable(damage)
+        .filter(last -> Duration.ofNanos(steps.nowNanos() - last.foundNanos()).compareTo(shown) < 0)
+        .map(Damage::what);
   }
 
   private CompletionStage<BackupTask.Result> run(Request request) {
@@ -144,13 +157,15 @@ final class BackupRunner {
    * in the place of a lost one, whose backups are in the same target.
    */
   private BackupTask.Order orderFor(Request request, BackupTarget target) throws IOException {
-    Catalog catalog = new Catalog(target);
-    Manifest known = request.isScheduled() ? lastScheduled : null;
-    Optional<Manifest> newest =
-        known == null ? catalog.newest(setup.store()) : catalog.newest(known);
+    List<Manifest> known = request.isScheduled() ? scheduledChain : List.of();
+    List<Manifest> chain =
+        new Catalog(target).newestChain(setup.store(), known, what -> onDamage(request, what));
+    if (request.isScheduled()) {
+      scheduledChain = chain;
+    }
+    Optional<Manifest> newest = chain.stream().reduce((earlier, later) -> later);
     boolean isFull =
-        request.isFull()
-            || (request.isScheduled() && newest.isPresent() && isOld(catalog, newest.get()));
+        request.isFull() || (request.isScheduled() && !chain.isEmpty() && isOld(chain.get(0)));
     return new BackupTask.Order(
         target,
         setup.store(),
@@ -159,15 +174,26 @@ final class BackupRunner {
         request.job());
   }
 
-  /** A chain whose full backup cannot be read is of no use. */
-  private boolean isOld(Catalog catalog, Manifest newest) throws IOException {
-    try {
-      long ageMillis =
-          setup.surroundings().currentTimeMillis() - catalog.fullOf(newest).getMoment().getMillis();
-      return Math.abs(ageMillis) >= setup.settings().fullInterval().toMillis();
-    } catch (UnreadableBackupException e) {
-      return true;
+  private void onDamage(Request request, String what) {
+    String line =
+        "a chain of backups is broken, so a new one is begun: "
+            + what
+            + ". Find out what changes the target; `troupe backup verify TARGET` says which backups"
+            + " are lost";
+    LOG.warn("The target needs attention: {}", line);
+    if (setup.settings().target().equals(Optional.of(request.target()))) {
+      damage = new Damage(line, steps.nowNanos());
     }
+  }
+
+  private boolean isOld(Manifest full) {
+    long ageMillis = setup.surroundings().currentTimeMillis() - full.getMoment().getMillis();
+    return Math.abs(ageMillis) >= setup.settings().fullInterval().toMillis();
+  }
+
+  /** Returns the schedule's chain with its next backup, which may begin a new one. */
+  private List<Manifest> chainWith(Manifest next) {
+    return Stream.concat(scheduledChain.stream().limit(next.getNumber()), Stream.of(next)).toList();
   }
 
   /** Closes the target. A failure here does not fail a backup that is complete. */
@@ -176,7 +202,7 @@ final class BackupRunner {
     try (target) {
       taken.ifPresent(backup -> log(request, Manifests.describe(backup)));
       if (request.isScheduled()) {
-        taken.ifPresent(backup -> lastScheduled = backup);
+        taken.ifPresent(backup -> scheduledChain = chainWith(backup));
         deleteOld(target, taken);
       }
     } catch (IOException | RuntimeException e) {

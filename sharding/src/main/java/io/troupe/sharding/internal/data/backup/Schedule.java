@@ -82,6 +82,7 @@ final class Schedule {
     if (!failed.isEmpty()) {
       problems.add("the last scheduled backup has failed: " + failed);
     }
+    runner.problem().ifPresent(problems::add);
     if (age.withoutBackup().compareTo(settings.interval().plus(settings.overdueAfter())) > 0) {
       problems.add(
           "a scheduled backup is later than troupe.sharding.backup.overdue-after allows: see the"

@@ -18,14 +18,21 @@ public interface BackupChoice {
   /** The old cluster may have added increments since a restore began, so that one goes on. */
   static BackupChoice newest() {
     return (catalog, begun) ->
-        begun.isPresent() ? catalog.find(begun.get()) : catalog.lastBefore(Instant.MAX);
+        begun.isPresent() ? catalog.find(begun.get()) : lastBefore(Instant.MAX).in(catalog, begun);
   }
 
   static BackupChoice withId(String id) {
     return (catalog, begun) -> catalog.find(id);
   }
 
+  /** Only {@link #withId} passes over a backup that may have lost its manifest. */
   static BackupChoice lastBefore(Instant time) {
-    return (catalog, begun) -> catalog.lastBefore(time);
+    return (catalog, begun) -> {
+      Manifest last = catalog.lastBefore(time);
+      if (begun.isEmpty()) {
+        catalog.requireNoneLostAfter(last, time);
+      }
+      return last;
+    };
   }
 }

@@ -45,6 +45,8 @@ final class ChainReader {
   /** The number of the last backup that erases an id, by its hash. */
   private final Map<ByteString, Integer> erasedIn = new HashMap<>();
 
+  private int largestBytes;
+
   private ChainReader(Catalog catalog, List<Manifest> chain, Consumer<Progress> progress) {
     this.catalog = catalog;
     this.chain = chain;
@@ -68,11 +70,19 @@ final class ChainReader {
           if (record.hasErased()) {
             erasedIn.put(record.getErased().getHash(), manifest.getNumber());
           }
+          for (BackupRecord part : split(record)) {
+            largestBytes = Math.max(largestBytes, part.getSerializedSize());
+          }
         }
         done += manifest.getPieces(index).getBytes();
         progress.accept(new Progress("verifying bytes", done, total));
       }
     }
+  }
+
+  /** Returns the size of the largest record that a sink can get. */
+  int largestBytes() {
+    return largestBytes;
   }
 
   void readInto(Sink sink) throws IOException, InterruptedException {

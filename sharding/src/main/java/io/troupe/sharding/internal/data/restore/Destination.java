@@ -11,7 +11,7 @@ public interface Destination {
   /** Returns the shard of a persistence id. */
   int shardOf(String persistenceId);
 
-  /** Returns the size of the largest command. */
+  /** Returns {@code max-object-bytes}, which a load of one record may exceed a little. */
   int maxCommandBytes();
 
   /** Returns whether the shards store rows. That is known once they have told their status. */

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.node.RestoreGate;
@@ -81,6 +82,7 @@ public final class Restore {
     List<Manifest> later = catalog.lastSince(backup);
     opening(backup, later); // refuses now what could not be opened
     ChainReader records = ChainReader.verified(catalog, backup, job::report);
+    requireRoom(backup, records.largestBytes());
 
     job.beginChanges();
     Batches batches = new Batches(destination, Manifests.hash(backup), close(backup));
@@ -106,6 +108,16 @@ public final class Restore {
           ("backup %s has keys, sends or timers, which need compatibility level %d: upgrade all"
                   + " nodes, and do not set troupe.compatibility.max-level below %d")
               .formatted(Manifests.describe(backup).id(), RowLimits.LEVEL, RowLimits.LEVEL));
+    }
+  }
+
+  private void requireRoom(Manifest backup, int recordBytes) {
+    if (recordBytes > destination.maxCommandBytes() + StoreSettings.RECORD_EXCESS_BYTES) {
+      throw new Refusal(
+          ("backup %s has a record of %d bytes, but troupe.sharding.max-object-bytes is %d: give"
+                  + " all nodes the limit of the old cluster")
+              .formatted(
+                  Manifests.describe(backup).id(), recordBytes, destination.maxCommandBytes()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.client;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -61,7 +62,8 @@ final class ShardWrites {
 
   void write(Command command, WriteCallback callback) {
     int maxBytes = shared.settings().maxObjectBytes();
-    if (command.getSerializedSize() > maxBytes) {
+    int excessBytes = command.hasLoad() ? StoreSettings.LOAD_EXCESS_BYTES : 0;
+    if (command.getSerializedSize() > maxBytes + excessBytes) {
       callback.onFailure(
           new JournalException.Overloaded(
               "a write takes "

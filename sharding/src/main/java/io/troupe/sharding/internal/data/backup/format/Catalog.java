@@ -41,23 +41,12 @@ public final class Catalog {
    * missing or has another size. This reads all manifests of that chain.
    */
   public Optional<Manifest> newest(long store) throws IOException {
-    List<BackupTarget.Entry> entries = target.list(BackupId.prefixOf(store));
-    NavigableSet<BackupId> ids = idsIn(entries);
-    if (ids.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      Manifest last = manifest(ids.last());
-      return firstLost(chainTo(last), entries).isEmpty() ? Optional.of(last) : Optional.empty();
-    } catch (UnreadableBackupException e) {
-      return Optional.empty();
-    }
+    return newestChain(store, List.of(), damage -> {}).stream().reduce((earlier, later) -> later);
   }
 
   /** Returns the first piece of some backups that a listing lacks, or has with another size. */
   static Optional<String> firstLost(List<Manifest> backups, List<BackupTarget.Entry> listing) {
-    Map<String, Long> sizes = new HashMap<>();
-    listing.forEach(entry -> sizes.put(entry.name(), entry.bytes()));
+    Map<String, Long> sizes = sizesIn(listing);
     for (Manifest backup : backups) {
       for (int index = 0; index < backup.getPiecesCount(); index++) {
         String piece = Manifests.attempt(backup).piece(index);
@@ -70,26 +59,62 @@ public final class Catalog {
   }
 
   /**
-   * Returns what {@link #newest(long)} does. While the backup that the caller knows is still the
-   * newest, this takes three reads, however many backups there are.
+   * Returns the chain that ends with {@link #newest}, from its full backup on; empty if a full
+   * backup is needed. While the chain that the caller knows is the newest, and whole, this takes
+   * two reads and a listing of that chain.
+   *
+   * @param known may be empty
+   * @param damage is told of an object that the newest chain has lost
    */
-  public Optional<Manifest> newest(Manifest known) throws IOException {
-    BackupId id = BackupId.of(known);
-    try {
-      if (!exists(id.withNumber(id.number() + 1))
-          && !exists(new BackupId(id.store(), id.chain() + 1, 0))
-          && manifest(id).equals(known)) {
-        return Optional.of(known);
-      }
-    } catch (UnreadableBackupException e) {
-      // The listing tells what is left.
+  public List<Manifest> newestChain(long store, List<Manifest> known, Consumer<String> damage)
+      throws IOException {
+    if (!known.isEmpty() && isNewestAndWhole(known)) {
+      return known;
     }
-    return newest(known.getStore());
+    List<BackupTarget.Entry> entries = target.list(BackupId.prefixOf(store));
+    NavigableSet<BackupId> ids = idsIn(entries);
+    if (!known.isEmpty()) {
+      BackupId last = BackupId.of(known.get(known.size() - 1));
+      if (ids.ceiling(last) == null) {
+        damage.accept(last.manifest() + " is missing");
+        return List.of();
+      }
+    }
+    try {
+      List<Manifest> chain = ids.isEmpty() ? List.of() : chainTo(manifest(ids.last()));
+      Optional<String> lost = firstLost(chain, entries);
+      lost.ifPresent(piece -> damage.accept(piece + " is missing, or has another size"));
+      return lost.isEmpty() ? chain : List.of();
+    } catch (UnreadableBackupException e) {
+      damage.accept(e.getMessage());
+      return List.of();
+    }
   }
 
-  /** Returns the full backup of a backup's chain. */
-  public Manifest fullOf(Manifest backup) throws IOException {
-    return backup.getNumber() == 0 ? backup : manifest(BackupId.of(backup).withNumber(0));
+  private boolean isNewestAndWhole(List<Manifest> chain) throws IOException {
+    Manifest last = chain.get(chain.size() - 1);
+    BackupId id = BackupId.of(last);
+    List<BackupTarget.Entry> entries = target.list(id.chainName() + "/");
+    Map<String, Long> sizes = sizesIn(entries);
+    for (Manifest backup : chain) {
+      if (sizes.getOrDefault(BackupId.of(backup).manifest(), 0L) != Envelope.wrap(backup).length) {
+        return false;
+      }
+    }
+    try {
+      return firstLost(chain, entries).isEmpty()
+          && idsIn(entries).last().equals(id)
+          && !exists(new BackupId(id.store(), id.chain() + 1, 0))
+          && manifest(id).equals(last);
+    } catch (UnreadableBackupException e) {
+      return false;
+    }
+  }
+
+  private static Map<String, Long> sizesIn(List<BackupTarget.Entry> listing) {
+    Map<String, Long> sizes = new HashMap<>();
+    listing.forEach(entry -> sizes.put(entry.name(), entry.bytes()));
+    return sizes;
   }
 
   boolean exists(BackupId id) throws IOException {
@@ -119,11 +144,39 @@ public final class Catalog {
 
   /** Returns the ids of the backups that have pieces but no manifest, in their order. */
   public List<String> incomplete() throws IOException {
-    List<BackupTarget.Entry> entries = target.list("");
+    return incompleteIn(target.list("")).stream().map(BackupId::toString).toList();
+  }
+
+  private static NavigableSet<BackupId> incompleteIn(List<BackupTarget.Entry> entries) {
     NavigableSet<BackupId> ids = new TreeSet<>();
     entries.forEach(entry -> BackupId.ofPiece(entry.name()).ifPresent(it -> ids.add(it.backup())));
     idsIn(entries).forEach(ids::remove);
-    return ids.stream().map(BackupId::toString).toList();
+    return ids;
+  }
+
+  /**
+   * Fails if a backup without a manifest may be later than {@code chosen}, and still before {@code
+   * time}. Nothing tells whether that backup was interrupted, or was complete once.
+   *
+   * @param chosen the result of {@link #lastBefore} for that time
+   */
+  public void requireNoneLostAfter(Manifest chosen, Instant time) throws IOException {
+    BackupId id = BackupId.of(chosen);
+    List<BackupTarget.Entry> entries = target.list("");
+    NavigableSet<BackupId> later = idsIn(entries).tailSet(id, false);
+    for (BackupId lost : incompleteIn(entries).tailSet(id, false).descendingSet()) {
+      BackupId before = later.lower(lost);
+      boolean isTooLate =
+          (before != null && before.store() == lost.store())
+              || (lost.store() != id.store() && !Instant.ofEpochMilli(lost.store()).isBefore(time));
+      if (!isTooLate) {
+        throw new IOException(
+            ("backup %s in %s has pieces but no manifest: it is being taken, was interrupted, or"
+                    + " has lost its manifest. To restore the earlier backup of %s, add --backup"
+                    + " %s, or give that id")
+                .formatted(lost, target, Manifests.describe(chosen).time(), id));
+      }
+    }
   }
 
   /** Returns the backup with an id. */

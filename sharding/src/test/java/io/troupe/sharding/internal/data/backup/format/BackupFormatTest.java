@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import troupe.shaded.protobuf.ByteString;
@@ -351,17 +352,17 @@ class BackupFormatTest {
 
   @Test
   void the_last_backup_is_found_by_its_count_whatever_the_clocks_said() throws IOException {
-    Manifest first = backups.increment(backups.full(1), 5);
-    assertThat(catalog.newest(first)).contains(first);
+    Manifest full = backups.full(1);
+    List<Manifest> known = List.of(full, backups.increment(full, 5));
+    assertThat(catalog.newestChain(STORE, known, Assertions::fail)).isSameAs(known);
     Manifest second = backups.full(4);
 
-    assertThat(catalog.newest(first)).contains(second);
+    assertThat(catalog.newestChain(STORE, known, Assertions::fail)).containsExactly(second);
     assertThat(catalog.lastBefore(Instant.MAX)).isEqualTo(second);
-    assertThat(catalog.lastBefore(Instant.ofEpochMilli(at(4).getMillis())))
-        .isEqualTo(catalog.fullOf(first));
+    assertThat(catalog.lastBefore(Instant.ofEpochMilli(at(4).getMillis()))).isEqualTo(full);
     assertThatThrownBy(() -> catalog.lastBefore(Instant.EPOCH))
         .hasMessageEndingWith("has no backup before 1970-01-01T00:00:00Z");
-    assertThatThrownBy(() -> catalog.find("../" + id(first)))
+    assertThatThrownBy(() -> catalog.find("../" + id(full)))
         .hasMessageContaining("has no backup with the id");
   }
 

@@ -38,6 +38,7 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +149,44 @@ class LoadingTest {
     assertRefused(restore(BackupChoice.newest())).endsWith(".piece is truncated to 0 bytes");
     assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
     assertThat(restore(BackupChoice.withId("1-1.0"))).isEqualTo(done(full));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_backup_without_its_manifest_is_passed_over_only_by_naming_another(boolean isFull)
+      throws IOException {
+    Manifest earlier = backUp();
+    old.write("a|0", WRITER.append("a|0", 3, 3));
+    Manifest lost = old.backUp(target, isFull, NOW + 1, random);
+    target.delete(isFull ? "1-2/000000000.manifest" : "1-1/000000001.manifest");
+
+    for (BackupChoice choice :
+        List.of(BackupChoice.newest(), BackupChoice.lastBefore(Instant.ofEpochMilli(NOW + 2)))) {
+      assertRefused(restore(choice)).contains(Manifests.describe(lost).id(), "--backup 1-1.0");
+    }
+    assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
+    assertThat(restore(BackupChoice.withId("1-1.0"))).isEqualTo(done(earlier));
+  }
+
+  @Test
+  void a_backup_without_its_manifest_does_not_matter_if_it_is_too_late_anyway() throws IOException {
+    Manifest wanted = backUp();
+    old.backUp(target, true, NOW + 10, random);
+    old.backUp(target, true, NOW + 20, random);
+    target.delete("1-3/000000000.manifest");
+
+    assertThat(restore(BackupChoice.lastBefore(Instant.ofEpochMilli(NOW + 5))))
+        .isEqualTo(done(wanted));
+  }
+
+  @Test
+  void a_record_beyond_the_limit_of_this_cluster_is_refused_before_anything_is_written()
+      throws IOException {
+    old.write("a|0", saveSnapshot("a|0", 2, 0, "x".repeat(100_000)));
+    backUp();
+
+    assertRefused(restore(BackupChoice.newest())).contains("troupe.sharding.max-object-bytes");
+    assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
   }
 
   @Test
