@@ -17,12 +17,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 
 /**
  * Shows and changes where the shards are, for operators. Any node may be asked, except by {@link
@@ -267,6 +273,43 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
     return data.importFrom(file, progress);
+  }
+
+  /**
+   * Makes this store equal to other plugins of Pekko Persistence, which this node's configuration
+   * has. It copies what a recovery would get: events as they are stored, with their tags, the
+   * newest snapshots, durable states and remembered entities. The application may run on those
+   * plugins meanwhile, and must stop for the last call. Its entities must not run here before then.
+   *
+   * <p>All ids are read and compared before anything is written. An id that does not fit is listed
+   * in {@link Copied#refused}, and the others are copied. A repeated call copies what is new, and
+   * deletes the events, snapshots and states that the source has deleted. It never deletes what an
+   * entity has written here and the source has not got.
+   *
+   * <p>Afterwards, a query by tag goes on from an offset of the source's read journal with the
+   * events that entities write here. Refused below compatibility level 3.
+   */
+  public CompletionStage<AdminResult<Copied>> copyFrom(
+      CopySource source, Consumer<Progress> progress) {
+    return data.copyFrom(Objects.requireNonNull(source), Objects.requireNonNull(progress));
+  }
+
+  /** Serves {@link EventCopy}. */
+  <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery>
+      CompletionStage<AdminResult<Copied>> copyEvents(
+          J readJournal, Function<Object, Set<String>> tags) {
+    return data.copyFrom(readJournal, tags);
+  }
+
+  /**
+   * Returns, for each tag, the offset of its last event in another journal at the end of the last
+   * copy from or to that journal. A projection that had caught up here goes on from this offset
+   * there. The map is empty if there was no such copy, or if that journal has no query by tag.
+   *
+   * @param journal a plugin id, such as {@code jdbc-journal}
+   */
+  public CompletionStage<SortedMap<String, Offset>> offsetsOfCopy(String journal) {
+    return data.offsetsOfCopy(Objects.requireNonNull(journal));
   }
 
   /**

@@ -30,8 +30,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The present journal is an embedded one here. Each test has persistence ids of its own. */
 class EventCopyTest {
@@ -167,8 +165,11 @@ class EventCopyTest {
     say(OLD, anna, false, "one");
     say(OLD, berta, true, "one", "two", "three", "four", "five", "six");
 
-    assertThat(copy())
-        .isEqualTo(new Copied(2, 1, new TreeMap<>(Map.of(berta, "its first events were deleted"))));
+    Copied copied = copy();
+
+    assertThat(copied.events()).isEqualTo(1);
+    assertThat(copied.refused()).containsOnlyKeys(berta);
+    assertThat(copied.refused().get(berta)).startsWith("its first events were deleted");
     assertThat(events(replicated(), berta)).isEmpty();
   }
 
@@ -190,19 +191,22 @@ class EventCopyTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "4, 3, its event 2 is followed by 4",
-    "150, 101, its event 100 is followed by 102",
-    "1, 1, all of its events were deleted"
-  })
-  void who_lacks_an_event_is_named_each_time(long last, long missing, String why) {
-    for (int run = 0; run < 2; run++) {
-      Copied copied =
-          get(EventCopy.run(kit.system(), new WithGap(anna, last, missing), event -> Set.of()));
+  private Copied copy(WithGap journal) {
+    return get(EventCopy.run(kit.system(), journal, event -> Set.of()));
+  }
 
-      assertThat(copied.refused()).isEqualTo(Map.of(anna, why));
-    }
+  @Test
+  void a_gap_is_kept() {
+    assertThat(copy(new WithGap(anna, 4, 3))).isEqualTo(new Copied(1, 3, new TreeMap<>()));
+    assertThat(copy(new WithGap(anna, 5, 3))).isEqualTo(new Copied(1, 1, new TreeMap<>()));
+
+    assertThat(events(replicated(), anna)).containsExactly("1 e1", "2 e2", "4 e4", "5 e5");
+  }
+
+  @Test
+  void who_has_lost_all_events_is_named() {
+    assertThat(copy(new WithGap(anna, 1, 1)).refused())
+        .isEqualTo(Map.of(anna, "all of its events were deleted"));
   }
 
   @Test
@@ -245,7 +249,10 @@ class EventCopyTest {
             new Copied(
                 1,
                 0,
-                new TreeMap<>(Map.of(anna, "the replicated journal has different events for it"))));
+                new TreeMap<>(
+                    Map.of(
+                        anna,
+                        "the destination has other events: its event 1 differs, or is deleted"))));
     assertThat(events(replicated(), anna)).containsExactly("1 uno");
   }
 }

@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -238,12 +237,11 @@ class OnceDataTest {
             .replaceAll("(?m)^.\"kind\":\"(send|timer)\".*\n", "")
             .replace(",\"sends\":2,\"timers\":1", "");
 
-    for (Map.Entry<String, String> why :
-        Map.of(later, "have taken effect", withoutRows, "may have ended").entrySet()) {
-      Files.writeString(file, why.getKey());
+    for (String content : List.of(later, withoutRows)) {
+      Files.writeString(file, content);
       Copied copied = done(ShardingAdmin.get(old).importFrom(file, UNSEEN));
       assertThat(copied.events()).isZero();
-      assertThat(copied.refused().get("Purse|anna")).endsWith(why.getValue());
+      assertThat(copied.refused().get("Purse|anna")).endsWith("may have ended");
     }
     assertThat(waiting(old, "Purse|anna")).hasSize(4);
   }

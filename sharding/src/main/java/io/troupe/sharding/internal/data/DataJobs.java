@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -11,6 +12,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.admin.job.JobRunner;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
@@ -23,6 +25,7 @@ import io.troupe.sharding.internal.data.restore.ClusterShards;
 import io.troupe.sharding.internal.data.restore.Restore;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
@@ -31,12 +34,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,7 +176,44 @@ public final class DataJobs {
         JobKind.COPY,
         "copy",
         progress,
-        (job, shards) ->
-            copies.copyTo(journal, snapshotStore, stateStore, leaveSendsAndTimers, job));
+        (job, shards) -> {
+          CopySource plugins = CopySource.empty();
+          plugins = journal.map(plugins::withJournal).orElse(plugins);
+          plugins = snapshotStore.map(plugins::withSnapshotStore).orElse(plugins);
+          plugins = stateStore.map(plugins::withStateStore).orElse(plugins);
+          return copies.copyTo(plugins, leaveSendsAndTimers, job);
+        });
+  }
+
+  public CompletionStage<AdminResult<Copied>> copyFrom(
+      CopySource source, Consumer<Progress> progress) {
+    return runner.runBlocking(
+        JobKind.COPY,
+        "copy",
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          return copies.copyFrom(source, job);
+        });
+  }
+
+  public <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery>
+      CompletionStage<AdminResult<Copied>> copyFrom(
+          J readJournal, Function<Object, Set<String>> tags) {
+    return runner.runBlocking(
+        JobKind.EVENT_COPY,
+        "copy",
+        progress -> {},
+        (job, shards) -> copies.copyFrom(readJournal, tags, job));
+  }
+
+  public CompletionStage<SortedMap<String, Offset>> offsetsOfCopy(String journal) {
+    return store
+        .shards()
+        .open()
+        .thenCompose(CopiedOffsets::read)
+        .thenApplyAsync(
+            notes -> Copies.offsetsIn(notes, journal),
+            system.dispatchers().lookup(ShardingDispatcher.USERS_CODE));
   }
 }

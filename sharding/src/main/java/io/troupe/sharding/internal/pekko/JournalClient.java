@@ -11,22 +11,29 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.AbstractActor;
+import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorRefWithCell;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.ReceiveTimeout;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.AsyncRecovery;
 import org.apache.pekko.persistence.journal.EventAdapter;
 import org.apache.pekko.persistence.journal.EventAdapters;
 import org.apache.pekko.persistence.journal.IdentityEventAdapter$;
 import org.apache.pekko.persistence.journal.NoopWriteEventAdapter;
 import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
+import scala.runtime.BoxedUnit;
 
 /**
  * Sends any journal the internal messages of a persistent actor, which alone can choose sequence
@@ -56,6 +63,26 @@ public final class JournalClient {
   public boolean adaptsWrites(Class<?> payload) {
     EventAdapter adapter = adapters.get(payload);
     return !(adapter instanceof IdentityEventAdapter$ || adapter instanceof NoopWriteEventAdapter);
+  }
+
+  public static boolean isIdentity(EventAdapter adapter) {
+    return adapter instanceof IdentityEventAdapter$;
+  }
+
+  /** Returns whether two adapters are of the same classes, which Pekko may have wrapped. */
+  public static boolean areSame(EventAdapter one, EventAdapter other) {
+    return classesOf(one).equals(classesOf(other));
+  }
+
+  private static List<Class<?>> classesOf(Object adapter) {
+    if (adapter instanceof NoopWriteEventAdapter reading) {
+      return classesOf(reading.productElement(0));
+    } else if (adapter instanceof EventAdapters.CombinedReadEventAdapter combined) {
+      return CollectionConverters.asJava(combined.adapters()).stream()
+          .flatMap(part -> classesOf(part).stream())
+          .toList();
+    }
+    return List.of(adapter.getClass());
   }
 
   /** Returns what the journal's adapters make of a stored event. */
@@ -101,6 +128,49 @@ public final class JournalClient {
           }
           return Optional.empty();
         });
+  }
+
+  /**
+   * Replays events as they are stored. The journal's actor would pass them through its event
+   * adapters, so this calls the plugin itself, as that actor does from another thread. Call it only
+   * after the journal has answered once.
+   *
+   * @return empty if the journal is a proxy
+   */
+  public Optional<CompletionStage<?>> replayStored(
+      String id, long from, long to, long max, Consumer<PersistentRepr> each) {
+    if (!(journal instanceof ActorRefWithCell ref
+        && ref.underlying() instanceof ActorCell cell
+        && cell.actor() instanceof AsyncRecovery plugin)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FutureConverters.asJava(
+            plugin.asyncReplayMessages(
+                id,
+                from,
+                to,
+                max,
+                event -> {
+                  if (!event.deleted()) {
+                    each.accept(event);
+                  }
+                  return BoxedUnit.UNIT;
+                })));
+  }
+
+  /** Returns the highest sequence number, deleted or not. */
+  public CompletionStage<Long> highest(String id) {
+    return Patterns.askWithReplyTo(
+            journal, self -> new JournalProtocol.ReplayMessages(1, 0, 0, id, self), timeout)
+        .thenApplyAsync(
+            answer -> {
+              if (answer instanceof JournalProtocol.ReplayMessagesFailure failed) {
+                throw failure(failed.cause());
+              }
+              return ((JournalProtocol.RecoverySuccess) answer).highestSequenceNr();
+            },
+            Runnable::run);
   }
 
   public CompletionStage<Done> deleteTo(String id, long to) {

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.DeleteSnapshotFailure;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -29,13 +30,26 @@ public final class SnapshotClient {
 
   /** Returns the state in the newest snapshot with this sequence number. */
   public CompletionStage<Optional<Object>> load(String id, long number) {
-    SnapshotSelectionCriteria upToIt = SnapshotSelectionCriteria.create(number, Long.MAX_VALUE);
-    return ask(new SnapshotProtocol.LoadSnapshot(id, upToIt, number))
+    return newest(id, number)
         .thenApply(
-            answer ->
-                OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) answer).snapshot())
+            newest ->
+                newest
                     .filter(found -> found.metadata().sequenceNr() == number)
                     .map(SelectedSnapshot::snapshot));
+  }
+
+  /** Returns the snapshot that a recovery up to this sequence number gets. */
+  public CompletionStage<Optional<SelectedSnapshot>> newest(String id, long upTo) {
+    SnapshotSelectionCriteria upToIt = SnapshotSelectionCriteria.create(upTo, Long.MAX_VALUE);
+    return ask(new SnapshotProtocol.LoadSnapshot(id, upToIt, upTo))
+        .thenApply(
+            answer ->
+                OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) answer).snapshot()));
+  }
+
+  /** Deletes the snapshot with this metadata. Some plugins ignore the lower bounds of criteria. */
+  public CompletionStage<?> delete(SnapshotMetadata metadata) {
+    return ask(new SnapshotProtocol.DeleteSnapshot(metadata));
   }
 
   /** Pekko gives the snapshot a new timestamp. */
@@ -50,6 +64,8 @@ public final class SnapshotClient {
               if (answer instanceof SnapshotProtocol.LoadSnapshotFailed failed) {
                 throw failure(failed.cause());
               } else if (answer instanceof SaveSnapshotFailure failed) {
+                throw failure(failed.cause());
+              } else if (answer instanceof DeleteSnapshotFailure failed) {
                 throw failure(failed.cause());
               }
               return answer;

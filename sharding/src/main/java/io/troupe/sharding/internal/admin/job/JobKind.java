@@ -11,7 +11,10 @@ public enum JobKind {
   RESTORE("a restore", "Run `troupe restore SOURCE` again, on any node, to go on"),
   EXPORT(JobKind.TRANSFER, "If the file exists, it is complete"),
 
-  /** An import, or a copy into other plugins. */
+  /** An application may run several at once, one for each of its journals. */
+  EVENT_COPY("", "What was written stays, and a repetition goes on from there"),
+
+  /** An import, or a copy from or into other plugins. */
   COPY(JobKind.TRANSFER, "What was written stays, and a repetition goes on from there"),
 
   ERASURE("", "Ask for it again"),

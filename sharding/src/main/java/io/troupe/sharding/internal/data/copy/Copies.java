@@ -1,30 +1,50 @@
 package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.data.export.ExportReader;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
+import io.troupe.sharding.internal.data.source.OtherPlugins;
+import io.troupe.sharding.internal.data.source.QueryIndex;
+import io.troupe.sharding.internal.data.source.SourceIndex;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.JournalClient;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.proto.copy.CopiedJournal;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorSystem;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 
 /**
- * The two copies: a file into the store, and the store into other plugins. Each reads and sorts all
- * records before it writes the first. All methods block.
+ * Joins sources and destinations: a file or other plugins with the store, and the store with other
+ * plugins. Each stages all records, and runs a {@link Copy}. All methods block.
  */
 public final class Copies {
-  private final ActorSystem<?> system;
+  private final ActorSystem system;
   private final StoreNode store;
   private final StoreReader reader;
 
-  public Copies(ActorSystem<?> system) {
-    this.system = system;
+  public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system) {
+    this.system = Adapter.toClassic(system);
     this.store = StoreNode.get(system);
     this.reader = new StoreReader(system);
   }
@@ -32,10 +52,13 @@ public final class Copies {
   /** Adds the records of an exported file to the store. */
   public Copied importFrom(Path file, Job job) throws IOException {
     StoreRows storeRows = new StoreRows(store.run(), reader.shards());
-    StoreDestination destination = new StoreDestination(store, storeRows.shards());
+    StoreDestination destination =
+        new StoreDestination(system, store.run(), storeRows.shards(), "", "");
     Refusals refusals = new Refusals();
-    try (Staging staging = new Staging(destination, refusals);
-        RowImport rows = new RowImport(storeRows, destination, refusals, staging.directory())) {
+    try (Staging staging = new Staging(destination);
+        Copy copy = new Copy(staging, destination, refusals, job);
+        RowImport rows =
+            new RowImport(storeRows, destination.records(), refusals, staging.directory())) {
       Counter lines = new Counter(job::report, "checking lines", 0);
       try (InputStream in = Files.newInputStream(file)) {
         ExportReader.read(
@@ -50,41 +73,132 @@ public final class Copies {
       if (rows.hasRows()) {
         storeRows.requireLevel();
       }
+      copy.check();
       job.beginChanges();
-      return rows.run(() -> Copy.run(staging, destination, refusals, job::report), job::report);
+      return rows.run(copy::write, job::report);
     }
   }
 
-  /** Copies the store into the plugins with these ids. */
-  public Copied copyTo(
-      Optional<String> journal,
-      Optional<String> snapshotStore,
-      Optional<String> stateStore,
+  /** Makes the store equal to other plugins. */
+  public Copied copyFrom(CopySource source, Job job) throws IOException {
+    if (source.journal().isEmpty()
+        && (source.stateStore().isEmpty() || source.snapshotStore().isPresent())) {
+      throw new Refusal("name a journal to copy from, or a state store alone");
+    }
+    Shards shards = reader.shards();
+    Blocking.await(shards.all().get(0).awaitCopies());
+    try (SourceIndex index = SourceIndex.of(system, source)) {
+      if (!index.knowsTags() && source.tags().isEmpty()) {
+        throw new Refusal(
+            "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
+                + " say that there are none with --no-tags");
+      }
+      Optional<SourceEvents> events =
+          source
+              .journal()
+              .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
+      Copied copied = copyFrom(source, index, events, shards, job);
+      return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
+    }
+  }
+
+  /** Copies the events that a read journal lists. */
+  public <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery> Copied copyFrom(
+      J readJournal, Function<Object, Set<String>> tags, Job job) throws IOException {
+    ReadJournalEvents events = new ReadJournalEvents(system, readJournal, tags);
+    Copied copied =
+        copyFrom(
+            CopySource.empty().withJournal(events.name()),
+            QueryIndex.ofIds(system, readJournal),
+            Optional.of(events),
+            Blocking.await(store.shards().open()),
+            job);
+    return new Copied(copied.ids(), copied.events(), copied.refused());
+  }
+
+  private Copied copyFrom(
+      CopySource source, SourceIndex index, Optional<SourceEvents> events, Shards shards, Job job)
+      throws IOException {
+    String journal = source.journal().orElse("");
+    StoreDestination destination =
+        new StoreDestination(system, store.run(), shards, journal, source.stateStore().orElse(""));
+    StoreRecords records = destination.records();
+    CopyNotes notes = new CopyNotes(records, journal);
+    Refusals refusals = new Refusals();
+    try (Staging staging = new Staging(destination);
+        Copy copy = new Copy(staging, destination, refusals, job)) {
+      EntityReads reads =
+          new EntityReads(system, source, events, staging.spool(), store.shards().maxObjectBytes());
+      List<String> warnings =
+          new PluginSource(source, index, reads, records, staging, refusals, job, notes).stage();
+      copy.check();
+      Copied copied = withWarnings(copy.write(), warnings);
+      List<String> feeds = index.feeds();
+      boolean hasUntagged = copy.hasEventsWithoutRows() && !feeds.contains(SourceIndex.ALL_EVENTS);
+      return feeds.isEmpty()
+          ? copied
+          : withWarnings(copied, notes.save(copied.refused().isEmpty(), hasUntagged, store.run()));
+    }
+  }
+
+  private static Copied withWarnings(Copied copied, List<String> more) {
+    return new Copied(
+        copied.ids(),
+        copied.events(),
+        copied.snapshots(),
+        copied.states(),
+        copied.refused(),
+        copied.sends(),
+        copied.timers(),
+        copied.keys(),
+        Stream.concat(copied.warnings().stream(), more.stream()).toList());
+  }
+
+  /** Returns the offset of each tag's last event in a journal, at the end of the last copy. */
+  public static SortedMap<String, Offset> offsetsIn(StateRecord notes, String journal) {
+    SortedMap<String, Offset> offsets = new TreeMap<>();
+    CopiedOffsets.journalsIn(notes)
+        .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance())
+        .getTagsMap()
+        .forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end.getThere())));
+    return offsets;
+  }
+
+  /** Copies the store into other plugins. */
+  public Copied copyTo(CopySource plugins, boolean leaveSendsAndTimers, Job job)
+      throws IOException {
+    StoreRecords records = new StoreRecords(reader.shards());
+    PluginDestination destination = new PluginDestination(system, plugins, records);
+    return reader.onLatestCut(
+        () -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+  }
+
+  private Copied copyTo(
+      CopySource plugins,
+      Destination destination,
+      StoreRecords records,
       boolean leaveSendsAndTimers,
       Job job)
       throws IOException {
-    Destination plugins =
-        new PluginDestination(Adapter.toClassic(system), journal, snapshotStore, stateStore);
-    return reader.onLatestCut(() -> copyTo(plugins, leaveSendsAndTimers, job));
-  }
-
-  private Copied copyTo(Destination plugins, boolean leaveSendsAndTimers, Job job)
-      throws IOException {
-    Refusals refusals = new Refusals();
     RowsLeftBehind rows = new RowsLeftBehind();
-    try (Staging staging = new Staging(plugins, refusals)) {
+    try (Staging staging = new Staging(destination);
+        Copy copy = new Copy(staging, destination, new Refusals(), job)) {
+      DestinationIndex index = new DestinationIndex(system, plugins);
       reader.read(
           Scope.ALL,
           record -> {
             staging.add(record);
             rows.add(record);
+            index.add(record);
           },
           job::report);
       if (!leaveSendsAndTimers) {
         rows.requireNoneWaiting();
       }
-      job.beginChanges();
-      return rows.addTo(Copy.run(staging, plugins, refusals, job::report));
+      index.listInto(staging.ids());
+      copy.check();
+      Copied copied = withWarnings(copy.write(), rows.warnings());
+      return withWarnings(copied, index.noteOffsets(records, store.run(), job));
     }
   }
 }

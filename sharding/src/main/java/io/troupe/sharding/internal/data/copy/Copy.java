@@ -1,205 +1,137 @@
 package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.sharding.EventCopy.Copied;
-import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.data.export.Scope;
-import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.proto.backup.History;
-import io.troupe.sharding.internal.proto.export.StagedRecord;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * Writes staged records to a destination. It keeps no notes of its own: the highest sequence number
- * that the destination has says where an id goes on, provided that the event under it is the same.
- * Events with a common id or tag are written one after the other, in the order of their offsets.
+ * Writes what is staged to a destination, in three steps: it checks all ids, writes the events in
+ * the source's order, and writes the rest id by id. So an id that does not fit is refused before
+ * any of it is written. A copy keeps no notes of how far it is: the highest sequence number in the
+ * destination says where an id goes on.
  */
-final class Copy {
-  private static final int EVENTS_IN_WRITE = 100;
-  private static final int BYTES_IN_WRITE = 64 << 10;
-  private static final int CACHED_IDS = 20_000;
+final class Copy implements Closeable {
+  private static final int MEMORY_BYTES = 16 << 20;
 
-  /** A key that differs from an id with the same text. */
-  private record Tag(String name) {}
-
+  private final Staging staging;
   private final Destination destination;
   private final Refusals refusals;
-  private final OrderedTasks tasks;
-  private final LongAdder events = new LongAdder();
-  private final LongAdder snapshots = new LongAdder();
-  private final LongAdder states = new LongAdder();
+  private final Job job;
+  private final StagedIds checked;
+  private final DiskSorter missing;
+  private final OrderedTasks tasks = new OrderedTasks();
+  private final LongAdder missingCount = new LongAdder();
+  private final LongAdder histories = new LongAdder();
+  private final LongAdder notScanned = new LongAdder();
   private long ids;
 
-  /** The highest numbers in the destination, of the ids that were written last. */
-  private final Map<String, Long> highest =
-      Collections.synchronizedMap(
-          new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-              return size() > CACHED_IDS;
-            }
-          });
-
-  /** Events of one id that follow each other, and are not yet given to a task. */
-  private final List<History> batch = new ArrayList<>();
-
-  private long batchBytes;
-
-  /** The ids that have a history, among those with the hash of the last record. */
-  private final Set<String> withHistory = new HashSet<>();
-
-  private long lastHash;
-
-  private Copy(Destination destination, Refusals refusals, OrderedTasks tasks) {
+  Copy(Staging staging, Destination destination, Refusals refusals, Job job) {
+    this.staging = staging;
     this.destination = destination;
     this.refusals = refusals;
-    this.tasks = tasks;
+    this.job = job;
+    this.checked = staging.newIds();
+    this.missing = new DiskSorter(staging.directory(), MEMORY_BYTES);
   }
 
-  static Copied run(
-      Staging staging, Destination destination, Refusals refusals, Consumer<Progress> progress)
-      throws IOException {
-    staging.flush();
-    try (OrderedTasks tasks = new OrderedTasks()) {
-      return new Copy(destination, refusals, tasks).copy(staging, progress);
-    }
+  /** Refuses the ids that do not fit, and finds the events that the destination lacks. */
+  void check() throws IOException {
+    Counter done = new Counter(job::report, "comparing ids", 0);
+    ids = forEach(staging.ids(), done, this::check);
   }
 
-  private Copied copy(Staging staging, Consumer<Progress> progress) throws IOException {
-    Counter written = new Counter(progress, "writing events", staging.eventCount());
-    staging.drainEvents(
-        event -> {
-          addEvent(event);
-          written.count();
-        });
-    endBatch();
+  private long forEach(StagedIds all, Counter done, Consumer<Entity> work) throws IOException {
+    long count =
+        all.drain(
+            staged -> {
+              String id = staged.getId();
+              Entity entity = new Entity(staged, staging.spool());
+              if (staged.hasHistory() && all != checked) {
+                histories.increment();
+              }
+              tasks.add(List.of(), 0, () -> refusals.unlessRefused(id, () -> work.accept(entity)));
+              done.count();
+            });
     tasks.awaitAll();
-    Counter checked =
-        new Counter(progress, "comparing, and writing snapshots and states", staging.otherCount());
-    staging.drainOthers(
-        (other, hash) -> {
-          addOther(other, hash);
-          checked.count();
-        });
-    tasks.awaitAll();
-    return new Copied(ids, events.sum(), snapshots.sum(), states.sum(), refusals.all());
+    return count;
   }
 
-  private void addEvent(History event) {
-    if (!batch.isEmpty()
-        && (batch.size() == EVENTS_IN_WRITE
-            || batchBytes + event.getSerializedSize() > BYTES_IN_WRITE
-            || !follows(event, batch.get(batch.size() - 1)))) {
-      endBatch();
-    }
-    batch.add(event);
-    batchBytes += event.getSerializedSize();
+  private void check(Entity entity) {
+    long stored = destination.check(entity);
+    History history = entity.history();
+    EventRows rows = new EventRows(entity.staged());
+    long[] previous = {Math.max(stored, history.getDeletedTo())};
+    long[] order = {0};
+    entity
+        .events(stored)
+        .forEachOrdered(
+            event -> {
+              EventRecord.Builder record = event.toBuilder().setPrevious(previous[0]);
+              notScanned.add(rows.complete(record) ? 0 : 1);
+              previous[0] = Entity.numberOf(event);
+              order[0] = Math.max(order[0], record.getOffset());
+              addMissing(order[0], history.toBuilder().addEvents(record).build());
+            });
+    checked.add(
+        entity.staged().setStored(stored).clearRowNumbers().clearRowOrders().clearRowTags());
   }
 
-  /** Journals expect the numbers in one atomic write to have no gap. */
-  private static boolean follows(History event, History before) {
-    return event.getPersistenceId().equals(before.getPersistenceId())
-        && numberOf(event.getEvents(0)) == numberOf(before.getEvents(0)) + 1;
-  }
-
-  private void endBatch() {
-    if (batch.isEmpty()) {
-      return;
-    }
-    History history = batch.get(0);
-    String id = history.getPersistenceId();
-    List<EventRecord> records = batch.stream().map(one -> one.getEvents(0)).toList();
-    Set<Object> keys = new HashSet<>(Set.of(id));
-    records.forEach(
-        record -> record.getEvent().getTagsList().forEach(tag -> keys.add(new Tag(tag))));
-    tasks.add(keys, batchBytes, () -> refusals.unlessRefused(id, () -> write(history, records)));
-    batch.clear();
-    batchBytes = 0;
-  }
-
-  private void write(History history, List<EventRecord> records) {
-    String id = history.getPersistenceId();
-    Long cached = highest.get(id);
-    long stored = cached == null ? destination.highest(id) : cached;
-    if (cached == null && stored > 0 && stored < history.getHighest()) {
-      destination.requireContinuable(id);
-    }
-    List<EventRecord> missing = new ArrayList<>();
-    for (EventRecord record : records) {
-      long number = numberOf(record);
-      if (number > stored) {
-        missing.add(record);
-      } else if (number == Math.min(stored, history.getHighest()) && !destination.has(id, record)) {
-        throw new RefusedIdException(
-            "the destination has other events: its event " + number + " differs, or is deleted");
+  private void addMissing(long order, History oneEvent) {
+    byte[] bytes = oneEvent.toByteArray();
+    try {
+      synchronized (missing) {
+        missing.add(order, bytes);
       }
+    } catch (IOException e) {
+      throw staging.spool().noRoom(e);
     }
-    if (!missing.isEmpty()) {
-      append(history, stored, missing);
-      stored = numberOf(missing.get(missing.size() - 1));
-    }
-    highest.put(id, stored);
+    missingCount.increment();
   }
 
-  private void append(History history, long stored, List<EventRecord> missing) {
-    long after = missing.get(0).getPrevious();
-    if (after != Math.max(stored, history.getDeletedTo())) {
-      throw new RefusedIdException(
-          "the destination has other events: they end with number " + stored);
-    } else if (after > 0 && after == history.getDeletedTo()) {
-      destination.skipDeleted(history, stored);
-    }
-    destination.append(history.getPersistenceId(), after, missing);
-    events.add(missing.size());
+  /** Returns whether the check has met an event that no scan of the source has found. */
+  boolean hasEventsWithoutRows() {
+    return notScanned.sum() > 0;
   }
 
-  private static long numberOf(EventRecord record) {
-    return record.getEvent().getSequenceNr();
+  /** Writes what was checked. */
+  Copied write() throws IOException {
+    job.beginChanges();
+    Destination.Written written =
+        new Destination.Written(new LongAdder(), new LongAdder(), new LongAdder());
+    Destination.Appender appender = destination.appender(tasks, refusals, written);
+    Counter events = new Counter(job::report, "writing events", missingCount.sum());
+    missing.drain(
+        (order, value) -> {
+          History one = History.parseFrom(value);
+          if (!refusals.has(one.getPersistenceId())) {
+            appender.add(one, one.getEvents(0));
+          }
+          events.count();
+        });
+    appender.flush();
+    tasks.awaitAll();
+    long left = Math.max(0, ids - refusals.all().size());
+    Counter done = new Counter(job::report, "writing snapshots, states and deletions", left);
+    forEach(checked, done, entity -> destination.finish(entity, written));
+    return new Copied(
+        histories.sum(),
+        written.events().sum(),
+        written.snapshots().sum(),
+        written.states().sum(),
+        refusals.all());
   }
 
-  private void addOther(StagedRecord staged, long hash) {
-    BackupRecord record = staged.getRecord();
-    String id = Scope.idOf(record);
-    if (hash != lastHash) {
-      withHistory.clear();
-      lastHash = hash;
-    }
-    Runnable work;
-    if (record.hasHistory()) {
-      ids++;
-      withHistory.add(id);
-      work = () -> finish(record.getHistory(), staged.getReplayedEvents());
-    } else {
-      boolean hasHistory = withHistory.contains(id);
-      work = () -> save(id, record, hasHistory);
-    }
-    tasks.add(Set.of(id), staged.getSerializedSize(), () -> refusals.unlessRefused(id, work));
-  }
-
-  private void finish(History history, long replayed) {
-    if (history.getDeletedTo() == history.getHighest()) {
-      destination.skipDeleted(history, destination.highest(history.getPersistenceId()));
-    }
-    destination.finish(history, replayed);
-  }
-
-  private void save(String id, BackupRecord record, boolean hasHistory) {
-    if (record.hasSnapshot() && !hasHistory && destination.highest(id) > 0) {
-      throw new RefusedIdException(
-          "the destination has events, to which the snapshot may not belong");
-    }
-    if (destination.save(record)) {
-      snapshots.add(record.hasSnapshot() ? 1 : 0);
-      states.add(record.hasState() ? 1 : 0);
+  @Override
+  public void close() throws IOException {
+    try (checked;
+        missing) {
+      tasks.close();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -26,7 +27,7 @@ final class OtherJournal {
   private final StoredObjects objects;
 
   OtherJournal(ActorSystem system, String pluginId, StoredObjects objects) {
-    this.journal = new JournalClient(system, pluginId, PluginDestination.TIMEOUT);
+    this.journal = new JournalClient(system, pluginId, OtherPlugins.TIMEOUT);
     this.objects = objects;
     if (journal.adaptsWrites(Tagged.class)) {
       throw new IllegalArgumentException(
@@ -38,17 +39,36 @@ final class OtherJournal {
   }
 
   /** Returns what a recovery makes of an event. */
-  List<Object> replayOf(String id, EventRecord record) {
+  private List<Object> replayOf(String id, EventRecord record) {
     PersistentRepr event = objects.event(id, record);
     return StoredObjects.orRefuse(
         "event " + event.sequenceNr(), () -> journal.adaptForReading(event));
   }
 
   long highest(String id) {
-    return Blocking.await(journal.replay(id, 1, 0, event -> {}));
+    return Blocking.await(journal.highest(id));
   }
 
-  boolean has(String id, EventRecord record) {
+  /**
+   * Checks that the journal has nothing but earlier events of an id.
+   *
+   * @param stored its highest number here
+   * @return for how many of the id's events a recovery gets anything
+   */
+  long check(Entity entity, long stored) {
+    String id = entity.id();
+    History history = entity.history();
+    if (stored > history.getHighest()) {
+      requireHighest(history, stored);
+    } else if (stored > history.getDeletedTo()
+        && entity.event(stored).filter(event -> has(id, event)).isEmpty()) {
+      throw new RefusedIdException(
+          "the destination has other events: its event " + stored + " differs, or is deleted");
+    }
+    return entity.events(0).filter(event -> !replayOf(id, event).isEmpty()).count();
+  }
+
+  private boolean has(String id, EventRecord record) {
     long number = record.getEvent().getSequenceNr();
     List<Object> wanted = replayOf(id, record);
     List<Object> found = new ArrayList<>();
@@ -67,7 +87,7 @@ final class OtherJournal {
   }
 
   /** A journal learns a sequence number only from an event, which {@link #finish} then deletes. */
-  void appendPlaceholder(String id, long number) {
+  private void appendPlaceholder(String id, long number) {
     String writer = UUID.randomUUID().toString();
     write(
         List.of(
@@ -95,6 +115,9 @@ final class OtherJournal {
   /** Deletes what is deleted here, and counts what a recovery gets. */
   void finish(History history, long replayed) {
     String id = history.getPersistenceId();
+    if (history.getDeletedTo() == history.getHighest() && highest(id) < history.getHighest()) {
+      appendPlaceholder(id, history.getHighest());
+    }
     if (history.getDeletedTo() > 0) {
       requireHighest(history, highest(id));
       Blocking.await(journal.deleteTo(id, history.getDeletedTo()));

@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
@@ -15,11 +15,8 @@ final class OtherStateStore {
   private final DurableStateUpdateStore<Object> store;
   private final StoredObjects objects;
 
-  @SuppressWarnings("unchecked") // a store takes any object
   OtherStateStore(ActorSystem system, String pluginId, StoredObjects objects) {
-    DurableStateStore<Object> plugin =
-        DurableStateStoreRegistry.get(system)
-            .getDurableStateStoreFor(DurableStateStore.class, pluginId);
+    DurableStateStore<Object> plugin = OtherPlugins.stateStore(system, pluginId);
     if (!(plugin instanceof DurableStateUpdateStore<Object> writable)) {
       throw new IllegalArgumentException(pluginId + " cannot store durable states");
     }
@@ -28,17 +25,38 @@ final class OtherStateStore {
     this.objects = objects;
   }
 
+  boolean has(String id) {
+    return await(store.getObject(id)).value().isPresent();
+  }
+
+  /** Checks that the store has this state or an earlier one. */
+  void check(String id, StateRecord state) {
+    GetObjectResult<Object> stored = await(store.getObject(id));
+    if (!isBehind(stored, state)) {
+      requireSame(stored, state);
+    } else if (state.hasState()) {
+      objects.payload("state", state.getState());
+    }
+  }
+
   /** Returns whether the store was changed. */
   boolean save(String id, StateRecord state) {
     GetObjectResult<Object> stored = await(store.getObject(id));
-    boolean isBehind =
-        state.hasState()
-            ? stored.revision() < state.getRevision()
-            : stored.value().isPresent() && stored.revision() < state.getRevision();
+    boolean isBehind = isBehind(stored, state);
     if (isBehind) {
       write(id, state, stored.revision());
       stored = await(store.getObject(id));
     }
+    requireSame(stored, state);
+    return isBehind;
+  }
+
+  private static boolean isBehind(GetObjectResult<Object> stored, StateRecord state) {
+    return stored.revision() < state.getRevision()
+        && (state.hasState() || stored.value().isPresent());
+  }
+
+  private void requireSame(GetObjectResult<Object> stored, StateRecord state) {
     boolean isSame =
         state.hasState()
             ? stored.revision() == state.getRevision()
@@ -52,7 +70,6 @@ final class OtherStateStore {
       throw new RefusedIdException(
           pluginId + " has another state, at revision " + stored.revision());
     }
-    return isBehind;
   }
 
   /** Plugins disagree on the revision that a deletion names; all know the call without one. */
@@ -81,6 +98,6 @@ final class OtherStateStore {
   }
 
   private <T> T await(CompletionStage<T> stage) {
-    return Blocking.await(stage, PluginDestination.TIMEOUT, pluginId + " does not answer");
+    return Blocking.await(stage, OtherPlugins.TIMEOUT, pluginId + " does not answer");
   }
 }

@@ -27,12 +27,12 @@ final class Refusals {
     }
   }
 
-  private synchronized boolean has(String id) {
+  synchronized boolean has(String id) {
     return reasons.containsKey(id);
   }
 
-  private synchronized void add(String id, String why) {
-    if (reasons.size() == MAX_IDS) {
+  synchronized void add(String id, String why) {
+    if (reasons.size() == MAX_IDS && !reasons.containsKey(id)) {
       Map.Entry<String, String> first = reasons.firstEntry();
       throw new IllegalStateException(
           "more than %d ids are refused, such as %s: %s"

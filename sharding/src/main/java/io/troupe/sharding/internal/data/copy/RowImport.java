@@ -55,7 +55,7 @@ final class RowImport implements Closeable {
   }
 
   private final StoreRows store;
-  private final StoreDestination destination;
+  private final StoreRecords destination;
   private final Refusals refusals;
 
   /** The sends and timers, and a bare history or state for each id. */
@@ -79,7 +79,7 @@ final class RowImport implements Closeable {
 
   private @Nullable BackupRecord data;
 
-  RowImport(StoreRows store, StoreDestination destination, Refusals refusals, Path directory) {
+  RowImport(StoreRows store, StoreRecords destination, Refusals refusals, Path directory) {
     this.store = store;
     this.destination = destination;
     this.refusals = refusals;
@@ -222,8 +222,8 @@ final class RowImport implements Closeable {
     if (held.count == wanted.count && held.sum == wanted.sum) {
       return;
     } else if (known.hasState()
-        ? destination.hasState(id)
-        : destination.highest(id) >= known.getHistory().getHighest()) {
+        ? destination.state(id).isPresent()
+        : destination.describe(id).getNewest() >= known.getHistory().getHighest()) {
       leftOut.add(Math.max(0, wanted.count - held.count));
       return;
     }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.data.copy;
 
-import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import java.util.ArrayList;
@@ -35,8 +34,8 @@ final class RowsLeftBehind {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
-  /** Returns a result with warnings of what it lacks. */
-  Copied addTo(Copied copied) {
+  /** Returns sentences that say what a copy lacks. */
+  List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (sends + timers > 0) {
       warnings.add("left behind: " + waiting() + ", which take effect only in this cluster");
@@ -47,15 +46,6 @@ final class RowsLeftBehind {
               + counted(keys, "idempotency key")
               + ". On the other plugins, a repeated command takes effect again");
     }
-    return new Copied(
-        copied.ids(),
-        copied.events(),
-        copied.snapshots(),
-        copied.states(),
-        copied.refused(),
-        0,
-        0,
-        0,
-        warnings);
+    return warnings;
   }
 }

@@ -1,56 +1,55 @@
 package io.troupe.sharding.internal.data.copy;
 
-import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.admin.job.Blocking;
-import io.troupe.sharding.internal.data.export.Scope;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.Results;
-import io.troupe.sharding.internal.plugins.journal.StateStorage;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
-import io.troupe.sharding.internal.proto.backup.RememberedEntity;
-import io.troupe.sharding.internal.proto.store.Append;
-import io.troupe.sharding.internal.proto.store.ChangeState;
-import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
+import io.troupe.sharding.internal.proto.store.Done;
+import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.proto.store.Item;
-import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.ReadEvents;
-import io.troupe.sharding.internal.proto.store.ReadSnapshot;
-import io.troupe.sharding.internal.proto.store.ReadState;
-import io.troupe.sharding.internal.proto.store.Remember;
-import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
-import java.util.List;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import troupe.shaded.protobuf.InvalidProtocolBufferException;
-import troupe.shaded.protobuf.Parser;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.ActorSystem;
 
 /**
- * The running store as the destination of an import. It uses the commands of the plugins, so events
- * get new offsets, and reach live queries and backups. It replaces and deletes nothing.
+ * The running store as the destination of a copy or an import. Events get new offsets, and reach
+ * live queries and backups.
+ *
+ * <p>It deletes or replaces only with evidence that nothing of this store's own is lost: either the
+ * source has the last event that the id has here, or all events here came from that source.
  */
 final class StoreDestination implements Destination {
-  /** An entity that recovers between a claim and the write needs another claim. */
-  private static final int MAX_CLAIMS = 3;
+  private final NodeRun run;
+  private final StoreRecords store;
+  private final StoredObjects objects;
+  private final StoreStates states;
+  private final RememberedEntities remembered;
+  private final long source;
 
-  private final StoreNode store;
-  private final Shards shards;
+  /**
+   * @param journal the plugin id of the source's journal; empty for files
+   * @param stateStore that of its state store
+   */
+  StoreDestination(
+      ActorSystem system, NodeRun run, Shards shards, String journal, String stateStore) {
+    this.run = run;
+    this.store = new StoreRecords(shards);
+    this.objects = new StoredObjects(system);
+    this.states = new StoreStates(store, objects, stateStore);
+    this.remembered = new RememberedEntities(store, objects);
+    this.source = IdHashes.of(journal).asReadOnlyByteBuffer().getLong() | 1;
+  }
 
-  /** Runs ahead of the offsets of all earlier writes, so that shards agree on their order. */
-  private final AtomicLong clock = new AtomicLong();
-
-  StoreDestination(StoreNode store, Shards shards) {
-    this.store = store;
-    this.shards = shards;
+  StoreRecords records() {
+    return store;
   }
 
   @Override
@@ -59,47 +58,92 @@ final class StoreDestination implements Destination {
   }
 
   @Override
-  public boolean wouldReplay(String id, EventRecord event) {
-    return true;
-  }
-
-  @Override
-  public long highest(String id) {
-    return Results.newest(Blocking.await(shards.of(id).newest(id, 0)));
-  }
-
-  @Override
-  public boolean has(String id, EventRecord event) {
-    long number = event.getEvent().getSequenceNr();
-    return firstEvent(id, number, number)
-        .filter(item -> parse(item, EventRecord.parser()).getEvent().equals(event.getEvent()))
-        .isPresent();
-  }
-
-  private Optional<Item> firstEvent(String id, long from, long to) {
-    return first(
-        id,
-        Query.newBuilder()
-            .setEvents(ReadEvents.newBuilder().setPersistenceId(id).setFrom(from).setTo(to)));
-  }
-
-  @Override
-  public void skipDeleted(History history, long stored) {
-    String id = history.getPersistenceId();
-    long to = history.getDeletedTo();
-    if (stored == 0) {
-      DeleteEvents.Builder start =
-          DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setIsStart(true);
-      require(write(id, Command.newBuilder().setDeleteEvents(start)));
-    } else if (stored < to || firstEvent(id, 1, to).isPresent()) {
+  public long check(Entity entity) {
+    StagedId.Builder staged = entity.staged();
+    boolean asks =
+        staged.hasHistory() || staged.getSnapshotsCount() > 0 || staged.getIsJournalRead();
+    Done here =
+        asks && !staged.getIsNew() ? store.describe(entity.id()) : Done.getDefaultInstance();
+    if (staged.getIsJournalRead()
+        && !staged.getIsSnapshotStoreRead()
+        && entity.history().getDeletedTo() > here.getNewest()) {
       throw new RefusedIdException(
-          "the store has events that cannot be compared, as the file has deleted them");
+          "its first events were deleted: copy it with its snapshot store, as `troupe copy --from`"
+              + " can");
+    }
+    if (here.getNewest() > 0 && staged.hasHistory()) {
+      checkEvents(entity, here);
+    } else if (here.getNewest() > 0) {
+      checkWithoutEvents(entity, here);
+    }
+    if (!staged.getIsSnapshotStoreRead()) {
+      entity.snapshots().forEach(snapshot -> requireNoOther(entity.id(), snapshot));
+    }
+    states.check(entity);
+    remembered.noteBefore(entity);
+    return here.getNewest();
+  }
+
+  /** That a source is silent about an id is no evidence that the id should go. */
+  private void checkWithoutEvents(Entity entity, Done here) {
+    if (entity.newestSnapshot() >= 0) {
+      throw new RefusedIdException(
+          "the destination has events, to which the snapshot may not belong");
+    } else if (entity.staged().getIsJournalRead() && here.getCopiedFrom() == source) {
+      throw new RefusedIdException(
+          "an earlier copy has brought it, and the source has nothing of it any more: remove it"
+              + " here with `troupe erase`");
+    }
+    entity.staged().setIsSnapshotStoreRead(false); // so that it keeps its snapshots
+  }
+
+  private void checkEvents(Entity entity, Done here) {
+    History history = entity.history();
+    long stored = here.getNewest();
+    long common = Math.min(stored, history.getHighest());
+    if (stored > history.getHighest() && entity.staged().getIsJournalRead()) {
+      throw new RefusedIdException(
+          "the store has more events than the source: they end with number " + stored);
+    } else if (common > history.getDeletedTo()) {
+      requireSame(entity, common);
+    } else if (here.getCopiedFrom() != source
+        && (stored < history.getDeletedTo()
+            || !store.events(entity.id(), 1, history.getDeletedTo()).isEmpty())) {
+      throw new RefusedIdException(
+          "the store has events that cannot be compared, as the source has deleted them");
+    }
+    if (entity.staged().getIsSnapshotStoreRead() && here.getDeletedTo() > history.getDeletedTo()) {
+      throw new RefusedIdException(
+          "the store has deleted its events up to number %d, and the source has not"
+              .formatted(here.getDeletedTo()));
+    }
+    if (stored < history.getHighest()) {
+      requireNothingWaiting(entity.id());
     }
   }
 
-  @Override
-  public void requireContinuable(String id) {
-    new StoreRows(store.run(), shards)
+  private void requireSame(Entity entity, long number) {
+    Optional<Event> theirs = entity.event(number).map(EventRecord::getEvent);
+    if (theirs.isEmpty()) {
+      throw new RefusedIdException(
+          "the destination has other events: they end with number " + number);
+    }
+    Predicate<Event> isSame =
+        entity.staged().getIsJournalRead() // other journals set timestamps of their own
+            ? ours ->
+                ours.getManifest().equals(theirs.get().getManifest())
+                    && objects.areSameSerialized(ours.getEvent(), theirs.get().getEvent())
+            : theirs.get()::equals;
+    if (store.events(entity.id(), number, number).stream()
+        .map(EventRecord::getEvent)
+        .noneMatch(isSame)) {
+      throw new RefusedIdException(
+          "the destination has other events: its event " + number + " differs, or is deleted");
+    }
+  }
+
+  private void requireNothingWaiting(String id) {
+    new StoreRows(run, store.shards())
         .read(
             id,
             page -> {
@@ -111,163 +155,96 @@ final class StoreDestination implements Destination {
             });
   }
 
-  @Override
-  public void append(String id, long after, List<EventRecord> events) {
-    int from = 0;
-    for (int to = 1; to <= events.size(); to++) {
-      String writer = events.get(from).getWriter();
-      if (to == events.size() || !events.get(to).getWriter().equals(writer)) {
-        Append.Builder append =
-            Append.newBuilder()
-                .setPersistenceId(id)
-                .setWriter(writer)
-                .setRun(store.run().id())
-                .setAfter(from == 0 ? after : events.get(from - 1).getEvent().getSequenceNr());
-        events.subList(from, to).forEach(event -> append.addEvents(event.getEvent()));
-        append(append);
-        from = to;
-      }
-    }
-  }
-
-  /** Claims the id only if an actor has recovered it, and has stored nothing since. */
-  private void append(Append.Builder append) {
-    String id = append.getPersistenceId();
-    append.setClock(advanceClock(append.getEventsCount()));
-    Reply reply = write(id, Command.newBuilder().setAppend(append));
-    for (int claims = 0;
-        reply.hasRefused() && claims < MAX_CLAIMS && highest(id) == append.getAfter();
-        claims++) {
-      Claim.Builder claim =
-          Claim.newBuilder()
-              .setPersistenceId(id)
-              .setClaim(store.run().newRequest())
-              .setRun(store.run().id());
-      require(write(id, Command.newBuilder().setClaim(claim)));
-      reply = write(id, Command.newBuilder().setAppend(append));
-    }
-    advanceClock(append.getEventsCount()); // the shard may have taken a later write first
-    require(reply);
-  }
-
-  private long advanceClock(int events) {
-    return clock.updateAndGet(last -> Math.max(last, store.run().currentMicros()) + events)
-        - events;
-  }
-
-  /** A shard has checked that each write follows the one before. */
-  @Override
-  public void finish(History history, long replayed) {
-    long stored = highest(history.getPersistenceId());
-    if (stored < history.getHighest()) {
-      throw new RefusedIdException("the store has its events only up to number " + stored);
-    }
-  }
-
-  @Override
-  public boolean save(BackupRecord record) {
-    String id = Scope.idOf(record);
-    if (record.hasRemembered()) {
-      RememberedEntity entity = record.getRemembered();
-      require(
-          write(
-              id,
-              Command.newBuilder()
-                  .setRemember(
-                      Remember.newBuilder()
-                          .setType(entity.getType())
-                          .addEntityIds(entity.getEntityId()))));
-      return true;
-    }
-    return record.hasSnapshot()
-        ? save(id, record.getSnapshot().getSnapshot())
-        : save(id, record.getState().getState());
-  }
-
-  /** A later snapshot in the store makes this one needless. */
-  private boolean save(String id, Snapshot snapshot) {
-    Criteria.Builder sameOrLater =
-        Criteria.newBuilder()
-            .setMinSequenceNr(snapshot.getSequenceNr())
-            .setMaxSequenceNr(Long.MAX_VALUE)
-            .setMaxTimestamp(Long.MAX_VALUE);
-    Optional<Snapshot> stored =
-        first(
-                id,
-                Query.newBuilder()
-                    .setSnapshot(
-                        ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(sameOrLater)))
-            .map(item -> parse(item, Snapshot.parser()));
-    if (stored.isEmpty()) {
-      require(
-          write(
-              id,
-              Command.newBuilder()
-                  .setSaveSnapshot(
-                      SaveSnapshot.newBuilder().setPersistenceId(id).setSnapshot(snapshot))));
-    } else if (stored.get().getSequenceNr() == snapshot.getSequenceNr()
-        && !stored.get().getState().equals(snapshot.getState())) {
+  private void requireNoOther(String id, Snapshot snapshot) {
+    if (store
+        .snapshotFrom(id, snapshot.getSequenceNr())
+        .filter(ours -> ours.getSequenceNr() == snapshot.getSequenceNr())
+        .filter(ours -> !ours.getState().equals(snapshot.getState()))
+        .isPresent()) {
       throw new RefusedIdException(
           "the store has another snapshot with number " + snapshot.getSequenceNr());
     }
-    return stored.isEmpty();
   }
 
-  private boolean save(String id, StateRecord state) {
-    Optional<StateRecord> stored = stateOf(id);
-    if (stored.isEmpty()) {
-      ChangeState.Builder change =
-          ChangeState.newBuilder()
-              .setPersistenceId(id)
-              .setIsStart(true)
-              .setRevision(state.getRevision())
-              .setChange(store.run().newRequest())
-              .setTimestamp(state.getTimestamp())
-              .setTag(state.getTag());
-      require(
-          write(
-              id,
-              Command.newBuilder()
-                  .setChangeState(state.hasState() ? change.setState(state.getState()) : change)));
-    } else if (stored.get().getRevision() != state.getRevision()
-        || !stored.get().getState().equals(state.getState())) {
-      throw new RefusedIdException(
-          "the store has another state, at revision " + stored.get().getRevision());
+  @Override
+  public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
+    return new StoreAppender(store, run, source, tasks, refusals, written.events());
+  }
+
+  /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
+  @Override
+  public void finish(Entity entity, Written written) {
+    String id = entity.id();
+    History history = entity.history();
+    StagedId.Builder staged = entity.staged();
+    if (history.getDeletedTo() == history.getHighest()
+        && staged.getStored() < history.getHighest()) {
+      StoreAppender.write(
+          store, run, source, StoreAppender.begin(id, history.getHighest(), history).build());
     }
-    return stored.isEmpty();
+    if (staged.getIsSnapshotStoreRead()) {
+      replaceSnapshots(entity, written);
+    } else {
+      entity
+          .snapshots()
+          .filter(snapshot -> store.snapshotFrom(id, snapshot.getSequenceNr()).isEmpty())
+          .forEachOrdered(snapshot -> save(id, snapshot, written));
+    }
+    if (staged.getIsSnapshotStoreRead() && staged.getStored() > 0 && history.getDeletedTo() > 0) {
+      deleteEvents(id, history.getDeletedTo());
+    }
+    written.states().add(states.write(entity) ? 1 : 0);
+    remembered.write(entity);
   }
 
-  /** Returns whether an id has a state, which may be a deleted one. */
-  boolean hasState(String id) {
-    return stateOf(id).isPresent();
-  }
-
-  private Optional<StateRecord> stateOf(String id) {
-    return first(id, Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)))
-        .map(StateStorage::parse);
-  }
-
-  private Optional<Item> first(String id, Query.Builder query) {
-    return Blocking.await(shards.of(id).read(query.build())).getItemsList().stream().findFirst();
-  }
-
-  private Reply write(String id, Command.Builder command) {
-    return Blocking.await(shards.of(id).write(command.build()));
-  }
-
-  static void require(Reply reply) {
-    if (reply.hasRefused()) {
-      throw new RefusedIdException(
-          "it was in use during the import: " + reply.getRefused().getMessage());
+  private void deleteEvents(String id, long to) {
+    if (store.describe(id).getDeletedTo() < to) {
+      store.write(
+          id,
+          Command.newBuilder()
+              .setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId(id).setTo(to)));
     }
   }
 
-  private static <M> M parse(Item item, Parser<M> parser) {
-    try {
-      return parser.parseFrom(item.getBytes());
-    } catch (InvalidProtocolBufferException e) {
-      throw new JournalException.Damaged(
-          "a record of " + item.getPersistenceId() + " is not readable", e);
+  /** Leaves the id with the source's newest snapshot alone. */
+  private void replaceSnapshots(Entity entity, Written written) {
+    String id = entity.id();
+    Optional<Snapshot> theirs = entity.snapshots().findFirst();
+    if (theirs.isEmpty() && entity.staged().getStored() == 0) {
+      return;
     }
+    Optional<Snapshot> ours = store.snapshotFrom(id, 0);
+    if (ours.isPresent() && theirs.isPresent() && areSame(ours.get(), theirs.get())) {
+      return;
+    }
+    theirs.ifPresent(snapshot -> save(id, snapshot, written));
+    long kept = entity.newestSnapshot();
+    if (ours.isPresent() && kept > 0) {
+      deleteSnapshots(id, 0, kept - 1);
+    }
+    if (ours.isPresent() && ours.get().getSequenceNr() > kept) {
+      deleteSnapshots(id, kept + 1, Long.MAX_VALUE);
+    }
+  }
+
+  private boolean areSame(Snapshot one, Snapshot other) {
+    return one.getSequenceNr() == other.getSequenceNr()
+        && objects.areSameSerialized(one.getState(), other.getState());
+  }
+
+  private void save(String id, Snapshot snapshot, Written written) {
+    store.write(
+        id,
+        Command.newBuilder()
+            .setSaveSnapshot(SaveSnapshot.newBuilder().setPersistenceId(id).setSnapshot(snapshot)));
+    written.snapshots().increment();
+  }
+
+  private void deleteSnapshots(String id, long first, long last) {
+    DeleteSnapshots.Builder delete =
+        DeleteSnapshots.newBuilder()
+            .setPersistenceId(id)
+            .setCriteria(StoreRecords.between(first, last));
+    store.write(id, Command.newBuilder().setDeleteSnapshots(delete));
   }
 }

@@ -50,7 +50,7 @@ record StoreRows(NodeRun run, Shards shards) {
     step.setPersistenceId(id).setTime(run.currentMillis());
     Reply reply =
         Blocking.await(shards.of(id).write(Command.newBuilder().setImportRows(step).build()));
-    StoreDestination.require(reply);
+    StoreRecords.require(reply);
     return reply.getDone().getNewest();
   }
 }

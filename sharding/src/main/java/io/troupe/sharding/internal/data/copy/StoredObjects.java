@@ -56,6 +56,11 @@ final class StoredObjects {
     }
   }
 
+  /** A serializer need not give the same bytes twice. */
+  boolean areSameSerialized(Serialized one, Serialized other) {
+    return one.equals(other) || areSame(payload("payload", one), payload("payload", other));
+  }
+
   private static boolean hasEquals(Class<?> type) {
     try {
       return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.data.backup.cut.Cut;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
@@ -138,6 +139,7 @@ public final class StoreReader {
       List<BackupRecord> page =
           Blocking.await(pages.next()).stream()
               .filter(scope::contains)
+              .filter(record -> !record.getState().getPersistenceId().equals(CopiedOffsets.ID))
               .filter(record -> !record.hasReceipt() || record.getReceipt().getKey().hasGiven())
               .toList();
       Set<Long> delivered = deliveredAmong(page, cut, shards);

@@ -111,9 +111,18 @@ public final class EventQueries {
   }
 
   public Source<EventEnvelope, NotUsed> byOffset(Selection which, Offset after, boolean isLive) {
-    return shards
-        .byOffset(which, Envelopes.number(after), isLive)
-        .mapConcat(item -> envelopes(item, item.getOffset()));
+    Optional<String> tag = which.tagName().filter(name -> CopiedOffsets.mayBeOfOtherJournal(after));
+    Source<Item, NotUsed> items =
+        tag.isEmpty()
+            ? shards.byOffset(which, Envelopes.number(after), isLive)
+            : BatchSource.after(
+                () -> plugins.shards().open().thenCompose(CopiedOffsets::read),
+                notes ->
+                    shards.byOffset(
+                        which,
+                        CopiedOffsets.translate(CopiedOffsets.journalsIn(notes), tag.get(), after),
+                        isLive));
+    return items.mapConcat(item -> envelopes(item, item.getOffset()));
   }
 
   /** Returns when an event was written. */

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.plugins.query;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
+import java.util.Optional;
 
 /**
  * The events or durable states that a query by offset gives: those with a tag, or in some slices.
@@ -26,6 +27,11 @@ public final class Selection {
   public static Selection slices(String entityType, int min, int max) {
     Slices.Builder slices = Slices.newBuilder().setEntityType(entityType).setMin(min).setMax(max);
     return new Selection("entity type", entityType, ReadByOffset.newBuilder().setSlices(slices));
+  }
+
+  /** Returns the tag, if this selects by one. */
+  Optional<String> tagName() {
+    return query.hasTag() ? Optional.of(name) : Optional.empty();
   }
 
   /** Returns the same selection among durable states. */

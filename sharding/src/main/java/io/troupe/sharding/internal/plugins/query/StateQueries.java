@@ -116,7 +116,9 @@ public final class StateQueries {
                         (query, page) ->
                             Optional.of(
                                 idsAfter(ShardQueries.last(page).map(Item::getPersistenceId)))))
-                .filter(item -> item.getNumber() > 0));
+                .filter(
+                    item ->
+                        item.getNumber() > 0 && !item.getPersistenceId().equals(CopiedOffsets.ID)));
   }
 
   private static Query idsAfter(Optional<String> id) {

@@ -171,6 +171,11 @@ public final class Shard {
     return awaitLevel(RowLimits.LEVEL, "keys, sends and timers need");
   }
 
+  /** Completes when shards take copies from other plugins, and fails as {@link #awaitRows} does. */
+  public CompletionStage<?> awaitCopies() {
+    return awaitLevel(RowLimits.LEVEL, "a copy from other plugins needs");
+  }
+
   private CompletionStage<?> awaitLevel(int level, String whatNeeds) {
     return retries.untilAnswered(
         () ->

@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.shard.machine.purge.ErasedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.purge.ErasedIds;
 import io.troupe.sharding.internal.shard.machine.purge.FreedSpace;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.CopiedStreams;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
@@ -247,6 +248,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case DELETE_EVENTS -> {
         purge.wake();
         yield events.delete(command.getDeleteEvents());
+      }
+      case COPY_EVENTS -> {
+        purge.wake();
+        yield CopiedStreams.store(command.getCopyEvents(), events);
       }
       case SAVE_SNAPSHOT -> snapshots.save(command.getSaveSnapshot());
       case DELETE_SNAPSHOTS -> snapshots.delete(command.getDeleteSnapshots());

@@ -174,7 +174,17 @@ public final class Events {
     if (refusedRows.isPresent()) {
       return refusedRows.get();
     }
-    StreamRecord.Builder next = numbered(id, stream);
+    store(append, stream, /* copiedFrom= */ 0);
+    if (append.hasRows()) {
+      rows.store(id, append.getRows());
+    }
+    return Replies.DONE;
+  }
+
+  /** Stores events that may follow those of their stream. */
+  void store(Append append, StreamRecord stream, long copiedFrom) {
+    String id = append.getPersistenceId();
+    StreamRecord.Builder next = numbered(id, stream).setCopiedFrom(copiedFrom);
     for (int i = 0; i < append.getEventsCount(); i++) {
       Event event = append.getEvents(i);
       put(next.getNumber(), event, next.getNewest(), append);
@@ -182,10 +192,6 @@ public final class Events {
     }
     put(id, next.setWriter(append.getWriter()).setIsClaimed(false));
     recent.add(counters.passed(), append, stream.getNumber() == 0);
-    if (append.hasRows()) {
-      rows.store(id, append.getRows());
-    }
-    return Replies.DONE;
   }
 
   /** Stores the rows of a command that persists nothing, unless its entity could append nothing. */
@@ -316,9 +322,19 @@ public final class Events {
     if (stream.getNumber() != 0) {
       return Replies.refused(Refused.Reason.NOT_NEXT, id + " has events already");
     }
-    put(id, numbered(id, stream).setNewest(highest).setDeletedTo(highest));
-    recent.addId(counters.nextOffset(0));
+    skipTo(id, stream, highest, /* copiedFrom= */ 0);
     return Replies.DONE;
+  }
+
+  /** Deletes all events of a stream, and gives it a higher number. */
+  void skipTo(String id, StreamRecord stream, long highest, long copiedFrom) {
+    if (stream.getNewest() > stream.getDeletedTo()) {
+      leaveToPurge(stream);
+    }
+    put(
+        id,
+        numbered(id, stream).setNewest(highest).setDeletedTo(highest).setCopiedFrom(copiedFrom));
+    recent.addId(counters.nextOffset(0));
   }
 
   /** Begins a change of a stream, which gets its number with the first one. */

@@ -115,6 +115,11 @@ public final class ShardReader {
         Done.newBuilder()
             .setNewest(stream.getNewest())
             .setHasNoSnapshot(isByType && !streams.mayHaveSnapshotFrom(id, 0));
+    if (query.getIsForCopy()) {
+      done.setDeletedTo(stream.getDeletedTo())
+          .setCopiedFrom(stream.getCopiedFrom())
+          .setWasErased(events.erasedNumber(id).isPresent());
+    }
     return Reply.newBuilder().setDone(done).build();
   }
 

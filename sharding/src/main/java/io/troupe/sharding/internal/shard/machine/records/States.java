@@ -107,7 +107,8 @@ public final class States {
   /** The timestamp of an imported state is not this cluster's time, so offsets do not follow it. */
   private Reply start(ChangeState change, StateRecord newest) {
     String id = change.getPersistenceId();
-    if (newest.getRevision() != 0) {
+    if (newest.getRevision() != 0
+        && (change.getReplaces() == 0 || change.getReplaces() != newest.getChange())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, id + " has a state already");
     }
     put(id, newest, recordOf(change, change.getRevision()), 0);

@@ -1,0 +1,157 @@
+package io.troupe.sharding;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The plugins of Pekko Persistence from which {@link ShardingAdmin#copyFrom} reads. Each is named
+ * by its id in this node's configuration. Immutable.
+ *
+ * <pre>{@code
+ * CopySource database =
+ *     CopySource.empty()
+ *         .withJournal("jdbc-journal")
+ *         .withSnapshotStore("jdbc-snapshot-store")
+ *         .withStateStore("jdbc-durable-state-store");
+ * }</pre>
+ *
+ * <p>The tables of {@code pekko-persistence-jdbc} say which persistence ids and tags there are.
+ * Other plugins are asked through their queries, and need {@link #withTags}.
+ */
+public final class CopySource {
+  private static final CopySource EMPTY =
+      new CopySource(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          /* isOnlyChanges= */ false);
+
+  private final Optional<String> journal;
+  private final Optional<String> snapshotStore;
+  private final Optional<String> stateStore;
+  private final Optional<String> readJournal;
+  private final Optional<Set<String>> tags;
+  private final List<String> ids;
+  private final boolean isOnlyChanges;
+
+  private CopySource(
+      Optional<String> journal,
+      Optional<String> snapshotStore,
+      Optional<String> stateStore,
+      Optional<String> readJournal,
+      Optional<Set<String>> tags,
+      List<String> ids,
+      boolean isOnlyChanges) {
+    this.journal = journal;
+    this.snapshotStore = snapshotStore;
+    this.stateStore = stateStore;
+    this.readJournal = readJournal;
+    this.tags = tags;
+    this.ids = ids;
+    this.isOnlyChanges = isOnlyChanges;
+  }
+
+  /** Returns a source without plugins. It needs a journal or a state store. */
+  public static CopySource empty() {
+    return EMPTY;
+  }
+
+  /** Reads events from this journal, such as {@code jdbc-journal}. */
+  public CopySource withJournal(String pluginId) {
+    return new CopySource(
+        Optional.of(pluginId), snapshotStore, stateStore, readJournal, tags, ids, isOnlyChanges);
+  }
+
+  /** Reads the newest snapshot of each persistence id from this snapshot store. */
+  public CopySource withSnapshotStore(String pluginId) {
+    return new CopySource(
+        journal, Optional.of(pluginId), stateStore, readJournal, tags, ids, isOnlyChanges);
+  }
+
+  /** Reads durable states from this state store. */
+  public CopySource withStateStore(String pluginId) {
+    return new CopySource(
+        journal, snapshotStore, Optional.of(pluginId), readJournal, tags, ids, isOnlyChanges);
+  }
+
+  /**
+   * Asks this read journal for persistence ids and tags. Without this call, it is the read journal
+   * whose {@code write-plugin} is the journal, or {@code X.query} for the journal {@code
+   * X.journal}.
+   */
+  public CopySource withReadJournal(String pluginId) {
+    return new CopySource(
+        journal, snapshotStore, stateStore, Optional.of(pluginId), tags, ids, isOnlyChanges);
+  }
+
+  /**
+   * Names all tags of events and durable states, for a source that cannot list its tags. An empty
+   * collection says that there are none.
+   */
+  public CopySource withTags(Collection<String> all) {
+    return new CopySource(
+        journal,
+        snapshotStore,
+        stateStore,
+        readJournal,
+        Optional.of(Set.copyOf(all)),
+        ids,
+        isOnlyChanges);
+  }
+
+  /** Names persistence ids that are read in addition to those that the source lists. */
+  public CopySource withIds(Collection<String> persistenceIds) {
+    return new CopySource(
+        journal,
+        snapshotStore,
+        stateStore,
+        readJournal,
+        tags,
+        List.copyOf(Objects.requireNonNull(persistenceIds)),
+        isOnlyChanges);
+  }
+
+  /**
+   * Reads only the persistence ids that have got events after the last copy from this journal, and
+   * all durable states. Such a copy misses the deletions and snapshots of ids without new events.
+   * If the source cannot tell what is new, all ids are read, and a warning says so.
+   */
+  public CopySource onlyChanges() {
+    return new CopySource(
+        journal, snapshotStore, stateStore, readJournal, tags, ids, /* isOnlyChanges= */ true);
+  }
+
+  public Optional<String> journal() {
+    return journal;
+  }
+
+  public Optional<String> snapshotStore() {
+    return snapshotStore;
+  }
+
+  public Optional<String> stateStore() {
+    return stateStore;
+  }
+
+  public Optional<String> readJournal() {
+    return readJournal;
+  }
+
+  public Optional<Set<String>> tags() {
+    return tags;
+  }
+
+  public List<String> ids() {
+    return ids;
+  }
+
+  public boolean isOnlyChanges() {
+    return isOnlyChanges;
+  }
+}

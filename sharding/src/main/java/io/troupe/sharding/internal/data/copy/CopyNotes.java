@@ -1,0 +1,153 @@
+package io.troupe.sharding.internal.data.copy;
+
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.data.export.JsonLine;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.proto.copy.CopiedJournal;
+import io.troupe.sharding.internal.proto.copy.CopiedJournals;
+import io.troupe.sharding.internal.proto.copy.CopiedTag;
+import io.troupe.sharding.internal.proto.copy.OtherOffset;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.ChangeState;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.persistence.query.Offset;
+
+/**
+ * What the store notes of the copies from or to one journal: up to where its events are copied, and
+ * where each of its tags ends. See {@link CopiedOffsets}. Not thread-safe.
+ */
+final class CopyNotes {
+  private static final int MAX_TAGS = 10_000;
+
+  /** Of Pekko's serializer for arrays of bytes, so that any reader can load the state. */
+  private static final int BYTES_SERIALIZER = 4;
+
+  private final StoreRecords store;
+  private final String journal;
+  private final StateRecord stored;
+  private final CopiedJournal before;
+  private final Map<String, OtherOffset> completeTo = new HashMap<>();
+  private final Map<String, Offset> ends = new HashMap<>();
+  private boolean hasTooManyTags;
+
+  CopyNotes(StoreRecords store, String journal) {
+    this.store = store;
+    this.journal = journal;
+    this.stored = Blocking.await(CopiedOffsets.read(store.shards()));
+    this.before =
+        CopiedOffsets.journalsIn(stored)
+            .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance());
+  }
+
+  /** Returns why a scan of these feeds would not find all that is new. */
+  Optional<String> whyChangesAreUnknown(List<String> feeds) {
+    if (feeds.isEmpty() || before.getHasUntaggedEvents()) {
+      return Optional.of(
+          "only a query by tag tells what is new, and some events have no named tag");
+    }
+    return before.getCompleteToMap().keySet().containsAll(feeds)
+        ? Optional.empty()
+        : Optional.of("no earlier copy from this journal has ended without refusals");
+  }
+
+  /** Returns a warning for each tag that earlier copies were not told. */
+  List<String> newTagsAmong(List<String> feeds) {
+    return feeds.stream()
+        .filter(tag -> !tag.isEmpty() && !before.containsCompleteTo(tag))
+        .filter(tag -> before.getCompleteToCount() > 0 || before.getHasUntaggedEvents())
+        .map(tag -> "events of earlier copies do not get the tag " + JsonLine.shown(tag))
+        .toList();
+  }
+
+  Offset completeTo(String feed) {
+    return CopiedOffsets.decode(before.getCompleteToOrThrow(feed));
+  }
+
+  void noteCompleteTo(String feed, Offset offset) {
+    completeTo.put(feed, CopiedOffsets.encode(offset));
+  }
+
+  /** Notes the latest event of a tag so far. */
+  void noteEvent(String tag, Offset offset) {
+    if (ends.size() == MAX_TAGS && !ends.containsKey(tag)) {
+      hasTooManyTags = true;
+    } else if (!tag.isEmpty()) {
+      ends.put(tag, offset);
+    }
+  }
+
+  /**
+   * Stores the notes of a copy that has ended, and returns its warnings.
+   *
+   * @param isComplete whether no id was refused
+   */
+  List<String> save(boolean isComplete, boolean hasUntaggedEvents, NodeRun run) {
+    CopiedJournal.Builder now = before.toBuilder();
+    now.setHasUntaggedEvents(before.getHasUntaggedEvents() || hasUntaggedEvents);
+    if (isComplete) {
+      now.putAllCompleteTo(completeTo);
+    }
+    long here = ends.isEmpty() ? 0 : passAll();
+    ends.forEach((tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here));
+    if (!now.build().equals(before)) {
+      write(
+          CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now.build()).build(),
+          run);
+    }
+    return hasTooManyTags
+        ? List.of(
+            "the offsets of only %d tags are kept: projections of the others begin again"
+                .formatted(MAX_TAGS))
+        : List.of();
+  }
+
+  /** An end that has not moved keeps its offset here, as entities may have written after it. */
+  private void noteEnd(CopiedJournal.Builder now, String tag, OtherOffset there, long here) {
+    if (!now.containsTags(tag) && now.getTagsCount() >= MAX_TAGS) {
+      hasTooManyTags = true;
+    } else if (!now.containsTags(tag) || isLater(there, now.getTagsOrThrow(tag).getThere())) {
+      now.putTags(tag, CopiedTag.newBuilder().setThere(there).setHere(here).build());
+    }
+  }
+
+  /** The end of a tag falls back when its last event is deleted. */
+  private static boolean isLater(OtherOffset one, OtherOffset other) {
+    return one.hasSequence() ? one.getSequence() > other.getSequence() : !one.equals(other);
+  }
+
+  /** Returns an offset that no stored event exceeds, and that all later ones do. */
+  private long passAll() {
+    List<Shard> shards = store.shards().all();
+    long passed =
+        Collections.max(Blocking.await(Stages.all(shards.stream().map(Shard::passedOffset))));
+    shards.stream().map(shard -> shard.pass(passed)).toList().forEach(Blocking::await);
+    return passed;
+  }
+
+  private void write(CopiedJournals all, NodeRun run) {
+    ChangeState.Builder change =
+        ChangeState.newBuilder()
+            .setPersistenceId(CopiedOffsets.ID)
+            .setRevision(stored.getRevision() + 1)
+            .setChange(run.newRequest())
+            .setTimestamp(run.currentMillis())
+            .setState(
+                Serialized.newBuilder()
+                    .setSerializerId(BYTES_SERIALIZER)
+                    .setPayload(all.toByteString()));
+    if (store
+        .tryWrite(CopiedOffsets.ID, Command.newBuilder().setChangeState(change))
+        .hasRefused()) {
+      throw new IllegalStateException("another node has run a copy at the same time");
+    }
+  }
+}

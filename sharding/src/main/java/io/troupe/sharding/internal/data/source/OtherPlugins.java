@@ -1,0 +1,114 @@
+package io.troupe.sharding.internal.data.source;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigUtil;
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.data.export.JsonLine;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.persistence.journal.AsyncWriteJournal;
+import org.apache.pekko.persistence.snapshot.SnapshotStore;
+import org.apache.pekko.persistence.state.DurableStateStoreProvider;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
+import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
+
+/** Checks and finds the ids of other plugins in this node's configuration. */
+public final class OtherPlugins {
+  /** For one answer. Journals and snapshot stores give up earlier by themselves. */
+  public static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private static final String OWN_PLUGINS = "io.troupe.sharding.plugin.";
+  private static final String PEKKOS_LEVELDB = "pekko.persistence.journal.leveldb";
+  private static final String PEKKOS_LEVELDB_QUERY = "pekko.persistence.query.journal.leveldb";
+
+  private OtherPlugins() {}
+
+  /**
+   * Pekko would start a plugin of the wrong kind, which then never answers.
+   *
+   * @throws IllegalArgumentException if an id is wrong
+   */
+  public static void check(ActorSystem system, CopySource plugins) {
+    plugins.journal().ifPresent(id -> check(system, id, "journal", AsyncWriteJournal.class));
+    plugins
+        .snapshotStore()
+        .ifPresent(id -> check(system, id, "snapshot store", SnapshotStore.class));
+    plugins
+        .stateStore()
+        .ifPresent(id -> check(system, id, "state store", DurableStateStoreProvider.class));
+    plugins
+        .readJournal()
+        .ifPresent(
+            id ->
+                check(
+                    system,
+                    id,
+                    "read journal",
+                    org.apache.pekko.persistence.query.ReadJournalProvider.class));
+  }
+
+  private static void check(ActorSystem system, String id, String kind, Class<?> wanted) {
+    String className;
+    try {
+      className = system.settings().config().getString(id + ".class");
+    } catch (ConfigException e) {
+      throw new IllegalArgumentException(
+          "this node's configuration has no plugin %s: add the %s's artifact and its settings"
+              .formatted(JsonLine.shown(id), kind),
+          e);
+    }
+    if (className.startsWith(OWN_PLUGINS)) {
+      throw new IllegalArgumentException(id + " is this store itself: name another " + kind);
+    } else if (!wanted.isAssignableFrom(load(system, id, className))) {
+      throw new IllegalArgumentException(id + " is no " + kind);
+    }
+  }
+
+  static Class<?> load(ActorSystem system, String id, String className) {
+    try {
+      return Class.forName(
+          className, false, ((ExtendedActorSystem) system).dynamicAccess().classLoader());
+    } catch (ClassNotFoundException | LinkageError e) {
+      throw new IllegalArgumentException("the class of " + id + " is missing: " + className, e);
+    }
+  }
+
+  /** Returns the id of the journal whose events a read journal gives. */
+  public static Optional<String> journalOf(Config config, String readJournal) {
+    String key = readJournal + ".write-plugin";
+    if (config.hasPath(key)) {
+      return Optional.of(config.getString(key))
+          .filter(id -> !id.isEmpty())
+          .or(
+              () ->
+                  Optional.of(PEKKOS_LEVELDB)
+                      .filter(id -> readJournal.equals(PEKKOS_LEVELDB_QUERY)));
+    }
+    return Optional.of(readJournal.replaceFirst("\\.query$", ".journal"))
+        .filter(id -> !id.equals(readJournal) && config.hasPath(id + ".class"));
+  }
+
+  /** Returns the id of a read journal that gives the events of a journal. */
+  static Optional<String> readJournalOf(Config config, String journal) {
+    Stream<String> withWritePlugin =
+        config.entrySet().stream()
+            .map(entry -> ConfigUtil.splitPath(entry.getKey()))
+            .filter(path -> path.size() > 1 && path.get(path.size() - 1).equals("write-plugin"))
+            .map(path -> ConfigUtil.joinPath(path.subList(0, path.size() - 1)))
+            .sorted();
+    return Stream.concat(Stream.of(journal.replaceFirst("\\.journal$", ".query")), withWritePlugin)
+        .filter(id -> config.hasPath(id + ".class"))
+        .filter(id -> journalOf(config, id).equals(Optional.of(journal)))
+        .findFirst();
+  }
+
+  @SuppressWarnings("unchecked") // a store takes any object
+  public static DurableStateStore<Object> stateStore(ActorSystem system, String id) {
+    return DurableStateStoreRegistry.get(system)
+        .getDurableStateStoreFor(DurableStateStore.class, id);
+  }
+}

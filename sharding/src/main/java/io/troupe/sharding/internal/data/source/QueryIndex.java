@@ -1,0 +1,171 @@
+package io.troupe.sharding.internal.data.source;
+
+import com.typesafe.config.Config;
+import io.troupe.sharding.CopySource;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.UpdatedDurableState;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import org.apache.pekko.persistence.query.javadsl.DurableStateStorePagedPersistenceIdsQuery;
+import org.apache.pekko.persistence.query.javadsl.DurableStateStoreQuery;
+import org.apache.pekko.persistence.query.javadsl.ReadJournal;
+import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
+import org.jspecify.annotations.Nullable;
+
+/** The index that Pekko's queries give: it knows only the tags that the user names. */
+public final class QueryIndex implements SourceIndex {
+  private static final int IDS_IN_PAGE = 10_000;
+  private static final String FIX = "name them with --ids (CopySource.withIds)";
+
+  private final ActorSystem system;
+  private final CopySource source;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private @Nullable Object readJournal;
+
+  QueryIndex(ActorSystem system, CopySource source) {
+    this.system = system;
+    this.source = source;
+  }
+
+  /** Returns the index of the ids that a read journal lists. */
+  public static SourceIndex ofIds(ActorSystem system, CurrentPersistenceIdsQuery readJournal) {
+    QueryIndex index = new QueryIndex(system, CopySource.empty());
+    index.readJournal = readJournal;
+    return index;
+  }
+
+  private <T> Optional<T> query(Class<T> kind) {
+    if (readJournal == null) {
+      Config config = system.settings().config();
+      readJournal =
+          source
+              .readJournal()
+              .or(() -> source.journal().flatMap(id -> OtherPlugins.readJournalOf(config, id)))
+              .map(id -> PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, id))
+              .orElse(null);
+    }
+    return Optional.ofNullable(readJournal).filter(kind::isInstance).map(kind::cast);
+  }
+
+  @Override
+  public void listEvents(Consumer<String> each) {
+    Optional<CurrentPersistenceIdsQuery> ids = query(CurrentPersistenceIdsQuery.class);
+    ids.ifPresent(query -> BlockingStreams.forEach(system, query.currentPersistenceIds(), each));
+    source.journal().ifPresent(journal -> noteIds(journal, ids.isPresent()));
+  }
+
+  private void noteIds(String plugin, boolean isListed) {
+    if (isListed) {
+      warnings.add(
+          "%s may not list ids whose events or state are deleted, and that have a snapshot: %s"
+              .formatted(plugin, FIX));
+    } else if (source.ids().isEmpty()) {
+      throw new IllegalArgumentException(plugin + " cannot list its persistence ids: " + FIX);
+    } else {
+      warnings.add(plugin + " cannot list its persistence ids: only the named ones were read");
+    }
+  }
+
+  @Override
+  public boolean listSnapshots(Consumer<String> each) {
+    return source.snapshotStore().isEmpty();
+  }
+
+  @Override
+  public void listStates(StateListener each) {
+    if (source.stateStore().isEmpty()) {
+      return;
+    }
+    String plugin = source.stateStore().get();
+    DurableStateStore<Object> store = OtherPlugins.stateStore(system, plugin);
+    boolean hasTags = false;
+    if (store instanceof DurableStateStoreQuery<Object> byTag) {
+      hasTags = !tags().isEmpty();
+      for (String tag : tags()) {
+        BlockingStreams.forEach(
+            system,
+            byTag.currentChanges(tag, Offset.noOffset()),
+            change -> {
+              if (change instanceof UpdatedDurableState<Object> state) {
+                each.found(state.persistenceId(), tag, state.timestamp());
+              }
+            });
+      }
+    } else if (!tags().isEmpty()) {
+      warnings.add(plugin + " has no query by tag: its states arrive without tags");
+    }
+    if (store instanceof DurableStateStorePagedPersistenceIdsQuery<Object> paged) {
+      listPages(paged, each);
+    } else if (hasTags) {
+      warnings.add(plugin + " cannot list the states that have none of the named tags: " + FIX);
+    } else {
+      noteIds(plugin, /* isListed= */ false);
+    }
+  }
+
+  private void listPages(
+      DurableStateStorePagedPersistenceIdsQuery<Object> store, StateListener to) {
+    List<String> page = new ArrayList<>();
+    do {
+      Optional<String> last = page.stream().reduce((earlier, later) -> later);
+      page.clear();
+      BlockingStreams.forEach(system, store.currentPersistenceIds(last, IDS_IN_PAGE), page::add);
+      page.forEach(id -> to.found(id, "", 0));
+    } while (page.size() == IDS_IN_PAGE);
+  }
+
+  private List<String> tags() {
+    return source.tags().orElse(Set.of()).stream().filter(tag -> !tag.isEmpty()).sorted().toList();
+  }
+
+  @Override
+  public boolean knowsTags() {
+    return false;
+  }
+
+  /** A read journal that was given as an object may show a part of its journal on purpose. */
+  @Override
+  public boolean findsUnlistedIds() {
+    return source.journal().isPresent();
+  }
+
+  @Override
+  public List<String> feeds() {
+    if (source.journal().isEmpty() || tags().isEmpty()) {
+      return List.of();
+    } else if (query(CurrentEventsByTagQuery.class).isEmpty()) {
+      warnings.add(source.journal().get() + " has no query by tag: its events arrive without tags");
+      return List.of();
+    }
+    return tags();
+  }
+
+  @Override
+  public Offset scan(String tag, Offset after, EventListener each) {
+    Offset[] last = {after};
+    BlockingStreams.forEach(
+        system,
+        query(CurrentEventsByTagQuery.class).orElseThrow().currentEventsByTag(tag, after),
+        event -> {
+          each.found(event.persistenceId(), event.sequenceNr(), tag, event.offset());
+          last[0] = event.offset();
+        });
+    return last[0];
+  }
+
+  @Override
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  @Override
+  public void close() {}
+}
