@@ -233,7 +233,6 @@ class ErasureTest {
     assertThat(get(states(system).getObject("Diary|" + SECRET)).value()).isEmpty();
   }
 
-  /** This takes long, as a leader keeps its log for a silent follower for half a minute. */
   @Test
   @Tag("ci")
   void no_file_has_an_erased_entity_and_a_node_that_was_away_follows() {

@@ -20,6 +20,9 @@ final class LogCompaction {
   /** The node has no room for the entries up to here. They go as soon as they can. */
   private long unwantedIndex;
 
+  /** Whether the last request for a shorter log was to keep nothing, as after an erasure. */
+  private boolean keepsNothing;
+
   LogCompaction(RaftContext context) {
     this.context = context;
   }
@@ -62,10 +65,16 @@ final class LogCompaction {
    */
   void shortenLog(long keptBytes, Optional<LogPosition> needed) {
     unwantedIndex = log().retain(log().last(), keptBytes).index();
+    keepsNothing = keptBytes == 0;
     if (hasUnwantedFrames()) {
       compact(log().snapshot(), needed);
     }
     askForSnapshot();
+  }
+
+  /** Returns whether the whole log was to be dropped, and some of that is left. */
+  boolean isEmptying() {
+    return keepsNothing && log().start().index() < unwantedIndex;
   }
 
   /** Returns whether frames are kept that the node has no room for, and the snapshot covers. */

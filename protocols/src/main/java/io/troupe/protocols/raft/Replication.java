@@ -308,8 +308,7 @@ final class Replication {
     } else if (peer.progress() instanceof Snapshotting snapshotting) {
       send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
       long patience = context.settings.electionTimeoutNanos();
-      boolean isSilent = nowNanos - peer.heardNanos() >= patience;
-      if (!isSilent && nowNanos - snapshotting.sentNanos() >= patience) {
+      if (!isSilent(peer, nowNanos) && nowNanos - snapshotting.sentNanos() >= patience) {
         sendSnapshot(peer, snapshotting.sent(nowNanos));
       }
     }
@@ -409,13 +408,22 @@ final class Replication {
   /**
    * Returns the earliest position behind which a follower needs the log: that of the snapshot on
    * its way to it, or where it is. One that takes nothing for {@value #STALLS_UNTIL_FORGOTTEN} disk
-   * stall timeouts does not count.
+   * stall timeouts does not count, nor does one that is away while the log is being emptied.
    */
   Optional<LogPosition> earliestNeeded(long nowNanos) {
     long since = nowNanos - STALLS_UNTIL_FORGOTTEN * context.settings.diskStallTimeoutNanos();
     return peers.values().stream()
+        .filter(peer -> !(context.compaction.isEmptying() && isAway(peer, nowNanos)))
         .flatMap(peer -> needed(peer, since).stream())
         .min(Comparator.comparingLong(LogPosition::index));
+  }
+
+  private boolean isAway(Peer peer, long nowNanos) {
+    return !context.reachable.contains(peer.id) && isSilent(peer, nowNanos);
+  }
+
+  private boolean isSilent(Peer peer, long nowNanos) {
+    return nowNanos - peer.heardNanos() >= context.settings.electionTimeoutNanos();
   }
 
   private Optional<LogPosition> needed(Peer peer, long sinceNanos) {
@@ -511,7 +519,12 @@ final class Replication {
 
   private void startSnapshot(Peer peer, LogPosition position, long nowNanos) {
     Members members = context.membership.at(position.index());
-    sendSnapshot(peer, new Snapshotting(position, members, 0, nowNanos, nowNanos));
+    Snapshotting first = new Snapshotting(position, members, 0, nowNanos, nowNanos);
+    if (isAway(peer, nowNanos)) {
+      peer.become(first); // a heartbeat sends the first chunk once the follower answers
+    } else {
+      sendSnapshot(peer, first);
+    }
   }
 
   private void sendSnapshot(Peer peer, Snapshotting next) {

@@ -95,6 +95,50 @@ class ShortenRulesTest {
     assertThat(leader.replica.log().frames()).isEmpty();
   }
 
+  /** Returns a leader whose follower C lacks entries, and has been silent for some seconds. */
+  private static ReplicaFixture withSilentFollower() {
+    ReplicaFixture leader = ReplicaFixture.servingLeader(log(1, 1, 1, 1));
+    leader.on(new SnapshotTaken(leader.last()));
+    leader.accept(C, 2);
+    leader.on(new RaftInput.PeerUnreachable(C));
+    for (int beat = 0; beat < 30; beat++) {
+      leader.accept(B, leader.last().index());
+      leader.sync();
+      leader.tickAfterMs(100);
+    }
+    assertThat(leader.replica.role()).isEqualTo(RoleKind.LEADER);
+    return leader;
+  }
+
+  @Test
+  void a_log_is_emptied_although_a_follower_is_away_and_no_snapshot_is_read_until_that_is_back() {
+    ReplicaFixture leader = withSilentFollower();
+
+    leader.on(new ShortenLog(0));
+    leader.tickAfterMs(50);
+    leader.tickAfterMs(50);
+
+    assertThat(leader.replica.log().frames()).isEmpty();
+    assertThat(leader.all(Output.SendSnapshotChunk.class)).isEmpty();
+    for (int beat = 0; beat < 30; beat++) {
+      leader.accept(B, leader.last().index());
+      leader.accept(C, 0);
+      leader.sync();
+      leader.tickAfterMs(100);
+    }
+    assertThat(leader.all(Output.SendSnapshotChunk.class)).isNotEmpty();
+  }
+
+  @Test
+  void a_log_that_is_only_shortened_is_kept_for_a_follower_that_is_away() {
+    ReplicaFixture leader = withSilentFollower();
+
+    leader.on(new ShortenLog(FRAME));
+    leader.tickAfterMs(100);
+
+    assertThat(leader.replica.log().start()).isEqualTo(at(2, 1));
+  }
+
   @Test
   void a_snapshot_that_covers_too_little_is_followed_by_another() {
     commit(8);
