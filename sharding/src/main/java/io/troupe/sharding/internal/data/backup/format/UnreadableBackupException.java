@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * An object of a backup is missing, damaged, foreign or too new. Reading it again does not help.
  */
-public final class UnreadableBackupException extends IOException {
+final class UnreadableBackupException extends IOException {
   private static final long serialVersionUID = 1;
 
   /**
