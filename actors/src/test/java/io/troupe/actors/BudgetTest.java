@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The groups of a node share its journal and its memory, and none can stop another. */
 class BudgetTest {
   private static final String COMMAND = "x".repeat(30_000);
-  private static final String PATIENT = "troupe.client.request-timeout = 20s\n";
+
+  /** The leader refuses what has waited for half of this, and 200 syncs in a row can be slow. */
+  private static final String PATIENT = "troupe.client.request-timeout = 120s\n";
 
   @TempDir Path directory;
 

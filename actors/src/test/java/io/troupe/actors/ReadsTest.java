@@ -1,5 +1,6 @@
 package io.troupe.actors;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -27,7 +28,11 @@ class ReadsTest {
             .isEqualTo(String.valueOf(i + 1));
         written.append(i == 0 ? "+" : ",+").append(i);
 
-        assertThat(cluster.read(asked, "all")).isEqualTo(asked + ": " + written);
+        // A follower that is behind leaves the answer to the leader.
+        assertThat(cluster.read(asked, "all")).isIn(asked + ": " + written, "node-1: " + written);
+      }
+      for (String node : new String[] {"node-2", "node-3"}) {
+        untilAsserted(() -> assertThat(cluster.read(node, "all")).isEqualTo(node + ": " + written));
       }
     }
   }
