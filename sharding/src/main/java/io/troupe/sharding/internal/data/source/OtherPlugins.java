@@ -79,17 +79,17 @@ public final class OtherPlugins {
 
   /** Returns the id of the journal whose events a read journal gives. */
   public static Optional<String> journalOf(Config config, String readJournal) {
-    String key = readJournal + ".write-plugin";
-    if (config.hasPath(key)) {
-      return Optional.of(config.getString(key))
-          .filter(id -> !id.isEmpty())
-          .or(
-              () ->
-                  Optional.of(PEKKOS_LEVELDB)
-                      .filter(id -> readJournal.equals(PEKKOS_LEVELDB_QUERY)));
-    }
-    return Optional.of(readJournal.replaceFirst("\\.query$", ".journal"))
-        .filter(id -> !id.equals(readJournal) && config.hasPath(id + ".class"));
+    Stream<String> named =
+        Stream.of(readJournal + ".write-plugin", readJournal + ".journal-plugin")
+            .filter(config::hasPath)
+            .map(config::getString);
+    String usual =
+        readJournal.equals(PEKKOS_LEVELDB_QUERY)
+            ? PEKKOS_LEVELDB
+            : readJournal.replaceFirst("\\.query$", ".journal");
+    return Stream.concat(named, Stream.of(usual))
+        .filter(id -> !id.isEmpty() && !id.equals(readJournal) && config.hasPath(id + ".class"))
+        .findFirst();
   }
 
   /** Returns the id of a read journal that gives the events of a journal. */

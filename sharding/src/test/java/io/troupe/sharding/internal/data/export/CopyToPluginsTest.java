@@ -152,6 +152,22 @@ class CopyToPluginsTest {
   }
 
   @Test
+  void a_snapshot_that_is_deleted_here_is_deleted_there() {
+    SnapshotClient ours = snapshots("troupe.sharding.snapshot-store");
+    for (int number = 1; number <= 2; number++) {
+      store.write(JOURNAL, "forgets", number, "event");
+      await(ours.save(new SnapshotMetadata("forgets", number, 1), "state"));
+    }
+    copy();
+    await(ours.delete(await(ours.newest("forgets", 2)).orElseThrow().metadata()));
+
+    assertThat(copy().refused()).doesNotContainKey("forgets");
+    assertThat(await(snapshots(OTHER_SNAPSHOTS).newest("forgets", 2)))
+        .map(found -> found.metadata().sequenceNr())
+        .contains(1L);
+  }
+
+  @Test
   void an_event_adapter_does_not_run_twice() {
     store.write(JOURNAL, "adapted", 1, 4);
     store.write(JOURNAL, "adapted", 2, 0);

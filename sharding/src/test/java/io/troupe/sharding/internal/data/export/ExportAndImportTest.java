@@ -145,6 +145,57 @@ class ExportAndImportTest {
     assertThat(files.toFile().list()).containsExactly("in.jsonl");
   }
 
+  private Copied importLines(String counts, String... lines) throws IOException {
+    String text =
+        "{'format':'troupe-export','version':1}\n%s\n{'kind':'end',%s,'states':0,'remembered':0}"
+            .formatted(String.join("\n", lines), counts)
+            .replace("REST", "'timestamp':1,'payload':{'serializer':20,'text':'a'}")
+            .replace('\'', '"');
+    return done(store.admin().importFrom(Files.writeString(files.resolve("lines"), text), UNSEEN));
+  }
+
+  @Test
+  void snapshots_may_stand_before_their_history_and_a_later_file_may_have_deleted_events()
+      throws IOException {
+    importLines(
+        "'histories':1,'events':1,'snapshots':0",
+        "{'kind':'history','id':'Late|a','highest':1}",
+        "{'kind':'event','id':'Late|a','sequenceNr':1,REST}");
+
+    Copied later =
+        importLines(
+            "'histories':1,'events':1,'snapshots':2",
+            "{'kind':'snapshot','id':'Late|a','sequenceNr':100,REST}",
+            "{'kind':'snapshot','id':'Late|a','sequenceNr':50,REST}",
+            "{'kind':'history','id':'Late|a','deletedTo':100,'highest':101}",
+            "{'kind':'event','id':'Late|a','sequenceNr':101,REST}");
+
+    assertThat(later).isEqualTo(counts(1, 1, 2, 0));
+    assertThat(store.replay(JOURNAL, "Late|a")).containsExactly("101:a");
+  }
+
+  @Test
+  void an_id_whose_snapshot_does_not_fit_gets_no_events_either() throws IOException {
+    String event = "{'kind':'event','id':'Unfit|a','sequenceNr':%d,REST}";
+    String snapshot = "{'kind':'snapshot','id':'Unfit|a','sequenceNr':1,%s}";
+    importLines(
+        "'histories':1,'events':1,'snapshots':1",
+        "{'kind':'history','id':'Unfit|a','highest':1}",
+        event.formatted(1),
+        snapshot.formatted("REST"));
+
+    Copied other =
+        importLines(
+            "'histories':1,'events':2,'snapshots':1",
+            "{'kind':'history','id':'Unfit|a','highest':2}",
+            event.formatted(1),
+            event.formatted(2),
+            snapshot.formatted("'timestamp':1,'payload':{'serializer':20,'text':'b'}"));
+
+    assertThat(other.refused()).containsOnlyKeys("Unfit|a");
+    assertThat(store.highest(JOURNAL, "Unfit|a")).isEqualTo(1);
+  }
+
   /** Six ids of this type take turns, with 20 events each. All have the type as their tag. */
   private Path fileOfTurns(String type) throws IOException {
     List<String> lines = new ArrayList<>(List.of("{\"format\":\"troupe-export\",\"version\":1}"));

@@ -1,0 +1,246 @@
+package io.troupe.sharding.internal.data.export;
+
+import static io.troupe.sharding.internal.data.export.TestStore.JOURNAL;
+import static io.troupe.sharding.internal.data.export.TestStore.await;
+import static io.troupe.sharding.internal.data.export.TestStore.done;
+import static io.troupe.sharding.internal.data.export.TestStore.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.troupe.persistence.leveldb.LeveldbReadJournal;
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.SnapshotClient;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadRemembered;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.cluster.sharding.internal.EventSourcedRememberEntitiesShardStore.EntitiesStarted;
+import org.apache.pekko.cluster.sharding.internal.EventSourcedRememberEntitiesShardStore.EntitiesStopped;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
+import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** The source is the embedded plugins, known by their queries. Each test has ids of its own. */
+class CopyFromPluginsTest {
+  private static final String SNAPSHOTS = "troupe.sharding.snapshot-store";
+  private static final String STATES = "troupe.sharding.durable-state";
+  private static final String OLD = "troupe.persistence.leveldb.journal";
+  private static final String OLD_SNAPSHOTS = "troupe.persistence.leveldb.snapshot-store";
+  private static final String OLD_STATES = "troupe.persistence.leveldb.durable-state";
+  private static final CopySource SOURCE =
+      CopySource.empty()
+          .withJournal(OLD)
+          .withSnapshotStore(OLD_SNAPSHOTS)
+          .withTags(Set.of("all", "mail"));
+
+  private static TestStore store;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    String adapters =
+        "event-adapters.tenfold = \"%s\", event-adapter-bindings { \"java.lang.Integer\" = tenfold }"
+            .formatted(CopyToPluginsTest.Tenfold.class.getName());
+    store =
+        new TestStore(
+            directory,
+            """
+            troupe.persistence.leveldb { journal.dir = "%1$s/journal", snapshot-store.dir = "%1$s/snapshots" }
+            troupe.sharding.journal { %2$s }
+            troupe.persistence.leveldb.journal { %2$s }
+            """
+                .formatted(directory, adapters));
+  }
+
+  @AfterAll
+  static void stop() {
+    store.close();
+  }
+
+  private static Copied copy(CopySource source) {
+    return done(store.admin().copyFrom(source, progress -> {}));
+  }
+
+  private static void write(String id, long first, long last) {
+    LongStream.rangeClosed(first, last).forEach(number -> store.write(OLD, id, number, "e", "all"));
+  }
+
+  private static SnapshotClient snapshots(String pluginId) {
+    return new SnapshotClient(store.system(), pluginId, TestStore.TIMEOUT);
+  }
+
+  private static void snapshot(String pluginId, String id, long number) {
+    await(snapshots(pluginId).save(new SnapshotMetadata(id, number, 1), "state " + number));
+  }
+
+  private static Optional<Object> newestSnapshot(String pluginId, String id) {
+    return await(snapshots(pluginId).newest(id, Long.MAX_VALUE)).map(SelectedSnapshot::snapshot);
+  }
+
+  private static void deleteNewestSnapshot(String pluginId, String id) {
+    SnapshotClient client = snapshots(pluginId);
+    await(client.delete(await(client.newest(id, Long.MAX_VALUE)).orElseThrow().metadata()));
+  }
+
+  private static List<PersistentRepr> recovered(String pluginId, String id) {
+    List<PersistentRepr> events = new ArrayList<>();
+    await(store.journal(pluginId).replay(id, 1, Long.MAX_VALUE, events::add));
+    return events;
+  }
+
+  @Test
+  void events_keep_their_manifests_writers_and_metadata_and_are_not_adapted_twice() {
+    store.write(OLD, "adapted", 1, 4);
+    store.write(OLD, "adapted", 2, -1);
+    store.write(OLD, "adapted", 3, 0);
+    PersistentRepr typed =
+        PersistentRepr.apply("300", 4, "adapted", "v2", false, ActorRef.noSender(), "typed")
+            .withMetadata("from eu");
+    await(store.journal(OLD).write(List.of(typed)));
+
+    assertThat(copy(SOURCE).refused()).doesNotContainKey("adapted");
+
+    assertThat(store.replay(JOURNAL, "adapted")).containsExactly("1:4", "2:-1", "2:-1", "4:300");
+    assertThat(recovered(JOURNAL, "adapted"))
+        .map(it -> List.of(it.manifest(), it.writerUuid(), it.timestamp(), it.metadata()))
+        .isEqualTo(
+            recovered(OLD, "adapted").stream()
+                .map(it -> List.of(it.manifest(), it.writerUuid(), it.timestamp(), it.metadata()))
+                .toList());
+  }
+
+  @Test
+  void a_repeated_copy_follows_a_retention_beyond_the_events_that_it_had() {
+    write("retained", 1, 3);
+    copy(SOURCE);
+    write("retained", 4, 13);
+    snapshot(OLD_SNAPSHOTS, "retained", 10);
+    await(store.journal(OLD).deleteTo("retained", 10));
+
+    assertThat(copy(SOURCE).refused()).doesNotContainKey("retained");
+    assertThat(store.replay(JOURNAL, "retained")).containsExactly("11:e", "12:e", "13:e");
+    assertThat(newestSnapshot(SNAPSHOTS, "retained")).contains("state 10");
+
+    snapshot(OLD_SNAPSHOTS, "retained", 13);
+    await(store.journal(OLD).deleteTo("retained", 13));
+    assertThat(copy(SOURCE).refused()).doesNotContainKey("retained");
+    assertThat(store.replay(JOURNAL, "retained")).isEmpty();
+    assertThat(store.highest(JOURNAL, "retained")).isEqualTo(13);
+
+    deleteNewestSnapshot(OLD_SNAPSHOTS, "retained");
+    copy(SOURCE);
+    assertThat(newestSnapshot(SNAPSHOTS, "retained")).contains("state 10");
+  }
+
+  @Test
+  void what_an_entity_has_written_here_is_never_deleted() {
+    write("ran", 1, 3);
+    copy(SOURCE);
+    store.write(JOURNAL, "ran", 4, "ours");
+    write("ran", 4, 13);
+    snapshot(OLD_SNAPSHOTS, "ran", 10);
+    await(store.journal(OLD).deleteTo("ran", 10));
+
+    assertThat(copy(SOURCE).refused().get("ran")).contains("cannot be compared");
+    assertThat(store.replay(JOURNAL, "ran")).hasSize(4).endsWith("4:ours");
+    assertThat(newestSnapshot(SNAPSHOTS, "ran")).isEmpty();
+  }
+
+  @Test
+  void states_are_replaced_and_deleted_unless_an_entity_has_changed_them_here() {
+    CopySource states = CopySource.empty().withStateStore(OLD_STATES).withTags(Set.of());
+    List<String> ids = List.of("changed", "deleted", "used");
+    ids.forEach(id -> await(store.states(OLD_STATES).upsertObject(id, 1, "first", "")));
+    assertThat(copy(states.withIds(ids)).states()).isEqualTo(3);
+    await(store.states(OLD_STATES).upsertObject("changed", 2, "second", ""));
+    await(store.states(OLD_STATES).deleteObject("deleted", 2));
+    await(store.states(OLD_STATES).upsertObject("used", 2, "theirs", ""));
+    await(store.states(STATES).upsertObject("used", 2, "ours", ""));
+
+    assertThat(copy(states.withIds(ids)).refused()).containsOnlyKeys("used");
+
+    assertThat(await(store.states(STATES).getObject("changed")))
+        .isEqualTo(new GetObjectResult<>(Optional.of("second"), 2));
+    assertThat(await(store.states(STATES).getObject("deleted")).value()).isEmpty();
+    assertThat(await(store.states(STATES).getObject("used")).value()).contains("ours");
+  }
+
+  private static List<EventEnvelope> mails(String readJournal, Offset after) {
+    return await(
+        PersistenceQuery.get(store.system())
+            .getReadJournalFor(CurrentEventsByTagQuery.class, readJournal)
+            .currentEventsByTag("mail", after)
+            .runWith(Sink.seq(), store.system()));
+  }
+
+  @Test
+  void a_projection_goes_on_after_the_moved_events_if_it_had_caught_up() {
+    for (int at = 0; at < 12; at++) {
+      store.write(OLD, "Mail|" + at % 4, at / 4 + 1, "old " + at, "mail");
+    }
+    List<EventEnvelope> old = mails(LeveldbReadJournal.IDENTIFIER, Offset.noOffset());
+    Offset caughtUp = old.get(11).offset();
+    copy(SOURCE);
+    store.write(JOURNAL, "Mail|new", 1, "new", "mail");
+    copy(SOURCE);
+
+    String here = ReplicatedReadJournal.IDENTIFIER;
+    assertThat(mails(here, caughtUp)).map(EventEnvelope::event).containsExactly("new");
+    assertThat(mails(here, Offset.noOffset()))
+        .map(EventEnvelope::event)
+        .hasSize(13)
+        .startsWith(old.stream().map(EventEnvelope::event).toArray());
+    assertThatThrownBy(() -> mails(here, old.get(10).offset())).hasMessageContaining("catch up");
+    assertThat(await(store.admin().offsetsOfCopy(OLD))).containsEntry("mail", caughtUp);
+  }
+
+  @Test
+  void the_entities_that_pekko_remembers_are_remembered_and_forgotten() {
+    String shard = "/sharding/CartShard/7";
+    store.write(OLD, shard, 1, new EntitiesStarted(scalaSet("anna", "berta")));
+    copy(SOURCE);
+    store.write(OLD, shard, 2, new EntitiesStopped(scalaSet("anna")));
+    store.write(OLD, shard, 3, new EntitiesStarted(scalaSet("carla")));
+    copy(SOURCE);
+
+    Query query =
+        Query.newBuilder().setRemembered(ReadRemembered.newBuilder().setType("Cart")).build();
+    assertThat(await(StoreNode.get(store.kit().system()).shards().open()).all())
+        .flatMap(each -> await(each.read(query)).getItemsList())
+        .map(Item::getPersistenceId)
+        .containsExactlyInAnyOrder("berta", "carla");
+  }
+
+  private static scala.collection.immutable.Set<String> scalaSet(String... ids) {
+    return CollectionConverters.asScala(Set.of(ids)).toSet();
+  }
+
+  @Test
+  void a_source_is_refused_unless_its_tags_and_its_journal_are_named() {
+    assertThat(refusal(store.admin().copyFrom(CopySource.empty().withJournal(OLD), it -> {})))
+        .contains("--no-tags");
+    assertThat(refusal(store.admin().copyFrom(CopySource.empty(), it -> {})))
+        .contains("name a journal");
+    assertThat(refusal(store.admin().copyFrom(SOURCE.withJournal(JOURNAL), it -> {})))
+        .contains("this store itself");
+  }
+}
