@@ -7,6 +7,7 @@ import io.troupe.bench.entity.OverloadBenchmark;
 import io.troupe.bench.entity.QueriesBenchmark;
 import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
+import io.troupe.bench.events.MoveBenchmark;
 import io.troupe.bench.group.FailoverBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.group.GroupsBenchmark;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Command;
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,
-      BackupBenchmark.class
+      BackupBenchmark.class,
+      MoveBenchmark.class
     })
 final class Bench {
 

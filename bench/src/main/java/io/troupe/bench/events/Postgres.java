@@ -71,6 +71,11 @@ final class Postgres implements AutoCloseable {
     return primary.url();
   }
 
+  /** Runs a statement on the primary. */
+  void execute(String sql) {
+    primary.execute(sql);
+  }
+
   /** Returns the version and the settings that decide the result, as the primary tells them. */
   String settings() {
     return primary.execute(

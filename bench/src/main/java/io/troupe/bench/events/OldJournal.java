@@ -1,0 +1,73 @@
+package io.troupe.bench.events;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+
+/** The tables of {@code pekko-persistence-jdbc}, filled by SQL as the plugin would fill them. */
+final class OldJournal {
+  static final String TAG = "accounts";
+
+  private static final String SCHEMA = "/schema/postgres/postgres-create-schema.sql";
+  private static final int JACKSON_JSON = 31;
+
+  /** About 100 bytes as JSON. It names its own place, so that it can be checked. */
+  public record Booked(int entity, long number, String note) {}
+
+  private final Postgres database;
+  private final int entities;
+  private long sequenceNr;
+
+  private OldJournal(Postgres database, int entities) {
+    this.database = database;
+    this.entities = entities;
+  }
+
+  /** Creates the tables, in which the entities have taken turns to write their events. */
+  static OldJournal filled(Postgres database, int entities, int eventsEach) throws IOException {
+    try (InputStream schema = OldJournal.class.getResourceAsStream(SCHEMA)) {
+      new String(Objects.requireNonNull(schema).readAllBytes(), UTF_8)
+          .transform(all -> List.of(all.strip().split(";")))
+          .forEach(database::execute);
+    }
+    OldJournal journal = new OldJournal(database, entities);
+    for (int event = 0; event < eventsEach; event++) {
+      journal.add(entities);
+    }
+    database.execute("vacuum analyze");
+    database.execute("checkpoint");
+    return journal;
+  }
+
+  static String persistenceId(int entity) {
+    return "Account|" + entity;
+  }
+
+  /** Gives one event each to so many entities, evenly spread. The count must never grow. */
+  void add(int count) {
+    sequenceNr++;
+    database.execute(
+        """
+        with added as (
+          insert into event_journal (persistence_id, sequence_number, writer, write_timestamp,
+            adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
+          select 'Account|' || entity, %1$d, md5(entity::text)::uuid, %2$d, '', %3$d, '%4$s',
+            convert_to(json_build_object('entity', entity, 'number', %1$d,
+              'note', md5(random()::text) || md5(random()::text))::text, 'UTF8')
+          from (select turn * %5$d as entity from generate_series(0, %6$d) turn) entities
+          returning ordering)
+        insert into event_tag select ordering, '%7$s' from added
+        """
+            .formatted(
+                sequenceNr,
+                System.currentTimeMillis(),
+                JACKSON_JSON,
+                Booked.class.getName(),
+                entities / count,
+                count - 1,
+                TAG));
+  }
+}
