@@ -225,9 +225,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs ThereAndBackTest on a PostgreSQL that it starts: apt-get install postgresql. -->
+    <!-- Runs the tests of the move on a PostgreSQL that they start: apt-get install postgresql. -->
     <profile>
       <id>postgres</id>
+      <activation>
+        <property>
+          <name>postgres</name>
+          <value>true</value>
+        </property>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.postgresql</groupId>

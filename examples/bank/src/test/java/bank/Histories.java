@@ -1,0 +1,86 @@
+package bank;
+
+import bank.Ledgers.Action;
+import bank.Ledgers.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+
+/** Changes ledgers at random, and knows what each must recover. Thread-safe. */
+final class Histories {
+  /** An event that was acknowledged. */
+  record Written(String id, long sequenceNr, long amount) {}
+
+  private final Random random;
+  private final int idsOfKind;
+  private final Map<String, String> amounts = new TreeMap<>();
+  private final List<Written> events = new ArrayList<>();
+  private long nextAmount = 1;
+
+  Histories(long seed, int idsOfKind) {
+    this.random = new Random(seed);
+    this.idsOfKind = idsOfKind;
+  }
+
+  /** Makes changes of all kinds: also snapshots and deletions without a new event. */
+  void change(LedgerNode node, int count) {
+    for (int change = 0; change < count; change++) {
+      changeOne(node, /* needsEvent= */ false);
+    }
+  }
+
+  /** Makes only changes that a copy of the changes alone promises to find. */
+  void changeWithEvents(LedgerNode node, int count) {
+    for (int change = 0; change < count; change++) {
+      changeOne(node, /* needsEvent= */ true);
+    }
+  }
+
+  private synchronized void changeOne(LedgerNode node, boolean needsEvent) {
+    Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+    // Low numbers are the likelier, so some histories are long, and some begin late.
+    String id = kind.id(random.nextInt(1 + random.nextInt(idsOfKind)));
+    boolean isOld = !amounts.getOrDefault(id, "").isEmpty();
+    if (kind.isState() && isOld && random.nextInt(3) == 0) {
+      node.deleteState(id);
+      amounts.put(id, "");
+      if (random.nextBoolean()) {
+        return;
+      }
+    }
+    if (!kind.isClassic() || !isOld || needsEvent || random.nextBoolean()) {
+      for (int left = random.nextInt(kind == Kind.RETAINED ? 7 : 2); left >= 0; left--) {
+        add(node, id, kind == Kind.CENTS && random.nextInt(3) == 0);
+      }
+    }
+    if (kind.isClassic() && random.nextInt(3) > 0) {
+      boolean deletes = kind != Kind.PURGING && random.nextInt(5) < 2;
+      node.run(id, deletes ? Action.DELETE_SNAPSHOT : Action.SAVE_SNAPSHOT);
+    }
+  }
+
+  private void add(LedgerNode node, String id, boolean isInEuros) {
+    long amount = isInEuros ? 100 * (1 + random.nextInt(9)) : nextAmount++;
+    long number = node.run(id, isInEuros ? Action.ADD_EUROS : Action.ADD, amount).number();
+    amounts.merge(id, Kind.of(id).recovered(amount), String::concat);
+    if (!Kind.of(id).isState()) {
+      events.add(new Written(id, number, amount));
+    }
+  }
+
+  /** Gives all further events but those in euros a tag that no earlier one has. */
+  synchronized void beginLateTag() {
+    nextAmount += Ledgers.LATE;
+  }
+
+  /** Returns the amounts that each persistence id must recover. */
+  synchronized Map<String, String> amounts() {
+    return new TreeMap<>(amounts);
+  }
+
+  synchronized List<Written> events() {
+    return List.copyOf(events);
+  }
+}
