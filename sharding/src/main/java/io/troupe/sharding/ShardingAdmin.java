@@ -218,6 +218,16 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Recovers entities from other plugins and from this store, and compares their states. Writes to
+   * neither. A rehearsal that finds differences is done, too: see {@link Rehearsal.Result#allSame}.
+   * Refused if the source lacks a plugin that it names, and while this node runs another rehearsal.
+   */
+  public CompletionStage<AdminResult<Rehearsal.Result>> rehearse(
+      Rehearsal rehearsal, Consumer<Progress> progress) {
+    return data.rehearse(rehearsal.plan(), Objects.requireNonNull(progress));
+  }
+
+  /**
    * Takes a backup while the cluster runs. It holds every event, snapshot, durable state,
    * remembered entity, key, send and timer that was acknowledged before this call, and is one
    * moment for all shards: if it holds a write, it holds all that were acknowledged before that one

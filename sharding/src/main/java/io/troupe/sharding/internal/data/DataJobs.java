@@ -7,6 +7,7 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
@@ -20,6 +21,8 @@ import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.copy.Copies;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
+import io.troupe.sharding.internal.data.rehearsal.RehearsalPlan;
+import io.troupe.sharding.internal.data.rehearsal.RehearsalRun;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.data.restore.ClusterShards;
 import io.troupe.sharding.internal.data.restore.Restore;
@@ -109,6 +112,18 @@ public final class DataJobs {
         (job, shards) -> {
           requireNoRestore();
           return new DeliveryDrop(type, entityId, number).run(job, shards);
+        });
+  }
+
+  public CompletionStage<AdminResult<Rehearsal.Result>> rehearse(
+      RehearsalPlan plan, Consumer<Progress> progress) {
+    return runner.runBlocking(
+        JobKind.REHEARSAL,
+        "rehearse the move",
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          return new RehearsalRun(system, plan, job).run();
         });
   }
 

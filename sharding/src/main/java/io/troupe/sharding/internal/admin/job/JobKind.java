@@ -17,6 +17,8 @@ public enum JobKind {
   /** An import, or a copy from or into other plugins. */
   COPY(JobKind.TRANSFER, "What was written stays, and a repetition goes on from there"),
 
+  REHEARSAL("a rehearsal", "It has changed nothing: run it again"),
+
   ERASURE("", "Ask for it again"),
 
   /** The deletion of a send or a timer. */

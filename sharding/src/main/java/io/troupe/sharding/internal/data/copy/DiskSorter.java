@@ -12,13 +12,13 @@ import java.util.PriorityQueue;
  * Sorts more entries than memory holds, by merging temporary files. Entries with equal keys keep
  * their order. Not thread-safe.
  */
-final class DiskSorter implements Closeable {
+public final class DiskSorter implements Closeable {
   /** So many runs of one size are merged into one, which bounds open files and their buffers. */
   private static final int RUNS_IN_MERGE = 32;
 
   private static final int ENTRY_OVERHEAD_BYTES = 48;
 
-  interface Visitor {
+  public interface Visitor {
     void visit(long key, byte[] value) throws IOException;
   }
 
@@ -38,12 +38,12 @@ final class DiskSorter implements Closeable {
   /**
    * @param memoryBytes so many are sorted in memory at a time
    */
-  DiskSorter(Path directory, int memoryBytes) {
+  public DiskSorter(Path directory, int memoryBytes) {
     this.directory = directory;
     this.memoryBytes = memoryBytes;
   }
 
-  void add(long key, byte[] value) throws IOException {
+  public void add(long key, byte[] value) throws IOException {
     unsorted.add(new Entry(key, value));
     unsortedBytes += value.length + ENTRY_OVERHEAD_BYTES;
     if (unsortedBytes >= memoryBytes) {
@@ -81,7 +81,7 @@ final class DiskSorter implements Closeable {
   }
 
   /** Visits all entries in order, and removes them. */
-  void drain(Visitor visitor) throws IOException {
+  public void drain(Visitor visitor) throws IOException {
     spill();
     merge(runs, visitor);
     close();

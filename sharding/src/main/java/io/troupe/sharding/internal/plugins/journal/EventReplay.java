@@ -15,6 +15,7 @@ import org.apache.pekko.persistence.PersistentRepr;
 /**
  * Reads the events of one id page by page, and fails if some are deleted between two pages.
  *
+ * @param run of the actor that has taken the id over; 0 for a reader that has not
  * @param consumer gets the events where users' code runs; if it throws, the replay fails
  * @param room is asked after each page, and completes when the next one may be read
  */
@@ -22,6 +23,7 @@ record EventReplay(
     Plugins plugins,
     EventCodec codec,
     String id,
+    long run,
     Consumer<PersistentRepr> consumer,
     BooleanSupplier isAbandoned,
     Supplier<CompletionStage<?>> room) {
@@ -43,11 +45,7 @@ record EventReplay(
       return DONE;
     }
     ReadEvents.Builder which =
-        ReadEvents.newBuilder()
-            .setPersistenceId(id)
-            .setFrom(from)
-            .setTo(to)
-            .setRun(plugins.run().id());
+        ReadEvents.newBuilder().setPersistenceId(id).setFrom(from).setTo(to).setRun(run);
     return plugins
         .read(
             id,

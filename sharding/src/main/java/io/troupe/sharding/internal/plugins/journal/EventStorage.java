@@ -217,7 +217,13 @@ public final class EventStorage {
             highest -> {
               long to = Math.min(request.to(), highest);
               return new EventReplay(
-                      plugins, codec, id, send, replay::isAbandoned, replay::whenRoom)
+                      plugins,
+                      codec,
+                      id,
+                      plugins.run().id(),
+                      send,
+                      replay::isAbandoned,
+                      replay::whenRoom)
                   .read(request.from(), to, request.max(), to == highest)
                   .thenApply(done -> RecoveryMessages.replayEnded(highest));
             })
@@ -233,7 +239,8 @@ public final class EventStorage {
       long max,
       Consumer<PersistentRepr> consumer,
       BooleanSupplier isAbandoned) {
-    return new EventReplay(plugins, codec, id, consumer, isAbandoned, () -> DONE)
+    return new EventReplay(
+            plugins, codec, id, plugins.run().id(), consumer, isAbandoned, () -> DONE)
         .read(from, to, max, /* endsWithEvent= */ false);
   }
 }

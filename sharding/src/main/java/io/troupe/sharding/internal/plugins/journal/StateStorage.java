@@ -69,7 +69,8 @@ public final class StateStorage {
     return pending.beside(id, claimed.thenCompose(done -> read(id)));
   }
 
-  private CompletionStage<GetObjectResult<Object>> read(String id) {
+  /** Returns the stored state. Takes nothing over, and waits for no change that is under way. */
+  public CompletionStage<GetObjectResult<Object>> read(String id) {
     return plugins.read(
         id,
         Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)),

@@ -1,0 +1,254 @@
+package io.troupe.sharding.internal.pekko;
+
+import com.typesafe.config.Config;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.japi.pf.PFBuilder;
+import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.RecoveryFailed;
+import org.apache.pekko.persistence.typed.internal.EventSourcedBehaviorImpl;
+import org.apache.pekko.persistence.typed.internal.PersistNothing$;
+import org.apache.pekko.persistence.typed.scaladsl.EventSourcedBehavior$;
+import org.apache.pekko.persistence.typed.scaladsl.RetentionCriteria$;
+import org.apache.pekko.persistence.typed.state.internal.DurableStateBehaviorImpl;
+import org.jspecify.annotations.Nullable;
+import scala.Function2;
+import scala.Tuple2;
+import scala.jdk.javaapi.OptionConverters;
+import scala.runtime.BoxedUnit;
+
+/**
+ * Recovers a user's persistent behavior from given stores, in an actor that then stops. An event
+ * sourced behavior is copied without all that could write: its command handler, its signal handler,
+ * and its retention, which saves a snapshot after a long replay.
+ */
+public final class TrialRecovery {
+  private static final AtomicLong ACTORS = new AtomicLong();
+
+  /** Pekko's own timeouts end a silent replay much sooner. */
+  private static final Duration MAX_TIME = Duration.ofMinutes(10);
+
+  /**
+   * A journal or snapshot store.
+   *
+   * @param id empty for the default one
+   * @param config adds to the configuration of the ActorSystem
+   */
+  public record Plugin(String id, Optional<Config> config) {}
+
+  /** The stores to recover from. A method throws if there is no such store. */
+  public interface Stores {
+    /** Returns the journal for a behavior that names {@code own}. */
+    Plugin journal(Plugin own);
+
+    Plugin snapshotStore(Plugin own);
+
+    CompletionStage<GetObjectResult<Object>> state(String id);
+  }
+
+  /**
+   * The end of a recovery.
+   *
+   * @param unit says what the number is
+   * @param number 0 also for a deleted durable state, whose revision only some stores keep
+   */
+  public record Recovered(@Nullable Object state, String unit, long number) {}
+
+  private final String id;
+  private final Stores stores;
+  private final CompletableFuture<Recovered> result = new CompletableFuture<>();
+
+  private TrialRecovery(String id, Stores stores) {
+    this.id = id;
+    this.stores = stores;
+  }
+
+  /**
+   * Begins a recovery, which ends in a limited time.
+   *
+   * @param behavior is called in the actor
+   */
+  public static CompletableFuture<Recovered> run(
+      ActorSystem<?> system, String id, Supplier<Behavior<?>> behavior, Stores stores) {
+    TrialRecovery trial = new TrialRecovery(id, stores);
+    ActorRef<Object> actor =
+        system.systemActorOf(
+            Behaviors.intercept(
+                () -> trial.new Failures(),
+                Behaviors.setup(context -> trial.start(behavior.get(), context))),
+            "troupe-rehearsal-" + ACTORS.incrementAndGet(),
+            Props.empty());
+    Cancellable timeout =
+        system
+            .scheduler()
+            .scheduleOnce(
+                MAX_TIME,
+                () ->
+                    trial.result.completeExceptionally(
+                        new TimeoutException("no end after " + MAX_TIME.toMinutes() + " minutes")),
+                system.executionContext());
+    return trial.result.whenComplete(
+        (recovered, failure) -> {
+          timeout.cancel();
+          system.classicSystem().stop(Adapter.toClassic(actor));
+        });
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot write Scala's variance
+  private Behavior<Object> start(Behavior<?> outer, ActorContext<Object> context) {
+    Object found =
+        InnerBehavior.of(outer, context)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "its behavior is not persistent: give the EventSourcedBehavior or"
+                            + " DurableStateBehavior itself"));
+    return found instanceof EventSourcedBehaviorImpl events
+        ? replay(events, context)
+        : read((DurableStateBehaviorImpl) found);
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot write Scala's variance
+  private Behavior<Object> replay(
+      EventSourcedBehaviorImpl<Object, Object, Object> own, ActorContext<Object> context) {
+    requireId(own.persistenceId());
+    if (own.replication().isDefined()) {
+      throw new IllegalArgumentException(
+          "Replicated Event Sourcing writes after a recovery: leave this type out");
+    }
+    Plugin journal =
+        stores.journal(
+            new Plugin(
+                own.journalPluginId().getOrElse(() -> ""),
+                OptionConverters.toJava(own.journalPluginConfig())));
+    Plugin snapshots =
+        stores.snapshotStore(
+            new Plugin(
+                own.snapshotPluginId().getOrElse(() -> ""),
+                OptionConverters.toJava(own.snapshotPluginConfig())));
+    Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
+    return (Behavior<Object>)
+        ((EventSourcedBehaviorImpl<Object, Object, Object>) WrappedHandlers.copy(own, noCommands))
+            .withRetention(RetentionCriteria$.MODULE$.disabled())
+            .withJournalPluginId(journal.id())
+            .withJournalPluginConfig(OptionConverters.toScala(journal.config()))
+            .withSnapshotPluginId(snapshots.id())
+            .withSnapshotPluginConfig(OptionConverters.toScala(snapshots.config()))
+            .receiveSignal(
+                new PFBuilder<Tuple2<Object, Signal>, BoxedUnit>()
+                    .matchAny(
+                        it -> {
+                          onSignal(it._1(), it._2(), context);
+                          return BoxedUnit.UNIT;
+                        })
+                    .build());
+  }
+
+  private void onSignal(@Nullable Object state, Signal signal, ActorContext<Object> context) {
+    if (signal instanceof RecoveryCompleted) {
+      long number = EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala());
+      result.complete(new Recovered(state, "sequence number", number));
+    } else if (signal instanceof RecoveryFailed failed) {
+      result.completeExceptionally(failed.failure());
+    }
+  }
+
+  /**
+   * The recovery of a durable state is one read and the adapter. The behavior is not started, as it
+   * could use only a store of the node's configuration, and Troupe's store takes the id over.
+   */
+  private Behavior<Object> read(DurableStateBehaviorImpl<Object, Object> own) {
+    requireId(own.persistenceId());
+    return Behaviors.setup(
+        context -> {
+          context.pipeToSelf(stores.state(id), Read::new);
+          return Behaviors.receiveMessage(
+              message -> {
+                if (message instanceof Read read) {
+                  end(own, read);
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+
+  private record Read(@Nullable GetObjectResult<Object> stored, @Nullable Throwable failure)
+      implements org.apache.pekko.actor.NoSerializationVerificationNeeded {}
+
+  private void end(DurableStateBehaviorImpl<Object, Object> own, Read read) {
+    GetObjectResult<Object> stored = read.stored();
+    if (stored == null) {
+      result.completeExceptionally(read.failure());
+    } else if (stored.value().isEmpty()) {
+      result.complete(new Recovered(own.emptyState(), "revision", 0));
+    } else {
+      Object state = own.snapshotAdapter().fromJournal(stored.value().get());
+      result.complete(new Recovered(state, "revision", stored.revision()));
+    }
+  }
+
+  private void requireId(PersistenceId own) {
+    if (!own.id().equals(id)) {
+      throw new IllegalArgumentException(
+          "its behavior has the persistence id %s: make the behavior from the id after the prefix"
+              .formatted(own.id()));
+    }
+  }
+
+  /** Ends the recovery on the failures for which Pekko gives no signal. */
+  private final class Failures extends BehaviorInterceptor<Object, Object> {
+    private Failures() {
+      super(Object.class);
+    }
+
+    @Override
+    public Behavior<Object> aroundStart(
+        TypedActorContext<Object> context, PreStartTarget<Object> target) {
+      return guarded(() -> target.start(context));
+    }
+
+    @Override
+    public Behavior<Object> aroundReceive(
+        TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+      return guarded(() -> target.apply(context, message));
+    }
+
+    @Override
+    public Behavior<Object> aroundSignal(
+        TypedActorContext<Object> context, Signal signal, SignalTarget<Object> target) {
+      if (signal instanceof PostStop && !result.isDone()) {
+        result.completeExceptionally(
+            new IllegalStateException("its actor has stopped: see this node's log"));
+      }
+      return guarded(() -> target.apply(context, signal));
+    }
+
+    private Behavior<Object> guarded(Supplier<Behavior<Object>> step) {
+      try {
+        return step.get();
+      } catch (Throwable failure) { // Pekko would end the JVM for a missing class
+        result.completeExceptionally(failure);
+        return Behaviors.stopped();
+      }
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import com.typesafe.config.Config;
+import java.util.Optional;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
+import scala.concurrent.Future;
+
+/** Loads the store's snapshots without taking a persistence id over, and fails every change. */
+public final class ReadOnlySnapshotStore extends SnapshotStore {
+  private final SnapshotStorage snapshots;
+
+  public ReadOnlySnapshotStore(Config config, String path) {
+    this.snapshots = new SnapshotStorage(context().system(), config, path);
+  }
+
+  @Override
+  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+      String id, SnapshotSelectionCriteria criteria) {
+    return Results.toScala(snapshots.load(id, criteria, () -> false));
+  }
+
+  @Override
+  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+    return ReadOnlyJournal.refused();
+  }
+
+  @Override
+  public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+    return ReadOnlyJournal.refused();
+  }
+
+  @Override
+  public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
+    return ReadOnlyJournal.refused();
+  }
+}
