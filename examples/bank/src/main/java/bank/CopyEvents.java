@@ -1,21 +1,40 @@
 package bank;
 
-import io.troupe.sharding.EventCopy;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.ShardingAdmin;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 
-/** Copies all accounts' events from the database that the bank has had. */
+/**
+ * Copies all accounts from the database that the bank has had, as {@code troupe copy --from} does.
+ * The result names the accounts that were refused. A copy that fails can be repeated.
+ */
 public final class CopyEvents {
+  private static final CopySource DATABASE =
+      CopySource.empty().withJournal("jdbc-journal").withSnapshotStore("jdbc-snapshot-store");
+
   private CopyEvents() {}
 
-  /** Can be repeated: then it copies what has come since. */
+  /** Reads all accounts, and writes what Troupe lacks. */
   public static CompletionStage<Copied> run(ActorSystem<?> system) {
-    JdbcReadJournal database =
-        PersistenceQuery.get(system)
-            .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier());
-    return EventCopy.run(system, database, BankAccount::tagsOf);
+    return copy(system, DATABASE);
+  }
+
+  /** Reads only the accounts that have got events since the last copy. */
+  public static CompletionStage<Copied> runForChanges(ActorSystem<?> system) {
+    return copy(system, DATABASE.onlyChanges());
+  }
+
+  private static CompletionStage<Copied> copy(ActorSystem<?> system, CopySource source) {
+    return ShardingAdmin.get(system).copyFrom(source, progress -> {}).thenApply(CopyEvents::done);
+  }
+
+  private static Copied done(AdminResult<Copied> result) {
+    if (result instanceof AdminResult.Done<Copied> done) {
+      return done.value();
+    }
+    throw new IllegalStateException("the copy is not done: " + result);
   }
 }

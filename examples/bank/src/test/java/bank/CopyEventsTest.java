@@ -65,12 +65,12 @@ class CopyEventsTest {
       change(before, "anna", 100, -30);
       change(before, "berta", 5);
 
-      assertEquals(
-          new Copied(2, 3, new TreeMap<>()), CopyEvents.run(now.system()).toCompletableFuture().join());
+      Copied all = CopyEvents.run(now.system()).toCompletableFuture().join();
       change(before, "anna", 7);
-      assertEquals(
-          new Copied(2, 1, new TreeMap<>()), CopyEvents.run(now.system()).toCompletableFuture().join());
+      Copied changes = CopyEvents.runForChanges(now.system()).toCompletableFuture().join();
 
+      assertEquals(new Copied(2, 3, new TreeMap<>()), all);
+      assertEquals(new Copied(1, 1, new TreeMap<>()), changes);
       assertEquals(77, balance(now, "anna"));
       assertEquals(5, balance(now, "berta"));
     } finally {

@@ -116,8 +116,9 @@ class RealNodeTest {
   @Test
   @Tag("ci")
   void a_copy_leaves_a_waiting_send_behind_only_if_it_is_told_to() {
-    String journal = "pekko.persistence.journal.inmem";
-    try (NotesNode own = new NotesNode(directory.resolve("copied"), files, "")) {
+    String journal = "troupe.persistence.leveldb.journal";
+    String settings = "%s.dir = \"%s\"".formatted(journal, files.resolve("left"));
+    try (NotesNode own = new NotesNode(directory.resolve("copied"), files, settings)) {
       own.add("dora", "mail one");
       assertThat(own.run("copy", "--journal", journal).failed(1)).contains("1 send and 0 timers");
 
@@ -125,6 +126,34 @@ class RealNodeTest {
 
       assertThat(copy.exitCode()).as("%s", copy).isZero();
       assertThat(copy.out() + copy.err()).contains("events 1", "left behind: 1 send");
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void entities_move_to_another_journal_and_from_there_into_a_new_cluster() throws IOException {
+    String journal = "troupe.persistence.leveldb.journal";
+    String snapshots = "troupe.persistence.leveldb.snapshot-store";
+    String settings =
+        "%s.dir = \"%s\", %s.dir = \"%s\""
+            .formatted(journal, files.resolve("events"), snapshots, files.resolve("snapshots"));
+    Path ids = directory.resolve("ids.txt");
+    Files.writeString(ids, "Notes|emil\r\n");
+    try (NotesNode first = new NotesNode(directory.resolve("first"), files, settings)) {
+      first.add("emil", "one", "two", "three");
+      first.run("copy", "--journal", journal, "--snapshot-store", snapshots).done();
+    }
+    try (NotesNode next = new NotesNode(directory.resolve("second"), files, settings)) {
+      String[] copy = {
+        "copy", "--from", journal, "--snapshot-store", snapshots, "--no-tags", "--ids", "" + ids
+      };
+
+      // A new cluster refuses until it has agreed on its compatibility level.
+      Ran ran = until("a copy", () -> next.run(copy), it -> !it.err().contains("level"));
+
+      assertThat(ran.done()).contains("ids 1, events 3, snapshots 1");
+      assertThat(next.run("entity", "Notes", "emil").done()).contains("three", "newest snapshot");
+      assertThat(next.run(copy).done()).contains("events 0");
     }
   }
 

@@ -1,24 +1,56 @@
 package io.troupe.cli.data;
 
+import io.troupe.cli.client.ConnectionOptions;
+import io.troupe.cli.client.Job;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Printer;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code troupe copy}. */
 @Command(
     name = "copy",
     mixinStandardHelpOptions = true,
     description = {
-      "Copy all data into other persistence plugins, such as a database's.",
+      "Copy all data from or into other persistence plugins, such as a database's.",
       "",
-      "The plugins must be configured on the node that is asked. A copy that broke off goes on when"
-          + " this is repeated."
+      "With --from the plugins are read, and without it they are written. They must be configured"
+          + " on the node that is asked. A copy that broke off goes on when this is repeated."
     })
-public final class CopyCommand extends JobCommand {
+public final class CopyCommand implements Callable<Integer> {
+  /** The value of a bare {@code --from}. An empty value is a mistake, as of an unset variable. */
+  private static final String NO_JOURNAL = "-";
+
+  private static final List<String> ONLY_WITH_FROM =
+      List.of("--read-journal", "--tag", "--no-tags", "--ids", "--changes", "--follow");
+  private static final List<String> NOT_WITH_FROM =
+      List.of("--journal", "--leave-sends-and-timers");
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(
+      names = "--from",
+      paramLabel = "JOURNAL",
+      arity = "0..1",
+      fallbackValue = NO_JOURNAL,
+      description =
+          "Copy into Troupe, from the journal with this id, such as jdbc-journal. Leave the id out"
+              + " to read only a --state-store.")
+  private @Nullable String from;
+
   @Option(
       names = "--journal",
       paramLabel = "PLUGIN",
@@ -28,13 +60,13 @@ public final class CopyCommand extends JobCommand {
   @Option(
       names = "--snapshot-store",
       paramLabel = "PLUGIN",
-      description = "Copy snapshots to this plugin.")
+      description = "Copy snapshots to this plugin; with --from, from it.")
   private @Nullable String snapshotStore;
 
   @Option(
       names = "--state-store",
       paramLabel = "PLUGIN",
-      description = "Copy durable states to this plugin.")
+      description = "Copy durable states to this plugin; with --from, from it.")
   private @Nullable String stateStore;
 
   @Option(
@@ -42,11 +74,107 @@ public final class CopyCommand extends JobCommand {
       description = "Copy although durable sends or timers wait, which other plugins cannot hold.")
   private boolean leaveSendsAndTimers;
 
+  @Option(
+      names = "--read-journal",
+      paramLabel = "PLUGIN",
+      description = "With --from: the read journal that lists ids, if it is not found by itself.")
+  private @Nullable String readJournal;
+
+  @Option(
+      names = "--tag",
+      paramLabel = "TAG",
+      description = "With --from: a tag, if the source cannot list its tags. Repeat it for each.")
+  private List<String> tags = new ArrayList<>();
+
+  @Option(names = "--no-tags", description = "With --from: the source has no tags.")
+  private boolean hasNoTags;
+
+  @Option(
+      names = "--ids",
+      paramLabel = "FILE",
+      description =
+          "With --from: a file on this machine with persistence ids that the source does not list,"
+              + " one on each line.")
+  private @Nullable Path idFile;
+
+  @Option(
+      names = "--changes",
+      description =
+          "With --from: read only the ids that have got events since the last copy, and all"
+              + " durable states.")
+  private boolean isOnlyChanges;
+
+  @Option(
+      names = "--follow",
+      description = "With --from: after the copy, copy the changes again and again, until Ctrl-C.")
+  private boolean follows;
+
   @Override
-  Request request() throws CommandFailure {
+  public Integer call() throws CommandFailure {
+    try (Printer out = new Printer(spec)) {
+      if (from == null) {
+        copyTo(out);
+      } else {
+        copyFrom(from, out);
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  private void copyTo(Printer out) throws CommandFailure {
+    refuse(ONLY_WITH_FROM, "%s is for a copy into Troupe: name the source with --from");
+    Map<String, Object> body = plugins(journal);
+    if (body.isEmpty()) {
+      throw CommandFailure.usage(
+          "name a plugin: --from, --journal, --snapshot-store or --state-store");
+    }
+    if (leaveSendsAndTimers) {
+      body.put("leaveSendsAndTimers", true);
+    }
+    Job job = Job.start(connection.client(), Request.post("/copy", body));
+    JobReport.print("copied", job.await(out), out);
+  }
+
+  private void copyFrom(String source, Printer out) throws CommandFailure {
+    refuse(NOT_WITH_FROM, "%s is for a copy out of Troupe: give either that or --from");
+    if (source.isEmpty() || (source.equals(NO_JOURNAL) && stateStore == null)) {
+      throw CommandFailure.usage("name a journal after --from, or only a --state-store");
+    } else if (hasNoTags && !tags.isEmpty()) {
+      throw CommandFailure.usage("give either --no-tags or --tag");
+    }
+    Map<String, Object> body = plugins(source.equals(NO_JOURNAL) ? null : source);
+    if (readJournal != null) {
+      body.put("readJournal", readJournal);
+    }
+    for (String tag : tags) {
+      if (Arguments.decoded(tag).isEmpty()) {
+        throw CommandFailure.usage("a --tag is empty: name a tag, or give --no-tags");
+      }
+    }
+    if (hasNoTags || !tags.isEmpty()) {
+      body.put("tags", tags);
+    }
+    List<String> ids = idFile == null ? List.of() : IdFile.read(idFile);
+    CopyRounds rounds = new CopyRounds(connection.client(), body, ids, out);
+    if (follows) {
+      rounds.follow(isOnlyChanges);
+    } else {
+      rounds.once(isOnlyChanges);
+    }
+  }
+
+  private void refuse(List<String> options, String message) throws CommandFailure {
+    for (String option : options) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw CommandFailure.usage(message.replace("%s", option));
+      }
+    }
+  }
+
+  private Map<String, Object> plugins(@Nullable String journalId) {
     Map<String, Object> body = new HashMap<>();
-    if (journal != null) {
-      body.put("journal", journal);
+    if (journalId != null) {
+      body.put("journal", journalId);
     }
     if (snapshotStore != null) {
       body.put("snapshotStore", snapshotStore);
@@ -54,17 +182,6 @@ public final class CopyCommand extends JobCommand {
     if (stateStore != null) {
       body.put("stateStore", stateStore);
     }
-    if (body.isEmpty()) {
-      throw CommandFailure.usage("name a plugin: --journal, --snapshot-store or --state-store");
-    }
-    if (leaveSendsAndTimers) {
-      body.put("leaveSendsAndTimers", true);
-    }
-    return Request.post("/copy", body);
-  }
-
-  @Override
-  String summary() {
-    return "copied";
+    return body;
   }
 }

@@ -40,7 +40,7 @@ public final class JobsCommand implements Callable<Integer> {
     NodeClient client = connection.client();
     try (Printer out = new Printer(spec)) {
       if (id != null) {
-        JobCommand.report("job " + id, Job.find(client, id).await(out), out);
+        JobReport.print("job " + id, Job.find(client, id).await(out), out);
         return ExitCode.OK;
       }
       List<List<String>> rows = Json.list(client.send(Request.get("/jobs")), JobsCommand::row);

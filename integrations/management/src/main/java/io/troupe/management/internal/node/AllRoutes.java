@@ -6,6 +6,7 @@ import io.troupe.management.internal.dashboard.Dashboard;
 import io.troupe.management.internal.jobs.Jobs;
 import io.troupe.management.internal.metrics.MetricsRoute;
 import io.troupe.management.internal.metrics.NodeMeters;
+import io.troupe.management.internal.routes.CopyRoutes;
 import io.troupe.management.internal.routes.DataReads;
 import io.troupe.management.internal.routes.DataRoutes;
 import io.troupe.management.internal.routes.DeliveryRoutes;
@@ -15,6 +16,7 @@ import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.security.Locations;
+import io.troupe.management.internal.security.PluginRules;
 import io.troupe.management.spi.Router;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -30,6 +32,8 @@ final class AllRoutes {
     new GroupRoutes(system).addTo(router);
     new JobRoutes(store, jobs).addTo(router);
     new DataRoutes(store, jobs, locations).addTo(router);
+    new CopyRoutes(store, jobs, new PluginRules(system.settings().config(), locations))
+        .addTo(router);
     DataReads reads = new DataReads(system);
     new EntityRoutes(system, store, reads).addTo(router);
     new DeliveryRoutes(system, store, reads).addTo(router);

@@ -19,11 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Starts the jobs that move users' data into or out of the store, or erase it. */
+/** Starts the jobs that move users' data between the store and files, or erase it. */
 public final class DataRoutes {
   private final Store store;
   private final Jobs jobs;
@@ -47,7 +45,6 @@ public final class DataRoutes {
     router.post("/troupe/restore", this::restore);
     router.post("/troupe/export", this::export);
     router.post("/troupe/import", this::importFile);
-    router.post("/troupe/copy", this::copy);
     router.post("/troupe/erase", this::erase);
   }
 
@@ -109,22 +106,6 @@ public final class DataRoutes {
     Path file = file(Body.of(call, "source").text("source"));
     ShardingAdmin admin = store.admin();
     return startCopy(call, "import", file.toString(), progress -> admin.importFrom(file, progress));
-  }
-
-  private CompletionStage<HttpResponse> copy(Call call) {
-    Body body = Body.of(call, "journal", "snapshotStore", "stateStore", "leaveSendsAndTimers");
-    Optional<String> journal = body.optionalText("journal");
-    Optional<String> snapshots = body.optionalText("snapshotStore");
-    Optional<String> states = body.optionalText("stateStore");
-    boolean leaves = body.flag("leaveSendsAndTimers");
-    ShardingAdmin admin = store.admin();
-    return startCopy(
-        call,
-        "copy",
-        Stream.of(journal, snapshots, states)
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining(",")),
-        progress -> admin.copyTo(journal, snapshots, states, leaves, progress));
   }
 
   /** The job outlives the data, so its subject leaves the id out. */

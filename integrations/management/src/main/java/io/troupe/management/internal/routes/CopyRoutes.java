@@ -1,0 +1,164 @@
+package io.troupe.management.internal.routes;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.troupe.actors.spi.Stages;
+import io.troupe.management.internal.jobs.Jobs;
+import io.troupe.management.internal.security.PluginRules;
+import io.troupe.management.spi.Call;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
+import io.troupe.management.spi.Router;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.ShardingAdmin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.TimeBasedUUID;
+
+/** Starts the jobs that copy data from or to other plugins of Pekko Persistence. */
+public final class CopyRoutes {
+  private static final long MAX_ID_LIST_BYTES = 128L << 20;
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  private final Store store;
+  private final Jobs jobs;
+  private final PluginRules rules;
+  private final IdList idList = new IdList(MAX_ID_LIST_BYTES);
+
+  public CopyRoutes(Store store, Jobs jobs, PluginRules rules) {
+    this.store = store;
+    this.jobs = jobs;
+    this.rules = rules;
+  }
+
+  public void addTo(Router router) {
+    router.post("/troupe/copy", this::copyTo);
+    router.post("/troupe/copy-from", this::copyFrom);
+    router.post("/troupe/copy-from/ids", this::addIds);
+  }
+
+  private CompletionStage<HttpResponse> copyTo(Call call) {
+    Body body = Body.of(call, "journal", "snapshotStore", "stateStore", "leaveSendsAndTimers");
+    Optional<String> journal = body.optionalText("journal");
+    Optional<String> snapshots = body.optionalText("snapshotStore");
+    Optional<String> states = body.optionalText("stateStore");
+    boolean leaves = body.flag("leaveSendsAndTimers");
+    List<String> plugins = pluginsOf(body);
+    plugins.forEach(rules::requireTarget);
+    ShardingAdmin admin = store.admin();
+    return JobRoutes.begun(
+        call,
+        jobs.<ObjectNode>start(
+            "copy",
+            String.join(",", plugins),
+            progress ->
+                admin
+                    .copyTo(journal, snapshots, states, leaves, progress)
+                    .thenCompose(result -> withOffsets(result, admin, journal)),
+            view -> view));
+  }
+
+  private static CompletionStage<AdminResult<ObjectNode>> withOffsets(
+      AdminResult<Copied> result, ShardingAdmin admin, Optional<String> journal) {
+    return result.<CompletionStage<AdminResult<ObjectNode>>>match(
+        done -> viewOf(done.value(), admin, journal).thenApply(AdminResult.Done::new),
+        refused -> CompletableFuture.completedStage(new AdminResult.Refused<>(refused.message())),
+        unknown -> CompletableFuture.completedStage(new AdminResult.Unknown<>(unknown.message())));
+  }
+
+  /** The copy is done, also if its offsets cannot be read. */
+  private static CompletionStage<ObjectNode> viewOf(
+      Copied copied, ShardingAdmin admin, Optional<String> journal) {
+    ObjectNode view = MAPPER.valueToTree(copied);
+    ObjectNode offsets = view.putObject("offsets");
+    if (journal.isEmpty()) {
+      return CompletableFuture.completedStage(view);
+    }
+    return admin
+        .offsetsOfCopy(journal.get())
+        .handle(
+            (found, failure) -> {
+              if (failure == null) {
+                found.forEach((tag, offset) -> offsets.put(tag, textOf(offset)));
+              } else {
+                view.withArray("warnings")
+                    .add(
+                        "the offsets for projections could not be read; copy again to get them: "
+                            + Stages.causeOf(failure).getMessage());
+              }
+              return view;
+            });
+  }
+
+  /** A number is a text too, as it may be too large for JavaScript's numbers. */
+  private static String textOf(Offset offset) {
+    if (offset instanceof Sequence number) {
+      return Long.toString(number.value());
+    }
+    return offset instanceof TimeBasedUUID uuid ? uuid.value().toString() : offset.toString();
+  }
+
+  private CompletionStage<HttpResponse> copyFrom(Call call) {
+    Body body =
+        Body.of(
+            call,
+            "journal",
+            "snapshotStore",
+            "stateStore",
+            "readJournal",
+            "tags",
+            "ids",
+            "idList",
+            "changes");
+    CopySource source = sourceOf(body);
+    if (source.journal().isEmpty() && source.stateStore().isEmpty()) {
+      return Problem.badRequest("Name a \"journal\", a \"stateStore\" or both.").toStage();
+    }
+    List<String> plugins = pluginsOf(body);
+    plugins.forEach(rules::requireSource);
+    source.readJournal().ifPresent(rules::requireSource);
+    List<String> ids = new ArrayList<>(body.optionalTexts("ids").orElse(List.of()));
+    ShardingAdmin admin = store.admin();
+    body.optionalText("idList").map(idList::take).ifPresent(ids::addAll);
+    return JobRoutes.begun(
+        call,
+        jobs.<Copied>start(
+            "copy-from",
+            String.join(",", plugins),
+            progress -> admin.copyFrom(source.withIds(ids), progress),
+            copied -> copied));
+  }
+
+  private static CopySource sourceOf(Body body) {
+    CopySource source = CopySource.empty();
+    source = body.optionalText("journal").map(source::withJournal).orElse(source);
+    source = body.optionalText("snapshotStore").map(source::withSnapshotStore).orElse(source);
+    source = body.optionalText("stateStore").map(source::withStateStore).orElse(source);
+    source = body.optionalText("readJournal").map(source::withReadJournal).orElse(source);
+    source = body.optionalTexts("tags").map(source::withTags).orElse(source);
+    return body.flag("changes") ? source.onlyChanges() : source;
+  }
+
+  private static List<String> pluginsOf(Body body) {
+    return Stream.of("journal", "snapshotStore", "stateStore")
+        .flatMap(field -> body.optionalText(field).stream())
+        .toList();
+  }
+
+  private CompletionStage<HttpResponse> addIds(Call call) {
+    Body body = Body.of(call, "idList", "ids");
+    // A node that cannot copy says so now, when the caller can still turn to another node.
+    store.admin();
+    return CompletableFuture.completedStage(
+        Json.ok(idList.add(body.optionalText("idList"), body.texts("ids"))));
+  }
+}
