@@ -23,7 +23,7 @@ public final class StartedReadJournals {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
           "this version of Pekko does not tell the id of a read journal: use"
-              + " ShardingAdmin.copyFrom",
+              + " `troupe copy --from JOURNAL`",
           e);
     }
     return CollectionConverters.asJava((scala.collection.Map<?, ?>) started).entrySet().stream()

@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.apache.pekko.persistence.query.Offset;
 
 /**
- * What the store notes of the copies from or to one journal: up to where its events are copied, and
+ * The store's notes of the copies from or to one journal: up to where its events are copied, and
  * where each of its tags ends. See {@link CopiedOffsets}. Not thread-safe.
  */
 final class CopyNotes {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the source has under one persistence id. Its records are read when they are needed. */
+/** The source's records under one persistence id. They are read when they are needed. */
 record Entity(StagedId.Builder staged, Spool spool) {
   String id() {
     return staged.getId();

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.data.copy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
@@ -34,6 +36,9 @@ import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 final class EntityReads {
   /** So often an id is read whose events are deleted meanwhile. */
   private static final int MAX_READS = 5;
+
+  /** A command holds at most so many bytes beside an object and its texts. */
+  private static final int COMMAND_BYTES = 64;
 
   private final Optional<SourceEvents> journal;
   private final Optional<SnapshotClient> snapshots;
@@ -139,7 +144,7 @@ final class EntityReads {
   private EventRecord record(PersistentRepr stored, boolean isOrderedByTime) {
     String what = "event " + stored.sequenceNr();
     Event event = StoredObjects.orRefuse(what, () -> events.encode(stored));
-    requireSize(what, event.getSerializedSize());
+    requireSize(what, stored.persistenceId() + stored.writerUuid(), event.getSerializedSize());
     return EventRecord.newBuilder()
         .setEvent(event)
         .setWriter(Objects.requireNonNullElse(stored.writerUuid(), ""))
@@ -147,8 +152,8 @@ final class EntityReads {
         .build();
   }
 
-  private void requireSize(String what, int bytes) {
-    if (bytes > maxObjectBytes) {
+  private void requireSize(String what, String texts, int bytes) {
+    if ((long) bytes + texts.getBytes(UTF_8).length + COMMAND_BYTES > maxObjectBytes) {
       throw new RefusedIdException(
           "its %s has %d bytes: raise troupe.sharding.max-object-bytes".formatted(what, bytes));
     }
@@ -185,7 +190,7 @@ final class EntityReads {
     if (metadata.metadata().isDefined()) {
       snapshot.setMetadata(serialize("snapshot", metadata.metadata().get()));
     }
-    requireSize("snapshot", snapshot.build().getSerializedSize());
+    requireSize("snapshot", staged.getId(), snapshot.build().getSerializedSize());
     SavedSnapshot.Builder saved = SavedSnapshot.newBuilder().setSnapshot(snapshot);
     staged.addSnapshots(
         spool.add(BackupRecord.newBuilder().setSnapshot(saved), metadata.sequenceNr()));
@@ -206,7 +211,7 @@ final class EntityReads {
               .setTag(staged.getStateTag())
               .setTimestamp(timestamp > 0 ? timestamp : System.currentTimeMillis());
       found.value().ifPresent(value -> state.setState(serialize("state", value)));
-      requireSize("state", state.build().getSerializedSize());
+      requireSize("state", staged.getId(), state.build().getSerializedSize());
       staged.addOthers(
           spool.add(
               BackupRecord.newBuilder().setState(DurableState.newBuilder().setState(state)), 0));

@@ -57,7 +57,7 @@ final class ReadJournalEvents implements SourceEvents {
     if (journalId.isEmpty()) {
       LOG.warn(
           "EventCopy cannot find the journal behind {}, so it copies no manifests of event"
-              + " adapters. If an adapter reads its manifest, use ShardingAdmin.copyFrom instead",
+              + " adapters. If an adapter reads its manifest, use `troupe copy --from JOURNAL`",
           readJournal.getClass().getName());
     }
   }

@@ -67,9 +67,7 @@ final class StoreDestination implements Destination {
     if (staged.getIsJournalRead()
         && !staged.getIsSnapshotStoreRead()
         && entity.history().getDeletedTo() > here.getNewest()) {
-      throw new RefusedIdException(
-          "its first events were deleted: copy it with its snapshot store, as `troupe copy --from`"
-              + " can");
+      throw new RefusedIdException("its first events were deleted: name the snapshot store, too");
     }
     if (here.getNewest() > 0 && staged.hasHistory()) {
       checkEvents(entity, here);
@@ -92,7 +90,7 @@ final class StoreDestination implements Destination {
     } else if (entity.staged().getIsJournalRead() && here.getCopiedFrom() == source) {
       throw new RefusedIdException(
           "an earlier copy has brought it, and the source has nothing of it any more: remove it"
-              + " here with `troupe erase`");
+              + " here with `troupe erase TYPE ID`");
     }
     entity.staged().setIsSnapshotStoreRead(false); // so that it keeps its snapshots
   }

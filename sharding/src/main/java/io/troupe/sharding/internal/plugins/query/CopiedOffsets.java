@@ -20,8 +20,8 @@ import org.apache.pekko.persistence.query.TimeBasedUUID;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /**
- * What the store keeps of copies from and to other journals. With it, a query by tag goes on from
- * an offset that a projection has stored for such a journal.
+ * The notes that the store keeps of copies from and to other journals. With them, a query by tag
+ * goes on from an offset that a projection has stored for such a journal.
  */
 public final class CopiedOffsets {
   /** The persistence id of the durable state that holds a {@link CopiedJournals}. */

@@ -62,7 +62,9 @@ final class ShardWrites {
 
   void write(Command command, WriteCallback callback) {
     int maxBytes = shared.settings().maxObjectBytes();
-    int excessBytes = command.hasLoad() ? StoreSettings.LOAD_EXCESS_BYTES : 0;
+    boolean bringsStoredData =
+        command.hasLoad() || command.hasCopyEvents() || command.getChangeState().getIsStart();
+    int excessBytes = bringsStoredData ? StoreSettings.LOAD_EXCESS_BYTES : 0;
     if (command.getSerializedSize() > maxBytes + excessBytes) {
       callback.onFailure(
           new JournalException.Overloaded(
