@@ -13,6 +13,8 @@ interface Destination {
   /** Writes events on the threads of some tasks. One thread calls it. */
   interface Appender {
     /**
+     * Takes the next event in the order of the source.
+     *
      * @param event its {@code previous} is the number of the event before it, deleted or not
      * @param history of its id, without events
      */
