@@ -159,6 +159,14 @@ final class BothStores implements AutoCloseable {
     return copied;
   }
 
+  /** Empties the table of durable states, as if the settings named another database. */
+  void emptyStatesOfDatabase() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate("delete from \"durable_state\"");
+    }
+  }
+
   /** Returns the ids of the database's durable states that have a tag. */
   Set<String> taggedStatesOfDatabase() throws SQLException {
     String query = "select \"persistence_id\" from \"durable_state\" where \"tag\" = '%s'";

@@ -4,14 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.ShardingAdmin;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
 import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
+import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The bank as it was, on a database, and as it is now. */
 class CopyEventsTest {
@@ -54,6 +63,59 @@ class CopyEventsTest {
 
   private static Config with(Config config) {
     return config.withFallback(ConfigFactory.load()).resolve();
+  }
+
+  @Test
+  void event_copy_needs_only_the_settings_of_the_read_journal() {
+    Config url = ConfigFactory.parseString("slick.db.url = \"jdbc:h2:mem:read;DB_CLOSE_DELAY=-1\"");
+    ActorTestKit before = ActorTestKit.create(with(url.withFallback(BEFORE)));
+    ActorTestKit now =
+        ActorTestKit.create(with(url.withFallback(DATABASE.withoutPath("jdbc-journal"))));
+    try {
+      SchemaUtils.createIfNotExists(before.system()).toCompletableFuture().join();
+      change(before, "anna", 100, -30);
+      JdbcReadJournal old =
+          PersistenceQuery.get(now.system())
+              .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier());
+
+      EventCopy.run(now.system(), old, BankAccount::tagsOf).toCompletableFuture().join();
+
+      assertEquals(70, balance(now, "anna"));
+    } finally {
+      now.shutdownTestKit();
+      before.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void accounts_and_their_tags_move_from_pekkos_leveldb_plugin(@TempDir Path directory) {
+    Config files =
+        ConfigFactory.parseString(
+            "pekko.actor.provider = local, pekko.persistence.journal.leveldb.dir = \"%s\""
+                .formatted(directory));
+    String journal = "pekko.persistence.journal.leveldb";
+    Config old = ConfigFactory.parseString("pekko.persistence.journal.plugin = " + journal);
+    ActorTestKit before = ActorTestKit.create(with(old.withFallback(files)));
+    try {
+      change(before, "anna", 100, -30);
+    } finally {
+      before.shutdownTestKit(); // only one process can open these files
+    }
+    ActorTestKit now = ActorTestKit.create(with(files));
+    try {
+      ShardingAdmin admin = ShardingAdmin.get(now.system());
+      CopySource source =
+          CopySource.empty().withJournal(journal).withTags(List.of("deposit", "withdrawal"));
+
+      assertEquals(2, BothStores.whole(admin.copyFrom(source, progress -> {})).events());
+
+      assertEquals(70, balance(now, "anna"));
+      assertEquals(
+          Set.of("deposit", "withdrawal"),
+          admin.offsetsOfCopy(journal).toCompletableFuture().join().keySet());
+    } finally {
+      now.shutdownTestKit();
+    }
   }
 
   @Test

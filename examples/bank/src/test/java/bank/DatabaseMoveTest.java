@@ -10,10 +10,13 @@ import bank.Ledgers.Action;
 import bank.Ledgers.Kind;
 import bank.Ledgers.Ledger;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -91,6 +94,22 @@ class DatabaseMoveTest {
         () ->
             assertEquals(
                 Map.of(), await(EventCopy.run(troupe.system(), old, event -> Set.of())).refused()));
+  }
+
+  @Test
+  void an_empty_state_store_deletes_no_state() throws SQLException {
+    String state = Kind.STATE.id("anna");
+    database.add(state, 5);
+    database.add(Kind.CENTS.id("anna"), 300);
+    stores.copyIn(DATABASE);
+    Ledger moved = troupe.recover(state);
+    stores.emptyStatesOfDatabase();
+
+    for (CopySource source : List.of(DATABASE, DATABASE.onlyChanges())) {
+      Copied copied = BothStores.done(stores.admin().copyFrom(source, progress -> {}));
+      assertEquals(moved, troupe.recover(state));
+      assertEquals(1, copied.warnings().size(), copied.toString());
+    }
   }
 
   @Test

@@ -57,6 +57,8 @@ class SeededMoveTest {
     try (PostgresServer postgres = IS_POSTGRES ? new PostgresServer() : null;
         BothStores both = new BothStores(Optional.ofNullable(postgres), directory)) {
       stores = both;
+      // A copy deletes no state if the database has none at all.
+      both.database().add(Ledgers.Kind.STATE.id("kept"), 1);
       moveIn();
       runOnTroupe();
       moveOut();

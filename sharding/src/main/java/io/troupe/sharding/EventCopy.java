@@ -18,8 +18,7 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
  * not run on Troupe before the last copy has ended.
  *
  * <p>{@link ShardingAdmin#copyFrom} does the same work, and also copies snapshots, durable states
- * and the places of projections. This class reads the journal behind the read journal, so that
- * journal's settings must be in this node's configuration.
+ * and the places of projections. This class reads the journal behind the read journal.
  *
  * <pre>{@code
  * EventCopy.run(system, oldReadJournal, event -> Set.of());

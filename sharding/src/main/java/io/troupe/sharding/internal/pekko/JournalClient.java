@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
@@ -52,11 +53,16 @@ public final class JournalClient {
    * @param timeout a request fails if the journal is silent for so long
    */
   public JournalClient(ActorSystem system, String pluginId, Duration timeout) {
+    this(system, pluginId, ConfigFactory.empty(), timeout);
+  }
+
+  /** Adds settings to those of the ActorSystem, unless the journal has started already. */
+  public JournalClient(ActorSystem system, String pluginId, Config more, Duration timeout) {
     this.system = (ExtendedActorSystem) system;
     this.pluginId = pluginId;
     this.timeout = timeout;
-    this.journal = Persistence.get(system).journalFor(pluginId, ConfigFactory.empty());
-    this.adapters = Persistence.get(system).adaptersFor(pluginId);
+    this.journal = Persistence.get(system).journalFor(pluginId, more);
+    this.adapters = Persistence.get(system).adaptersFor(pluginId, more);
   }
 
   /** Returns whether the journal passes payloads of this class to an adapter before it writes. */

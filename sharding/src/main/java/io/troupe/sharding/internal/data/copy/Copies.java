@@ -137,7 +137,7 @@ public final class Copies {
       boolean hasUntagged = copy.hasEventsWithoutRows() && !feeds.contains(SourceIndex.ALL_EVENTS);
       return feeds.isEmpty()
           ? copied
-          : withWarnings(copied, notes.save(copied.refused().isEmpty(), hasUntagged, store.run()));
+          : withWarnings(copied, notes.save(Optional.of(copied), hasUntagged, store.run()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.data.export.JsonLine;
@@ -26,7 +27,7 @@ import org.apache.pekko.persistence.query.Offset;
  * where each of its tags ends. See {@link CopiedOffsets}. Not thread-safe.
  */
 final class CopyNotes {
-  private static final int MAX_TAGS = 10_000;
+  static final int MAX_TAGS = 10_000;
 
   /** Of Pekko's serializer for arrays of bytes, so that any reader can load the state. */
   private static final int BYTES_SERIALIZER = 4;
@@ -76,7 +77,7 @@ final class CopyNotes {
     completeTo.put(feed, CopiedOffsets.encode(offset));
   }
 
-  /** Notes the latest event of a tag so far. */
+  /** Notes the latest event of a tag so far. The copy must not end without that event. */
   void noteEvent(String tag, Offset offset) {
     if (ends.size() == MAX_TAGS && !ends.containsKey(tag)) {
       hasTooManyTags = true;
@@ -88,16 +89,18 @@ final class CopyNotes {
   /**
    * Stores the notes of a copy that has ended, and returns its warnings.
    *
-   * @param isComplete whether no id was refused
+   * @param copied the result of a copy into the store; empty for a copy out of it
    */
-  List<String> save(boolean isComplete, boolean hasUntaggedEvents, NodeRun run) {
+  List<String> save(Optional<Copied> copied, boolean hasUntaggedEvents, NodeRun run) {
     CopiedJournal.Builder now = before.toBuilder();
     now.setHasUntaggedEvents(before.getHasUntaggedEvents() || hasUntaggedEvents);
-    if (isComplete) {
+    if (copied.filter(it -> it.refused().isEmpty()).isPresent()) {
       now.putAllCompleteTo(completeTo);
     }
+    boolean hasNewEvents = copied.filter(it -> it.events() > 0).isPresent();
     long here = ends.isEmpty() ? 0 : passAll();
-    ends.forEach((tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here));
+    ends.forEach(
+        (tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here, hasNewEvents));
     if (!now.build().equals(before)) {
       write(
           CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now.build()).build(),
@@ -110,12 +113,19 @@ final class CopyNotes {
         : List.of();
   }
 
-  /** An end that has not moved keeps its offset here, as entities may have written after it. */
-  private void noteEnd(CopiedJournal.Builder now, String tag, OtherOffset there, long here) {
+  /**
+   * A copy that brings nothing new leaves the offset here as it is, because entities may have
+   * written after it. An end that has not moved may still have got events, of an id that was
+   * refused before.
+   */
+  private void noteEnd(
+      CopiedJournal.Builder now, String tag, OtherOffset there, long here, boolean hasNewEvents) {
     if (!now.containsTags(tag) && now.getTagsCount() >= MAX_TAGS) {
       hasTooManyTags = true;
     } else if (!now.containsTags(tag) || isLater(there, now.getTagsOrThrow(tag).getThere())) {
       now.putTags(tag, CopiedTag.newBuilder().setThere(there).setHere(here).build());
+    } else if (hasNewEvents) {
+      now.putTags(tag, now.getTagsOrThrow(tag).toBuilder().setHere(here).build());
     }
   }
 

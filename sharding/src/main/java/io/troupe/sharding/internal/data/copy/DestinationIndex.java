@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.apache.pekko.actor.ActorSystem;
@@ -22,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DestinationIndex {
   private static final Logger LOG = LoggerFactory.getLogger(DestinationIndex.class);
-  private static final int MAX_TAGS = 10_000;
 
   private final ActorSystem system;
   private final CopySource plugins;
@@ -36,7 +36,7 @@ final class DestinationIndex {
   /** Sees each record of the store. */
   void add(BackupRecord record) {
     for (EventRecord event : record.getHistory().getEventsList()) {
-      if (tags.size() <= MAX_TAGS) {
+      if (tags.size() <= CopyNotes.MAX_TAGS) {
         tags.addAll(event.getEvent().getTagsList());
       }
     }
@@ -68,7 +68,12 @@ final class DestinationIndex {
     CopyNotes notes = new CopyNotes(store, plugins.journal().get());
     Counter scanned = new Counter(job::report, "reading offsets", 0);
     try (SourceIndex index = SourceIndex.of(system, plugins.withTags(tags))) {
-      for (String feed : index.feeds()) {
+      List<String> feeds = index.feeds();
+      if (feeds.isEmpty()) {
+        return List.of(
+            "no read journal of the destination has a query by tag, so projections get no offsets");
+      }
+      for (String feed : feeds) {
         index.scan(
             feed,
             Offset.noOffset(),
@@ -82,6 +87,6 @@ final class DestinationIndex {
     } catch (RuntimeException failure) {
       return List.of("the offsets for projections cannot be read: " + Job.reasonOf(failure));
     }
-    return notes.save(/* isComplete= */ false, /* hasUntaggedEvents= */ false, run);
+    return notes.save(Optional.empty(), /* hasUntaggedEvents= */ false, run);
   }
 }

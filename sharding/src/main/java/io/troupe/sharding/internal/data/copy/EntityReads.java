@@ -114,8 +114,7 @@ final class EntityReads {
       source.replay(
           id, from, highest, Long.MAX_VALUE, event -> pages.add(record(event, isOrderedByTime)));
       boolean isWhole = pages.first() == 0 || (!pages.hasGap() && pages.last() == highest);
-      long first =
-          pages.first() == 0 || (from == 1 && isWhole) ? pages.first() : firstOf(id, highest);
+      long first = from == 1 && isWhole ? pages.first() : firstOf(id, highest);
       if (first != 0 ? first <= pages.first() : pages.first() == 0) {
         if (first != 0 && pages.last() != highest) {
           throw new RefusedIdException(
@@ -129,11 +128,19 @@ final class EntityReads {
     throw new RefusedIdException("its events are deleted faster than they are read: copy again");
   }
 
-  private long firstOf(String id, long highest) {
+  /**
+   * Returns the number of the first event up to one; 0 if there is none. The limit is 2, as JDBC
+   * counts the row that marks a deletion. R2DBC counts numbers instead of events, and needs none.
+   */
+  private long firstOf(String id, long upTo) {
     AtomicLong first = new AtomicLong();
-    SourceEvents source = journal.orElseThrow();
-    // Some journals count the record that marks a deletion towards the limit.
-    source.replay(id, 1, highest, 2, event -> first.compareAndSet(0, event.sequenceNr()));
+    for (long max : new long[] {2, Long.MAX_VALUE}) {
+      if (first.get() == 0) {
+        journal
+            .orElseThrow()
+            .replay(id, 1, upTo, max, event -> first.compareAndSet(0, event.sequenceNr()));
+      }
+    }
     return first.get();
   }
 

@@ -112,6 +112,7 @@ final class PluginSource {
                     feed,
                     start,
                     (id, number, tag, offset) -> {
+                      notes.noteEvent(tag, offset);
                       isOrderedByTime = !(offset instanceof Sequence);
                       if (isWhole && feed.equals(SourceIndex.ALL_EVENTS)) {
                         count.count();
@@ -119,11 +120,13 @@ final class PluginSource {
                         add.accept(id, it -> it.setHasEventsInSource(true).addChanged(number));
                       }
                     })));
+    long beforeStates = listedIds;
     index.listStates(
         (id, tag, timestamp) ->
             add.accept(
                 id,
                 it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp)));
+    boolean hasStates = listedIds > beforeStates || !source.ids().isEmpty();
     boolean listsSnapshots = false;
     if (isWhole) {
       index.listEvents(id -> add.accept(id, it -> it.setHasEventsInSource(true)));
@@ -137,10 +140,18 @@ final class PluginSource {
     if (isWhole && !isEmpty && source.journal().isPresent()) {
       store.listEvents(id -> add.accept(id, it -> it.setHasEventsInDestination(true)));
     }
-    if (!isEmpty && source.stateStore().isPresent()) {
+    if (hasStates && source.stateStore().isPresent()) {
       store.listStates(id -> add.accept(id, it -> it.setHasStateInDestination(true)));
+    } else if (!isEmpty && source.stateStore().isPresent() && hasStatesHere()) {
+      warnings.add("the state store lists no state, so none was deleted here: check its settings");
     }
     return listsSnapshots;
+  }
+
+  private boolean hasStatesHere() {
+    AtomicBoolean hasAny = new AtomicBoolean();
+    store.listStates(id -> hasAny.set(true));
+    return hasAny.get();
   }
 
   private boolean isFit(String id) {
@@ -191,7 +202,6 @@ final class PluginSource {
         after,
         (id, number, tag, offset) -> {
           scanned.count();
-          notes.noteEvent(tag, offset);
           if (!refusals.has(id)) {
             staging
                 .ids()

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.copy;
 
+import com.typesafe.config.Config;
 import io.troupe.sharding.internal.data.source.BlockingStreams;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.JournalClient;
@@ -47,12 +48,14 @@ final class ReadJournalEvents implements SourceEvents {
     this.system = system;
     this.readJournal = readJournal;
     this.tags = tags;
-    this.journalId =
-        StartedReadJournals.idOf(system, readJournal)
-            .flatMap(id -> OtherPlugins.journalOf(system.settings().config(), id));
+    Config config = system.settings().config();
+    Optional<String> readJournalId = StartedReadJournals.idOf(system, readJournal);
+    this.journalId = readJournalId.flatMap(id -> OtherPlugins.journalOf(config, id));
     this.stored =
         journalId.map(
-            id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
+            id ->
+                SourceEvents.stored(
+                    OtherPlugins.journalBehind(system, readJournalId.orElseThrow(), id)));
     this.here = Persistence.get(system).adaptersFor("troupe.sharding.journal");
     if (journalId.isEmpty()) {
       LOG.warn(

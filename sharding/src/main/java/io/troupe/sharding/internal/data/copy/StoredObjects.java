@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.internal.common.Classes;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
@@ -52,20 +53,12 @@ final class StoredObjects {
     try {
       return payloads.serialize(one).equals(payloads.serialize(other));
     } catch (Exception noSerializer) {
-      return one.getClass() == other.getClass() && !hasEquals(one.getClass());
+      return one.getClass() == other.getClass() && !Classes.hasEquals(one.getClass());
     }
   }
 
   /** A serializer need not give the same bytes twice. */
   boolean areSameSerialized(Serialized one, Serialized other) {
     return one.equals(other) || areSame(payload("payload", one), payload("payload", other));
-  }
-
-  private static boolean hasEquals(Class<?> type) {
-    try {
-      return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError(e.getMessage(), e);
-    }
   }
 }

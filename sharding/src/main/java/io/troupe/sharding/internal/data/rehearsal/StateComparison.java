@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.rehearsal;
 
+import io.troupe.sharding.internal.common.Classes;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -138,19 +139,11 @@ final class StateComparison {
         || value instanceof Class
         || value instanceof org.apache.pekko.actor.ActorRef
         || value instanceof org.apache.pekko.actor.typed.ActorRef
-        || (isOfJdk(value.getClass()) && hasEquals(value.getClass()));
+        || (isOfJdk(value.getClass()) && Classes.hasEquals(value.getClass()));
   }
 
   private static boolean isOfJdk(Class<?> type) {
     return type.getName().startsWith("java.") || type.getName().startsWith("sun.");
-  }
-
-  private static boolean hasEquals(Class<?> type) {
-    try {
-      return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
-    } catch (NoSuchMethodException e) {
-      throw new AssertionError("every class has equals", e);
-    }
   }
 
   private Optional<String> compareInOrder(String path, List<?> a, List<?> b) {

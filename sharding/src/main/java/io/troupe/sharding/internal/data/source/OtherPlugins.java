@@ -2,15 +2,21 @@ package io.troupe.sharding.internal.data.source;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.data.export.JsonLine;
+import io.troupe.sharding.internal.pekko.JournalClient;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.journal.AsyncWriteJournal;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.snapshot.SnapshotStore;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
@@ -24,6 +30,16 @@ public final class OtherPlugins {
   private static final String OWN_PLUGINS = "io.troupe.sharding.plugin.";
   private static final String PEKKOS_LEVELDB = "pekko.persistence.journal.leveldb";
   private static final String PEKKOS_LEVELDB_QUERY = "pekko.persistence.query.journal.leveldb";
+
+  /** The keys of which a plugin of JDBC has one if it is told its database. */
+  private static final List<String> DATABASE_KEYS =
+      List.of(
+          "use-shared-db",
+          "slick.db.url",
+          "slick.db.dataSourceClass",
+          "slick.db.dataSourceClassName",
+          "slick.jndiName",
+          "slick.jndiDbName");
 
   private OtherPlugins() {}
 
@@ -92,6 +108,31 @@ public final class OtherPlugins {
         .findFirst();
   }
 
+  /**
+   * Starts the journal behind a read journal. If only JDBC's read journal is told the database, the
+   * journal gets those settings, under an id of its own: Pekko has fixed the settings of its id.
+   */
+  public static JournalClient journalBehind(
+      ActorSystem system, String readJournal, String journal) {
+    Config config = system.settings().config();
+    Config reading = config.getConfig(readJournal);
+    Config writing = config.getConfig(journal);
+    Config borrowed = ConfigFactory.empty();
+    if (!reading.getString("class").startsWith(JdbcTables.PACKAGE)
+        || DATABASE_KEYS.stream().anyMatch(writing::hasPath)) {
+      return new JournalClient(system, journal, TIMEOUT);
+    }
+    for (String key : List.of("slick", "use-shared-db", "tables")) {
+      borrowed = borrowed.withFallback(reading.withOnlyPath(key));
+    }
+    if (reading.getString("dao").contains(".legacy.")) {
+      String dao = JdbcTables.PACKAGE + "journal.dao.legacy.ByteArrayJournalDao";
+      borrowed = borrowed.withFallback(ConfigFactory.parseMap(Map.of("dao", dao)));
+    }
+    String id = "troupe-copy." + readJournal;
+    return new JournalClient(system, id, borrowed.withFallback(writing).atPath(id), TIMEOUT);
+  }
+
   /** Returns the id of a read journal that gives the events of a journal. */
   static Optional<String> readJournalOf(Config config, String journal) {
     Stream<String> withWritePlugin =
@@ -104,6 +145,26 @@ public final class OtherPlugins {
         .filter(id -> config.hasPath(id + ".class"))
         .filter(id -> journalOf(config, id).equals(Optional.of(journal)))
         .findFirst();
+  }
+
+  /** Pekko's read journal for LevelDB would read the default journal, which is this store. */
+  static ReadJournal readJournal(ActorSystem system, String id) {
+    Map<String, String> more =
+        journalOf(system.settings().config(), id)
+            .filter(journal -> id.equals(PEKKOS_LEVELDB_QUERY))
+            .map(journal -> Map.of(id + ".write-plugin", journal))
+            .orElse(Map.of());
+    return PersistenceQuery.get(system)
+        .getReadJournalFor(ReadJournal.class, id, ConfigFactory.parseMap(more));
+  }
+
+  /** Pekko's LevelDB journal keeps each tag as if it were a persistence id, and lists it as one. */
+  static boolean isTagOfLeveldb(Object readJournal, String id) {
+    return id.startsWith("$$$")
+        && readJournal
+            .getClass()
+            .getName()
+            .startsWith("org.apache.pekko.persistence.query.journal.leveldb.");
   }
 
   @SuppressWarnings("unchecked") // a store takes any object

@@ -10,13 +10,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.DurableStateStorePagedPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.DurableStateStoreQuery;
-import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +47,7 @@ public final class QueryIndex implements SourceIndex {
           source
               .readJournal()
               .or(() -> source.journal().flatMap(id -> OtherPlugins.readJournalOf(config, id)))
-              .map(id -> PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, id))
+              .map(id -> OtherPlugins.readJournal(system, id))
               .orElse(null);
     }
     return Optional.ofNullable(readJournal).filter(kind::isInstance).map(kind::cast);
@@ -58,7 +56,14 @@ public final class QueryIndex implements SourceIndex {
   @Override
   public void listEvents(Consumer<String> each) {
     Optional<CurrentPersistenceIdsQuery> ids = query(CurrentPersistenceIdsQuery.class);
-    ids.ifPresent(query -> BlockingStreams.forEach(system, query.currentPersistenceIds(), each));
+    ids.ifPresent(
+        query ->
+            BlockingStreams.forEach(
+                system,
+                query
+                    .currentPersistenceIds()
+                    .filterNot(id -> OtherPlugins.isTagOfLeveldb(query, id)),
+                each));
     source.journal().ifPresent(journal -> noteIds(journal, ids.isPresent()));
   }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.cluster.sharding.internal.EventSourcedRememberEntitiesShardStore.EntitiesStarted;
@@ -65,6 +66,7 @@ class CopyFromPluginsTest {
             directory,
             """
             troupe.persistence.leveldb { journal.dir = "%1$s/journal", snapshot-store.dir = "%1$s/snapshots" }
+            troupe.sharding.max-object-bytes = 1MiB
             troupe.sharding.journal { %2$s }
             troupe.persistence.leveldb.journal { %2$s }
             """
@@ -185,10 +187,14 @@ class CopyFromPluginsTest {
   }
 
   private static List<EventEnvelope> mails(String readJournal, Offset after) {
+    return tagged(readJournal, "mail", after);
+  }
+
+  private static List<EventEnvelope> tagged(String readJournal, String tag, Offset after) {
     return await(
         PersistenceQuery.get(store.system())
             .getReadJournalFor(CurrentEventsByTagQuery.class, readJournal)
-            .currentEventsByTag("mail", after)
+            .currentEventsByTag(tag, after)
             .runWith(Sink.seq(), store.system()));
   }
 
@@ -214,6 +220,28 @@ class CopyFromPluginsTest {
   }
 
   @Test
+  void an_event_that_comes_during_one_copy_and_is_moved_by_the_next_is_not_projected_again() {
+    CopySource source = SOURCE.withTags(Set.of("all", "mail", "late"));
+    store.write(OLD, "Late|a", 1, "early", "late");
+    AtomicBoolean isWritten = new AtomicBoolean();
+    done(
+        store
+            .admin()
+            .copyFrom(
+                source,
+                progress -> {
+                  if (progress.step().equals("reading tags") && !isWritten.getAndSet(true)) {
+                    store.write(OLD, "Late|a", 2, "during the copy", "late");
+                  }
+                }));
+    assertThat(copy(source).events()).isEqualTo(1);
+
+    Offset caughtUp =
+        tagged(LeveldbReadJournal.IDENTIFIER, "late", Offset.noOffset()).get(1).offset();
+    assertThat(tagged(ReplicatedReadJournal.IDENTIFIER, "late", caughtUp)).isEmpty();
+  }
+
+  @Test
   void the_entities_that_pekko_remembers_are_remembered_and_forgotten() {
     String shard = "/sharding/CartShard/7";
     store.write(OLD, shard, 1, new EntitiesStarted(scalaSet("anna", "berta")));
@@ -232,6 +260,15 @@ class CopyFromPluginsTest {
 
   private static scala.collection.immutable.Set<String> scalaSet(String... ids) {
     return CollectionConverters.asScala(Set.of(ids)).toSet();
+  }
+
+  @Test
+  void an_id_with_an_event_that_is_too_large_is_refused_before_any_is_written() {
+    store.write(OLD, "large", 1, "small");
+    store.write(OLD, "large", 2, "x".repeat(1 << 20));
+
+    assertThat(copy(SOURCE).refused().get("large")).contains("max-object-bytes");
+    assertThat(store.highest(JOURNAL, "large")).isZero();
   }
 
   @Test
