@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The plugins of Pekko Persistence from which {@link ShardingAdmin#copyFrom} reads. Each is named
@@ -23,29 +24,22 @@ import java.util.Set;
  */
 public final class CopySource {
   private static final CopySource EMPTY =
-      new CopySource(
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          List.of(),
-          /* isOnlyChanges= */ false);
+      new CopySource(null, null, null, null, null, List.of(), /* isOnlyChanges= */ false);
 
-  private final Optional<String> journal;
-  private final Optional<String> snapshotStore;
-  private final Optional<String> stateStore;
-  private final Optional<String> readJournal;
-  private final Optional<Set<String>> tags;
+  private final @Nullable String journal;
+  private final @Nullable String snapshotStore;
+  private final @Nullable String stateStore;
+  private final @Nullable String readJournal;
+  private final @Nullable Set<String> tags;
   private final List<String> ids;
   private final boolean isOnlyChanges;
 
   private CopySource(
-      Optional<String> journal,
-      Optional<String> snapshotStore,
-      Optional<String> stateStore,
-      Optional<String> readJournal,
-      Optional<Set<String>> tags,
+      @Nullable String journal,
+      @Nullable String snapshotStore,
+      @Nullable String stateStore,
+      @Nullable String readJournal,
+      @Nullable Set<String> tags,
       List<String> ids,
       boolean isOnlyChanges) {
     this.journal = journal;
@@ -65,19 +59,37 @@ public final class CopySource {
   /** Reads events from this journal, such as {@code jdbc-journal}. */
   public CopySource withJournal(String pluginId) {
     return new CopySource(
-        Optional.of(pluginId), snapshotStore, stateStore, readJournal, tags, ids, isOnlyChanges);
+        Objects.requireNonNull(pluginId),
+        snapshotStore,
+        stateStore,
+        readJournal,
+        tags,
+        ids,
+        isOnlyChanges);
   }
 
   /** Reads the newest snapshot of each persistence id from this snapshot store. */
   public CopySource withSnapshotStore(String pluginId) {
     return new CopySource(
-        journal, Optional.of(pluginId), stateStore, readJournal, tags, ids, isOnlyChanges);
+        journal,
+        Objects.requireNonNull(pluginId),
+        stateStore,
+        readJournal,
+        tags,
+        ids,
+        isOnlyChanges);
   }
 
   /** Reads durable states from this state store. */
   public CopySource withStateStore(String pluginId) {
     return new CopySource(
-        journal, snapshotStore, Optional.of(pluginId), readJournal, tags, ids, isOnlyChanges);
+        journal,
+        snapshotStore,
+        Objects.requireNonNull(pluginId),
+        readJournal,
+        tags,
+        ids,
+        isOnlyChanges);
   }
 
   /**
@@ -87,7 +99,13 @@ public final class CopySource {
    */
   public CopySource withReadJournal(String pluginId) {
     return new CopySource(
-        journal, snapshotStore, stateStore, Optional.of(pluginId), tags, ids, isOnlyChanges);
+        journal,
+        snapshotStore,
+        stateStore,
+        Objects.requireNonNull(pluginId),
+        tags,
+        ids,
+        isOnlyChanges);
   }
 
   /**
@@ -96,13 +114,7 @@ public final class CopySource {
    */
   public CopySource withTags(Collection<String> all) {
     return new CopySource(
-        journal,
-        snapshotStore,
-        stateStore,
-        readJournal,
-        Optional.of(Set.copyOf(all)),
-        ids,
-        isOnlyChanges);
+        journal, snapshotStore, stateStore, readJournal, Set.copyOf(all), ids, isOnlyChanges);
   }
 
   /** Names persistence ids that are read in addition to those that the source lists. */
@@ -113,7 +125,7 @@ public final class CopySource {
         stateStore,
         readJournal,
         tags,
-        List.copyOf(Objects.requireNonNull(persistenceIds)),
+        List.copyOf(persistenceIds),
         isOnlyChanges);
   }
 
@@ -128,23 +140,23 @@ public final class CopySource {
   }
 
   public Optional<String> journal() {
-    return journal;
+    return Optional.ofNullable(journal);
   }
 
   public Optional<String> snapshotStore() {
-    return snapshotStore;
+    return Optional.ofNullable(snapshotStore);
   }
 
   public Optional<String> stateStore() {
-    return stateStore;
+    return Optional.ofNullable(stateStore);
   }
 
   public Optional<String> readJournal() {
-    return readJournal;
+    return Optional.ofNullable(readJournal);
   }
 
   public Optional<Set<String>> tags() {
-    return tags;
+    return Optional.ofNullable(tags);
   }
 
   public List<String> ids() {

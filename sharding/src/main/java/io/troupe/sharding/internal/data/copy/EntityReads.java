@@ -27,6 +27,7 @@ import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what a recovery would get for one id from other plugins, while their application runs.
@@ -40,9 +41,9 @@ final class EntityReads {
   /** A command holds at most so many bytes beside an object and its texts. */
   private static final int COMMAND_BYTES = 64;
 
-  private final Optional<SourceEvents> journal;
-  private final Optional<SnapshotClient> snapshots;
-  private final Optional<DurableStateStore<Object>> states;
+  private final @Nullable SourceEvents journal;
+  private final @Nullable SnapshotClient snapshots;
+  private final @Nullable DurableStateStore<Object> states;
   private final EventCodec events;
   private final PayloadCodec payloads;
   private final Spool spool;
@@ -55,10 +56,13 @@ final class EntityReads {
       Optional<SourceEvents> journal,
       Spool spool,
       int maxObjectBytes) {
-    this.journal = journal;
+    this.journal = journal.orElse(null);
     this.snapshots =
-        source.snapshotStore().map(id -> new SnapshotClient(system, id, OtherPlugins.TIMEOUT));
-    this.states = source.stateStore().map(id -> OtherPlugins.stateStore(system, id));
+        source
+            .snapshotStore()
+            .map(id -> new SnapshotClient(system, id, OtherPlugins.TIMEOUT))
+            .orElse(null);
+    this.states = source.stateStore().map(id -> OtherPlugins.stateStore(system, id)).orElse(null);
     this.events = new EventCodec(system);
     this.payloads = new PayloadCodec(system);
     this.spool = spool;
@@ -91,9 +95,10 @@ final class EntityReads {
 
   /** Throws unless all plugins answer. */
   private void probe(String id) {
-    journal.ifPresent(it -> PluginCalls.probe(id, it::highest));
-    snapshots.ifPresent(it -> Blocking.await(it.newest(PluginCalls.PROBE, Long.MAX_VALUE)));
-    states.ifPresent(it -> stateOf(PluginCalls.PROBE));
+    Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
+    Optional.ofNullable(snapshots)
+        .ifPresent(it -> Blocking.await(it.newest(PluginCalls.PROBE, Long.MAX_VALUE)));
+    Optional.ofNullable(states).ifPresent(it -> stateOf(PluginCalls.PROBE));
   }
 
   /** A snapshot that came after the listing matters at once if events were deleted for it. */
@@ -103,7 +108,7 @@ final class EntityReads {
 
   private void readHistory(StagedId.Builder staged, long stored, boolean isOrderedByTime) {
     String id = staged.getId();
-    SourceEvents source = journal.orElseThrow();
+    SourceEvents source = Objects.requireNonNull(journal);
     for (int reads = 1; reads <= MAX_READS; reads++) {
       long highest = source.highest(id);
       if (highest == 0) {
@@ -136,8 +141,7 @@ final class EntityReads {
     AtomicLong first = new AtomicLong();
     for (long max : new long[] {2, Long.MAX_VALUE}) {
       if (first.get() == 0) {
-        journal
-            .orElseThrow()
+        Objects.requireNonNull(journal)
             .replay(id, 1, upTo, max, event -> first.compareAndSet(0, event.sequenceNr()));
       }
     }
@@ -175,7 +179,7 @@ final class EntityReads {
     long highest = staged.getHistory().getHighest();
     Optional<SelectedSnapshot> newest = snapshotUpTo(id, Long.MAX_VALUE);
     long number = newest.map(it -> it.metadata().sequenceNr()).orElse(0L);
-    if (number > highest && journal.orElseThrow().highest(id) > highest) {
+    if (number > highest && Objects.requireNonNull(journal).highest(id) > highest) {
       newest = snapshotUpTo(id, highest);
     } else if (number > highest) {
       staged.clearEvents().setHistory(history(id, number, number));
@@ -184,7 +188,7 @@ final class EntityReads {
   }
 
   private Optional<SelectedSnapshot> snapshotUpTo(String id, long number) {
-    return Blocking.await(snapshots.orElseThrow().newest(id, number));
+    return Blocking.await(Objects.requireNonNull(snapshots).newest(id, number));
   }
 
   private void addSnapshot(StagedId.Builder staged, SelectedSnapshot selected) {
@@ -205,7 +209,9 @@ final class EntityReads {
 
   private GetObjectResult<Object> stateOf(String id) {
     return Blocking.await(
-        states.orElseThrow().getObject(id), OtherPlugins.TIMEOUT, "the state store is silent");
+        Objects.requireNonNull(states).getObject(id),
+        OtherPlugins.TIMEOUT,
+        "the state store is silent");
   }
 
   private void readState(StagedId.Builder staged) {

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.pekko.StartedReadJournals;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -21,6 +22,7 @@ import org.apache.pekko.persistence.journal.EventAdapters;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
@@ -36,8 +38,8 @@ final class ReadJournalEvents implements SourceEvents {
   private final ActorSystem system;
   private final CurrentEventsByPersistenceIdQuery readJournal;
   private final Function<Object, Set<String>> tags;
-  private final Optional<String> journalId;
-  private final Optional<SourceEvents> stored;
+  private final @Nullable String journalId;
+  private final @Nullable SourceEvents stored;
   private final EventAdapters here;
   private final String writer = UUID.randomUUID().toString();
 
@@ -50,14 +52,14 @@ final class ReadJournalEvents implements SourceEvents {
     this.tags = tags;
     Config config = system.settings().config();
     Optional<String> readJournalId = StartedReadJournals.idOf(system, readJournal);
-    this.journalId = readJournalId.flatMap(id -> OtherPlugins.journalOf(config, id));
+    this.journalId = readJournalId.flatMap(id -> OtherPlugins.journalOf(config, id)).orElse(null);
     this.stored =
-        journalId.map(
-            id ->
-                SourceEvents.stored(
-                    OtherPlugins.journalBehind(system, readJournalId.orElseThrow(), id)));
+        journalId == null
+            ? null
+            : SourceEvents.stored(
+                OtherPlugins.journalBehind(system, readJournalId.orElseThrow(), journalId));
     this.here = Persistence.get(system).adaptersFor("troupe.sharding.journal");
-    if (journalId.isEmpty()) {
+    if (journalId == null) {
       LOG.warn(
           "EventCopy cannot find the journal behind {}, so it copies no manifests of event"
               + " adapters. If an adapter reads its manifest, use `troupe copy --from JOURNAL`",
@@ -66,13 +68,13 @@ final class ReadJournalEvents implements SourceEvents {
   }
 
   String name() {
-    return journalId.orElse(readJournal.getClass().getName());
+    return Objects.requireNonNullElse(journalId, readJournal.getClass().getName());
   }
 
   @Override
   public long highest(String id) {
-    if (stored.isPresent()) {
-      return stored.get().highest(id);
+    if (stored != null) {
+      return stored.highest(id);
     }
     long[] last = {0};
     if (!id.equals(PluginCalls.PROBE)) {
@@ -91,8 +93,8 @@ final class ReadJournalEvents implements SourceEvents {
 
   @Override
   public void replay(String id, long from, long to, long max, Consumer<PersistentRepr> each) {
-    if (stored.isPresent()) {
-      stored.get().replay(id, from, to, max, event -> each.accept(converted(event)));
+    if (stored != null) {
+      stored.replay(id, from, to, max, event -> each.accept(converted(event)));
     } else {
       query(id, from, to, max, event -> each.accept(written(eventIn(event))));
     }
@@ -115,7 +117,9 @@ final class ReadJournalEvents implements SourceEvents {
   private PersistentRepr converted(PersistentRepr event) {
     Object payload = event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload();
     EventAdapter there =
-        Persistence.get(system).adaptersFor(journalId.orElseThrow()).get(payload.getClass());
+        Persistence.get(system)
+            .adaptersFor(Objects.requireNonNull(journalId))
+            .get(payload.getClass());
     List<Object> parts =
         CollectionConverters.asJava(there.fromJournal(payload, event.manifest()).events());
     if (parts.size() == 1 && !JournalClient.areSame(there, here.get(payload.getClass()))) {

@@ -36,20 +36,24 @@ final class JdbcIndex implements SourceIndex {
   private final ActorSystem system;
   private final SourceIndex others;
   private final CopySource source;
-  private final Optional<String> journal;
-  private final Optional<String> snapshots;
-  private final Optional<String> states;
   private final Map<String, JdbcTables> open = new HashMap<>();
 
   JdbcIndex(ActorSystem system, CopySource source, SourceIndex others) {
     this.system = system;
     this.others = others;
     this.source = source;
-    this.journal = source.journal().filter(id -> is(id, "dao", "journal.dao.DefaultJournalDao"));
-    this.snapshots =
-        source.snapshotStore().filter(id -> is(id, "dao", "snapshot.dao.DefaultSnapshotDao"));
-    this.states =
-        source.stateStore().filter(id -> is(id, "class", "state.JdbcDurableStateStoreProvider"));
+  }
+
+  private Optional<String> journal() {
+    return source.journal().filter(id -> is(id, "dao", "journal.dao.DefaultJournalDao"));
+  }
+
+  private Optional<String> snapshots() {
+    return source.snapshotStore().filter(id -> is(id, "dao", "snapshot.dao.DefaultSnapshotDao"));
+  }
+
+  private Optional<String> states() {
+    return source.stateStore().filter(id -> is(id, "class", "state.JdbcDurableStateStoreProvider"));
   }
 
   private boolean is(String pluginId, String key, String className) {
@@ -71,22 +75,22 @@ final class JdbcIndex implements SourceIndex {
 
   @Override
   public void listEvents(Consumer<String> each) {
-    journal.ifPresentOrElse(id -> listIds(id, EVENTS, each), () -> others.listEvents(each));
+    journal().ifPresentOrElse(id -> listIds(id, EVENTS, each), () -> others.listEvents(each));
   }
 
   @Override
   public boolean listSnapshots(Consumer<String> each) {
-    snapshots.ifPresent(id -> listIds(id, "snapshot", each));
-    return snapshots.isPresent() || others.listSnapshots(each);
+    snapshots().ifPresent(id -> listIds(id, "snapshot", each));
+    return snapshots().isPresent() || others.listSnapshots(each);
   }
 
   @Override
   public void listStates(StateListener each) {
-    if (states.isEmpty()) {
+    if (states().isEmpty()) {
       others.listStates(each);
       return;
     }
-    JdbcTables sql = tables(states.get());
+    JdbcTables sql = tables(states().get());
     sql.query(
         "SELECT %s, %s, %s FROM %s"
             .formatted(
@@ -103,7 +107,7 @@ final class JdbcIndex implements SourceIndex {
 
   @Override
   public boolean knowsTags() {
-    return journal.equals(source.journal()) && states.equals(source.stateStore());
+    return journal().equals(source.journal()) && states().equals(source.stateStore());
   }
 
   @Override
@@ -113,15 +117,15 @@ final class JdbcIndex implements SourceIndex {
 
   @Override
   public List<String> feeds() {
-    return journal.isPresent() ? List.of(ALL_EVENTS) : others.feeds();
+    return journal().isPresent() ? List.of(ALL_EVENTS) : others.feeds();
   }
 
   @Override
   public Offset scan(String feed, Offset after, EventListener each) {
-    if (journal.isEmpty()) {
+    if (journal().isEmpty()) {
       return others.scan(feed, after, each);
     }
-    JdbcTables sql = tables(journal.get());
+    JdbcTables sql = tables(journal().get());
     long from = after instanceof Sequence sequence ? sequence.value() : 0;
     long settled = System.currentTimeMillis() - MAX_TRANSACTION.toMillis();
     long[] last = {from};
