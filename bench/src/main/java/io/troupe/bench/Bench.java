@@ -5,6 +5,7 @@ import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.OverloadBenchmark;
 import io.troupe.bench.entity.QueriesBenchmark;
+import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Command;
       RegisterBenchmark.class,
       RingBenchmark.class,
       EntityBenchmark.class,
+      SingletonBenchmark.class,
       EventsBenchmark.class,
       OnceBenchmark.class,
       StoreBenchmark.class,

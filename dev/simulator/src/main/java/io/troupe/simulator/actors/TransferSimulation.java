@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * and the moving shards of an {@link EntitySimulation}, then outages, of which one may outlast the
  * receipts, and then perhaps a restore of a backup that was taken under load. {@link
  * TransferClients} and {@link TransferAudit} check the accounts (I39 to I42). After a quiet time,
- * no node may have a row (L11).
+ * no node may have a row (L11). {@link LeaseClients} compete for a lease all the while.
  */
 public final class TransferSimulation extends OutageWorld {
   /** As in transfers.conf. It outlasts the longest outage. */
@@ -49,6 +49,7 @@ public final class TransferSimulation extends OutageWorld {
   private final TransferClients clients;
   private final ShardOperator operator;
   private final BackupOperator backups;
+  private final LeaseClients leases;
   private final RandomGenerator whims;
 
   private final HandledCommands handled = new HandledCommands(this::count);
@@ -80,6 +81,8 @@ public final class TransferSimulation extends OutageWorld {
     this.clients = new TransferClients(this, seed.stream("clients"));
     this.operator = new ShardOperator(this, scenario.first(), seed.stream("operator"));
     this.backups = new BackupOperator(this, seed);
+    this.leases =
+        new LeaseClients(this, seed.stream("leases"), scenario.first().plan().keepsClocks());
     this.whims = seed.stream("whims");
     this.hasHadFaults = !scenario.first().isCalm();
   }
@@ -198,6 +201,7 @@ public final class TransferSimulation extends OutageWorld {
     ActorScenario first = scenario.first();
     clients.transferWithin(
         first.horizonNanos(), first.horizonNanos() / first.operationIntervalNanos() / 8);
+    leases.keepBusy();
     if (first.moves()) {
       operator.keepDraining(first.horizonNanos());
     }
@@ -235,6 +239,8 @@ public final class TransferSimulation extends OutageWorld {
       burst();
     }
     audit();
+    leases.requireProgress();
+    leases.stop();
     requireRowsToExpire();
   }
 

@@ -40,6 +40,8 @@ class TransferSimulationTest {
             TransferCase.REPEATED_AFTER_RESTORE,
             TransferCase.RESTORED_WAITING_TIMER,
             TransferCase.RESTORED_INTO_OTHER_SHARDS,
+            TransferCase.LEASE_HANDED_OVER,
+            TransferCase.LEASE_NOT_ERASED,
             TransferCase.ROWS_EXPIRED));
   }
 

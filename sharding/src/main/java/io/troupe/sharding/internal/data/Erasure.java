@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -67,6 +68,9 @@ final class Erasure {
           "name the entity's type, its id, and at most " + MAX_IDS + " persistence ids");
     } else if (Stream.concat(Stream.of(key), persistenceIds.stream()).anyMatch(Erasure::isNoId)) {
       throw new Refusal("an id is too long or no valid text, so nothing is stored under it");
+    } else if (persistenceIds.stream().anyMatch(LeaseIds::includes)) {
+      throw new Refusal(
+          "a lease cannot be erased, as it could then have two holders: let its holder release it");
     } else if (!shards.of(key).isAtLevel2()) {
       throw new Refusal(
           "erasure needs compatibility level 2: upgrade all nodes, and do not set"

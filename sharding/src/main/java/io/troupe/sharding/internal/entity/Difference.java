@@ -28,6 +28,12 @@ public enum Difference {
   LEASE(
       "has no effect: the lease of a shard's leader, troupe.sharding.raft.leases, keeps an entity"
           + " from running twice"),
+  SINGLETON_HAND_OVER(
+      "has no effect on a ReplicatedSingleton: it starts on the new leader of its shard when the"
+          + " lease of the old leader has ended, whether or not a member is removed"),
+  SINGLETON_PROXY(
+      "has no effect on a ReplicatedSingleton: messages find it, and are held during a failover,"
+          + " as those to any entity"),
   DISPATCHER("has no effect: regions and message extractors run on troupe.sharding.dispatcher"),
   PATH(
       "does not name Troupe's regions: they are below /system, with names that begin with troupe-"),

@@ -15,11 +15,13 @@ import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings.PassivationStrategySettings;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy$;
+import org.apache.pekko.cluster.typed.ClusterSingletonSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.slf4j.event.Level;
 import scala.jdk.javaapi.DurationConverters;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Finds the {@link Difference}s that an application meets, and logs each key once for a node.
@@ -177,6 +179,35 @@ public final class Differences {
   public void checkDaemonProcess(String name) {
     if (!holdsShards) {
       report("the daemon process " + name, Difference.WORKERS);
+    }
+  }
+
+  /** Reports the settings of a singleton that differ from Pekko's defaults and have no effect. */
+  public void checkSingleton(ClusterSingletonSettings settings) {
+    ClusterSingletonSettings defaults =
+        ClusterSingletonSettings.fromConfig(
+            ConfigFactory.defaultReference(system.dynamicAccess().classLoader())
+                .withFallback(config)
+                .getConfig("pekko.cluster"));
+    checkDataCenter(OptionConverters.toJava(settings.dataCenter()));
+    if (settings.leaseSettings().isDefined()) {
+      report("pekko.cluster.singleton.use-lease", Difference.SINGLETON_HAND_OVER);
+    }
+    if (!settings.removalMargin().equals(defaults.removalMargin())) {
+      report("removalMargin", Difference.SINGLETON_HAND_OVER);
+    }
+    if (!settings.handOverRetryInterval().equals(defaults.handOverRetryInterval())) {
+      report("pekko.cluster.singleton.hand-over-retry-interval", Difference.SINGLETON_HAND_OVER);
+    }
+    if (settings.bufferSize() != defaults.bufferSize()) {
+      report("pekko.cluster.singleton-proxy.buffer-size", Difference.SINGLETON_PROXY);
+    }
+    if (!settings
+        .singletonIdentificationInterval()
+        .equals(defaults.singletonIdentificationInterval())) {
+      report(
+          "pekko.cluster.singleton-proxy.singleton-identification-interval",
+          Difference.SINGLETON_PROXY);
     }
   }
 

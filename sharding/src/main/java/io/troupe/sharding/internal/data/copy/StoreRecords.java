@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
@@ -84,7 +85,9 @@ record StoreRecords(Shards shards) {
             Query.newBuilder()
                 .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')),
         item -> {
-          if (item.getNumber() > 0 && !item.getPersistenceId().equals(CopiedOffsets.ID)) {
+          if (item.getNumber() > 0
+              && !item.getPersistenceId().equals(CopiedOffsets.ID)
+              && !LeaseIds.includes(item.getPersistenceId())) {
             each.accept(item.getPersistenceId());
           }
         });

@@ -6,6 +6,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.data.backup.cut.Cut;
@@ -140,6 +141,7 @@ public final class StoreReader {
           Blocking.await(pages.next()).stream()
               .filter(scope::contains)
               .filter(record -> !record.getState().getPersistenceId().equals(CopiedOffsets.ID))
+              .filter(record -> !LeaseIds.includes(record.getState().getPersistenceId()))
               .filter(record -> !record.hasReceipt() || record.getReceipt().getKey().hasGiven())
               .toList();
       Set<Long> delivered = deliveredAmong(page, cut, shards);

@@ -51,7 +51,7 @@ public final class Results {
   }
 
   /** Does the same, and completes it on an executor. */
-  static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage, Executor executor) {
+  public static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage, Executor executor) {
     CompletableFuture<T> result = new CompletableFuture<>();
     stage.whenCompleteAsync(
         (value, failure) -> {

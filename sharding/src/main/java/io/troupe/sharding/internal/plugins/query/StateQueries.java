@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.plugins.query;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
+import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
@@ -118,7 +119,9 @@ public final class StateQueries {
                                 idsAfter(ShardQueries.last(page).map(Item::getPersistenceId)))))
                 .filter(
                     item ->
-                        item.getNumber() > 0 && !item.getPersistenceId().equals(CopiedOffsets.ID)));
+                        item.getNumber() > 0
+                            && !item.getPersistenceId().equals(CopiedOffsets.ID)
+                            && !LeaseIds.includes(item.getPersistenceId())));
   }
 
   private static Query idsAfter(Optional<String> id) {

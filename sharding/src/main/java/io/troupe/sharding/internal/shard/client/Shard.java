@@ -176,6 +176,11 @@ public final class Shard {
     return awaitLevel(RowLimits.LEVEL, "a copy from other plugins needs");
   }
 
+  /** Completes when all nodes know leases, and fails as {@link #awaitRows} does. */
+  public CompletionStage<?> awaitLeases() {
+    return awaitLevel(RowLimits.LEVEL, "leases need");
+  }
+
   private CompletionStage<?> awaitLevel(int level, String whatNeeds) {
     return retries.untilAnswered(
         () ->

@@ -1,0 +1,143 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ReplicatedLease;
+import io.troupe.sharding.ShardingAdmin;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+
+/**
+ * Two owners on each node compete for one lease, and an operator tries to erase it. The lease must
+ * never have two holders while clocks keep their speed (I50), and its tokens must only grow (I51).
+ */
+final class LeaseClients {
+  private static final String NAME = "contested";
+  private static final List<String> OWNERS = List.of("first", "second");
+  private static final long BETWEEN_STEPS_NANOS = Duration.ofMillis(250).toNanos();
+
+  /** All nodes use the same names for their owners. */
+  private record Owner(NodeProcess process, String name) {
+    Lease lease() {
+      return LeaseProvider.get(process.system()).getLease(NAME, ReplicatedLease.CONFIG_PATH, name);
+    }
+
+    OptionalLong token() {
+      return ReplicatedLease.fencingToken(process.system(), NAME, name);
+    }
+
+    @Override
+    public String toString() {
+      return name + " on " + process.node();
+    }
+  }
+
+  private final TransferSimulation world;
+  private final RandomGenerator random;
+  private final boolean keepsClocks;
+  private final Set<Owner> busy = new HashSet<>();
+  private final Set<Long> tokens = new HashSet<>();
+  private long greatestToken;
+  private boolean isReleased = true;
+  private boolean isOver;
+
+  LeaseClients(TransferSimulation world, RandomGenerator random, boolean keepsClocks) {
+    this.world = world;
+    this.random = random;
+    this.keepsClocks = keepsClocks;
+  }
+
+  /** Takes a step now, and then again and again. */
+  void keepBusy() {
+    if (!isOver) {
+      requireOneHolder();
+      world
+          .anyRunning(random)
+          .map(process -> new Owner(process, OWNERS.get(random.nextInt(OWNERS.size()))))
+          .filter(busy::add)
+          .ifPresent(owner -> step(owner).whenComplete((done, failure) -> busy.remove(owner)));
+      world.time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), this::keepBusy);
+    }
+  }
+
+  /** L2: the lease is acquired once more. */
+  void requireProgress() {
+    int before = tokens.size();
+    world.await("nobody acquires the lease", () -> tokens.size() > before);
+  }
+
+  void stop() {
+    isOver = true;
+  }
+
+  private CompletionStage<?> step(Owner owner) {
+    if (random.nextInt(50) == 0) {
+      return erase(owner.process());
+    } else if (owner.lease().checkLease() || random.nextInt(10) == 0) {
+      isReleased |= owner.lease().checkLease();
+      return owner.lease().release();
+    }
+    long earlier = greatestToken;
+    return owner
+        .lease()
+        .acquire(why -> world.count(TransferCase.LEASE_LOST))
+        .whenComplete(
+            (isHeld, failure) -> {
+              if (failure != null) {
+                world.count(TransferCase.LEASE_NOT_ACQUIRED_IN_TIME);
+              } else if (isHeld && !owner.process().isOver()) {
+                owner.token().ifPresent(token -> onAcquired(owner, token, earlier));
+              }
+            });
+  }
+
+  /** A holder whose clock stands still may hear of its acquisition after its successor. */
+  private void onAcquired(Owner owner, long token, long greatestBeforeCall) {
+    world.trace().record(owner.process().node().value(), "lease", owner + " has " + token);
+    long least = keepsClocks ? greatestToken : greatestBeforeCall;
+    if (token <= least || !tokens.add(token)) {
+      world.fail("I51", owner + " gets the token " + token + " after " + greatestToken);
+    }
+    greatestToken = Math.max(greatestToken, token);
+    world.count(isReleased ? TransferCase.LEASE_HANDED_OVER : TransferCase.LEASE_TAKEN_OVER);
+    isReleased = false;
+    requireOneHolder();
+  }
+
+  /** Paused nodes count, too. */
+  private void requireOneHolder() {
+    List<Owner> holders =
+        world.all().stream()
+            .filter(node -> node.life() != null)
+            .map(NodeProcess::of)
+            .flatMap(LeaseClients::ownersOn)
+            .filter(owner -> owner.lease().checkLease())
+            .toList();
+    if (keepsClocks && holders.size() > 1) {
+      world.fail("I50", "the lease is held by " + holders);
+    }
+  }
+
+  private static Stream<Owner> ownersOn(NodeProcess process) {
+    return OWNERS.stream().map(name -> new Owner(process, name));
+  }
+
+  private CompletionStage<?> erase(NodeProcess process) {
+    return ShardingAdmin.get(process.system())
+        .erase("troupe-lease", NAME, progress -> {})
+        .thenAccept(
+            result -> {
+              if (result instanceof AdminResult.Done) {
+                world.fail("I50", "the lease was erased, so it is free whoever holds it");
+              }
+              world.count(TransferCase.LEASE_NOT_ERASED);
+            });
+  }
+}
