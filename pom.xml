@@ -45,6 +45,7 @@
     <module>integrations/management</module>
     <module>integrations/cli</module>
     <module>integrations/s3</module>
+    <module>integrations/projection</module>
     <module>dev/simulator</module>
     <module>app</module>
     <module>dev/demo</module>
@@ -307,6 +308,11 @@
       <dependency>
         <groupId>io.troupe</groupId>
         <artifactId>troupe-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-projection</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

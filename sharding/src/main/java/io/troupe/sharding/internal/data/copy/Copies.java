@@ -5,6 +5,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.export.ExportReader;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
@@ -13,6 +14,9 @@ import io.troupe.sharding.internal.data.source.QueryIndex;
 import io.troupe.sharding.internal.data.source.SourceIndex;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JournalClient;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.plugins.projection.Positions;
+import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -55,6 +59,12 @@ public final class Copies {
     StoreDestination destination =
         new StoreDestination(system, store.run(), storeRows.shards(), "", "");
     Refusals refusals = new Refusals();
+    ProjectionImport projections =
+        new ProjectionImport(
+            destination.records(),
+            new Positions(
+                new ProjectionStates(store.shards(), store.run()),
+                Steps.of(Adapter.toTyped(system))));
     try (Staging staging = new Staging(destination);
         Copy copy = new Copy(staging, destination, refusals, job);
         RowImport rows =
@@ -65,8 +75,10 @@ public final class Copies {
             in,
             store.shards().maxObjectBytes(),
             record -> {
-              staging.add(record);
-              rows.add(record);
+              if (!projections.takes(record)) {
+                staging.add(record);
+                rows.add(record);
+              }
               lines.count();
             });
       }
@@ -75,7 +87,9 @@ public final class Copies {
       }
       copy.check();
       job.beginChanges();
-      return rows.run(copy::write, job::report);
+      projections.hold();
+      Copied copied = rows.run(() -> copy.write(projections), job::report);
+      return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));
     }
   }
 
@@ -187,9 +201,11 @@ public final class Copies {
       reader.read(
           Scope.ALL,
           record -> {
-            staging.add(record);
-            rows.add(record);
-            index.add(record);
+            if (!OwnStates.include(record.getState().getPersistenceId())) {
+              staging.add(record);
+              rows.add(record);
+              index.add(record);
+            }
           },
           job::report);
       if (!leaveSendsAndTimers) {

@@ -31,6 +31,26 @@ final class Copy implements Closeable {
   private final LongAdder notScanned = new LongAdder();
   private long ids;
 
+  /** Offsets of the source at which something must happen between two events. */
+  interface Marks {
+    Marks NONE =
+        new Marks() {
+          @Override
+          public boolean hasBefore(long offset) {
+            return false;
+          }
+
+          @Override
+          public void reach(long offset) {}
+        };
+
+    /** Returns whether a mark that was not reached yet is below this offset. */
+    boolean hasBefore(long offset);
+
+    /** Hears that all events below this offset are written, and no others. */
+    void reach(long offset);
+  }
+
   Copy(Staging staging, Destination destination, Refusals refusals, Job job) {
     this.staging = staging;
     this.destination = destination;
@@ -101,6 +121,11 @@ final class Copy implements Closeable {
 
   /** Writes what was checked. */
   Copied write() throws IOException {
+    return write(Marks.NONE);
+  }
+
+  /** Writes what was checked, and stops at each mark. */
+  Copied write(Marks marks) throws IOException {
     job.beginChanges();
     Destination.Written written =
         new Destination.Written(new LongAdder(), new LongAdder(), new LongAdder());
@@ -108,6 +133,11 @@ final class Copy implements Closeable {
     Counter events = new Counter(job::report, "writing events", missingCount.sum());
     missing.drain(
         (order, value) -> {
+          if (marks.hasBefore(order)) {
+            appender.flush();
+            tasks.awaitAll();
+            marks.reach(order);
+          }
           History one = History.parseFrom(value);
           if (!refusals.has(one.getPersistenceId())) {
             appender.add(one, one.getEvents(0));
@@ -116,6 +146,9 @@ final class Copy implements Closeable {
         });
     appender.flush();
     tasks.awaitAll();
+    if (marks.hasBefore(Long.MAX_VALUE)) {
+      marks.reach(Long.MAX_VALUE);
+    }
     long left = Math.max(0, ids - refusals.all().size());
     Counter done = new Counter(job::report, "writing snapshots, states and deletions", left);
     forEach(checked, done, entity -> destination.finish(entity, written));

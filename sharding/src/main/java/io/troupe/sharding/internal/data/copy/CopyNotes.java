@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.data.copy;
 
-import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.data.export.JsonLine;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
@@ -14,8 +14,6 @@ import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.client.Shard;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +26,6 @@ import org.apache.pekko.persistence.query.Offset;
  */
 final class CopyNotes {
   static final int MAX_TAGS = 10_000;
-
-  /** Of Pekko's serializer for arrays of bytes, so that any reader can load the state. */
-  private static final int BYTES_SERIALIZER = 4;
 
   private final StoreRecords store;
   private final String journal;
@@ -98,7 +93,7 @@ final class CopyNotes {
       now.putAllCompleteTo(completeTo);
     }
     boolean hasNewEvents = copied.filter(it -> it.events() > 0).isPresent();
-    long here = ends.isEmpty() ? 0 : passAll();
+    long here = ends.isEmpty() ? 0 : store.passAll();
     ends.forEach(
         (tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here, hasNewEvents));
     if (!now.build().equals(before)) {
@@ -134,15 +129,6 @@ final class CopyNotes {
     return one.hasSequence() ? one.getSequence() > other.getSequence() : !one.equals(other);
   }
 
-  /** Returns an offset that no stored event exceeds, and that all later ones do. */
-  private long passAll() {
-    List<Shard> shards = store.shards().all();
-    long passed =
-        Collections.max(Blocking.await(Stages.all(shards.stream().map(Shard::passedOffset))));
-    shards.stream().map(shard -> shard.pass(passed)).toList().forEach(Blocking::await);
-    return passed;
-  }
-
   private void write(CopiedJournals all, NodeRun run) {
     ChangeState.Builder change =
         ChangeState.newBuilder()
@@ -152,7 +138,7 @@ final class CopyNotes {
             .setTimestamp(run.currentMillis())
             .setState(
                 Serialized.newBuilder()
-                    .setSerializerId(BYTES_SERIALIZER)
+                    .setSerializerId(OwnStates.BYTES_SERIALIZER)
                     .setPayload(all.toByteString()));
     if (store
         .tryWrite(CopiedOffsets.ID, Command.newBuilder().setChangeState(change))

@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.admin.job.Blocking;
-import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
-import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.Done;
@@ -24,6 +24,7 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -85,9 +86,7 @@ record StoreRecords(Shards shards) {
             Query.newBuilder()
                 .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')),
         item -> {
-          if (item.getNumber() > 0
-              && !item.getPersistenceId().equals(CopiedOffsets.ID)
-              && !LeaseIds.includes(item.getPersistenceId())) {
+          if (item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId())) {
             each.accept(item.getPersistenceId());
           }
         });
@@ -113,6 +112,15 @@ record StoreRecords(Shards shards) {
 
   private static Page read(Shard shard, Query.Builder query) {
     return Blocking.await(shard.read(query.build()));
+  }
+
+  /** Returns an offset that no stored event exceeds, and that all later ones do. */
+  long passAll() {
+    List<Shard> all = shards.all();
+    long passed =
+        Collections.max(Blocking.await(Stages.all(all.stream().map(Shard::passedOffset))));
+    all.stream().map(shard -> shard.pass(passed)).toList().forEach(Blocking::await);
+    return passed;
   }
 
   Reply tryWrite(String id, Command.Builder command) {

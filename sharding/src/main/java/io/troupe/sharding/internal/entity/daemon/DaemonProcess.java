@@ -35,8 +35,17 @@ public record DaemonProcess<T>(
 
   /** Starts the entity type, and the actor that keeps the workers of this node running. */
   public void start(ActorSystem<?> system) {
+    start(system, EntitySettings.read(system.settings().config()).quickTakeover().contains(name));
+  }
+
+  /** Starts workers that do not wait for their predecessors, whatever the configuration says. */
+  public void startWithQuickTakeover(ActorSystem<?> system) {
+    start(system, true);
+  }
+
+  private void start(ActorSystem<?> system, boolean isQuick) {
     Turns turns = new Turns(system, name);
-    Entity<T, ShardingEnvelope<T>> entity = entity(system, turns);
+    Entity<T, ShardingEnvelope<T>> entity = entity(system, turns, isQuick);
     ActorRef region = Adapter.toClassic(Regions.get(system).init(entity, Optional.empty()));
     Regions.get(system).differences().checkDaemonProcess(name);
     SystemActors.start(
@@ -54,9 +63,9 @@ public record DaemonProcess<T>(
     turns.register(system);
   }
 
-  private Entity<T, ShardingEnvelope<T>> entity(ActorSystem<?> system, Turns turns) {
+  private Entity<T, ShardingEnvelope<T>> entity(
+      ActorSystem<?> system, Turns turns, boolean isQuick) {
     EntitySettings entities = EntitySettings.read(system.settings().config());
-    boolean isQuick = entities.quickTakeover().contains(name);
     String type = "sharded-daemon-process-" + name;
     Entity<T, ShardingEnvelope<T>> entity =
         Entity.of(

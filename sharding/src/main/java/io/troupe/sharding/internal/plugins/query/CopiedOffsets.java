@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.plugins.query;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.copy.CopiedTag;
@@ -25,10 +26,10 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
  */
 public final class CopiedOffsets {
   /** The persistence id of the durable state that holds a {@link CopiedJournals}. */
-  public static final String ID = "troupe-copy|offsets";
+  public static final String ID = OwnStates.COPIES;
 
   /** Other journals count events, and stay below this. Offsets of this store follow the clock. */
-  private static final long LEAST_OWN_OFFSET = 1L << 40;
+  public static final long LEAST_OWN_OFFSET = 1L << 40;
 
   private CopiedOffsets() {}
 
@@ -71,7 +72,7 @@ public final class CopiedOffsets {
     return encoded.build();
   }
 
-  static boolean mayBeOfOtherJournal(Offset offset) {
+  public static boolean mayBeOfOtherJournal(Offset offset) {
     return offset instanceof TimeBasedUUID
         || (offset instanceof Sequence sequence
             && sequence.value() > 0
@@ -83,7 +84,7 @@ public final class CopiedOffsets {
    *
    * @throws IllegalArgumentException if events after that offset were copied
    */
-  static long translate(CopiedJournals journals, String tag, Offset offset) {
+  public static long translate(CopiedJournals journals, String tag, Offset offset) {
     List<CopiedTag> copied =
         journals.getJournalsMap().values().stream()
             .map(journal -> journal.getTagsOrDefault(tag, CopiedTag.getDefaultInstance()))

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.plugins.query;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
-import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
@@ -118,10 +118,7 @@ public final class StateQueries {
                             Optional.of(
                                 idsAfter(ShardQueries.last(page).map(Item::getPersistenceId)))))
                 .filter(
-                    item ->
-                        item.getNumber() > 0
-                            && !item.getPersistenceId().equals(CopiedOffsets.ID)
-                            && !LeaseIds.includes(item.getPersistenceId())));
+                    item -> item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId())));
   }
 
   private static Query idsAfter(Optional<String> id) {

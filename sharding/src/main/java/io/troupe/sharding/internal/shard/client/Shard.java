@@ -181,6 +181,11 @@ public final class Shard {
     return awaitLevel(RowLimits.LEVEL, "leases need");
   }
 
+  /** Completes when all nodes know the offsets of projections, and fails as {@link #awaitRows}. */
+  public CompletionStage<?> awaitProjections() {
+    return awaitLevel(RowLimits.LEVEL, "the offsets of projections need");
+  }
+
   private CompletionStage<?> awaitLevel(int level, String whatNeeds) {
     return retries.untilAnswered(
         () ->

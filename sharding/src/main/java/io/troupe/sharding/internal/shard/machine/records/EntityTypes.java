@@ -13,7 +13,8 @@ public final class EntityTypes {
     return persistenceId.substring(0, Math.max(0, persistenceId.indexOf('|')));
   }
 
-  static int sliceOf(String persistenceId) {
+  /** Returns the slice of a persistence id, as Pekko does. */
+  public static int sliceOf(String persistenceId) {
     return Math.abs(persistenceId.hashCode() % SLICES);
   }
 

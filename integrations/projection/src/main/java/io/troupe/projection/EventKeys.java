@@ -1,0 +1,59 @@
+package io.troupe.projection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import org.apache.pekko.persistence.query.DeletedDurableState;
+import org.apache.pekko.persistence.query.DurableStateChange;
+import org.apache.pekko.persistence.query.UpdatedDurableState;
+import org.apache.pekko.persistence.query.typed.EventEnvelope;
+
+/**
+ * Makes keys for {@code ReplicatedSharding.entityRefOnce}, with which a handler that asks entities
+ * counts each event once.
+ *
+ * <p>A key is the same for each repeat of an event: in another worker or slice range, and after a
+ * restore or an import. It differs for an event that has got the same sequence number after an
+ * erasure, and it does not show the persistence id. If one event leads to several commands for one
+ * entity, or an event adapter splits it, append something that tells them apart.
+ */
+public final class EventKeys {
+  private EventKeys() {}
+
+  /**
+   * Returns the key of an event that was read by slices.
+   *
+   * @param projection the name of the projection
+   */
+  public static String of(String projection, EventEnvelope<?> event) {
+    return of(projection, event.persistenceId(), event.sequenceNr(), event.timestamp());
+  }
+
+  /** Returns the key of an event that was read by tag, which is the same as by slices. */
+  public static String of(
+      String projection, org.apache.pekko.projection.eventsourced.EventEnvelope<?> event) {
+    return of(projection, event.persistenceId(), event.sequenceNr(), event.timestamp());
+  }
+
+  /** Returns the key of a change of a durable state. */
+  public static String of(String projection, DurableStateChange<?> change) {
+    if (change instanceof UpdatedDurableState<?> updated) {
+      return of(projection, change.persistenceId(), updated.revision(), updated.timestamp());
+    }
+    DeletedDurableState<?> deleted = (DeletedDurableState<?>) change;
+    return of(projection, change.persistenceId(), deleted.revision(), deleted.timestamp());
+  }
+
+  /** Receipts store these keys, so they must never change. */
+  private static String of(String projection, String id, long number, long millis) {
+    byte[] event = (number + "|" + millis + "|" + id).getBytes(UTF_8);
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(event);
+      return projection + "|" + Base64.getUrlEncoder().encodeToString(hash).substring(0, 24);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+}

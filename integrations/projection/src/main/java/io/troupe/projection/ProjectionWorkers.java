@@ -1,0 +1,143 @@
+package io.troupe.projection;
+
+import io.troupe.projection.internal.RangeHost;
+import io.troupe.projection.internal.pekko.StoredProjection;
+import io.troupe.sharding.spi.StoredProjections;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.projection.Projection;
+import org.apache.pekko.projection.ProjectionBehavior;
+import org.apache.pekko.projection.ProjectionId;
+
+/**
+ * Keeps the workers of {@link ReplicatedProjection}s running in the cluster, for Java and Scala. A
+ * worker runs on the leader of a shard. When that node fails, the next leader starts the worker at
+ * once. The old worker can then store no offset, but its handler may still get envelopes for a
+ * moment, unless the projection is at most once.
+ *
+ * <p>Call {@code init} or {@code initBySlices} once for each name, on every node that holds shards.
+ * Thread-safe.
+ */
+public final class ProjectionWorkers {
+  private static final int MAX_WORKERS = 1024;
+
+  private final ActorSystem<?> system;
+  private final StoredProjections store;
+
+  private ProjectionWorkers(ActorSystem<?> system) {
+    this.system = system;
+    this.store = new StoredProjections(system);
+  }
+
+  /** Returns the workers of {@code system}, and starts this node's shards if need be. */
+  public static ProjectionWorkers get(ActorSystem<?> system) {
+    return new ProjectionWorkers(system);
+  }
+
+  /**
+   * Runs a fixed number of workers, such as one for each tag.
+   *
+   * @param name 1 to 100 letters, digits, {@code -}, {@code _} or {@code .}
+   * @param projection makes the projection of the worker with a number, from 0, each time that it
+   *     starts. It must use {@link ReplicatedProjection}, and give each worker another id
+   * @throws IllegalArgumentException if the name is wrong, or the number is not from 1 to 1,024
+   */
+  public void init(String name, int workers, IntFunction<Projection<?>> projection) {
+    if (workers < 1 || workers > MAX_WORKERS) {
+      throw new IllegalArgumentException(
+          "the number of workers is %d: give 1 to %d".formatted(workers, MAX_WORKERS));
+    }
+    store.startWorkers(
+        ProjectionBehavior.Command.class,
+        processOf(name),
+        workers,
+        number -> ProjectionBehavior.create(StoredProjection.require(projection.apply(number))),
+        ProjectionBehavior.stopMessage());
+  }
+
+  /**
+   * Runs one worker for each range of the 1,024 slices.
+   *
+   * @param name as for {@link #init}
+   * @param firstRanges the number of ranges, from 1 to 256, if the projection has never run. From
+   *     then on the store has the number, and {@link #changeRanges} changes it
+   * @param projection makes the projection of a range, each time that its worker starts. It must
+   *     use {@link ReplicatedProjection}, with the id and the slices of the range
+   * @throws IllegalArgumentException if the name or the number is wrong
+   */
+  public void initBySlices(
+      String name, int firstRanges, Function<SliceRange, Projection<?>> projection) {
+    StoredProjections.requireRanges(firstRanges);
+    RangeHost.Setup setup =
+        new RangeHost.Setup(
+            store,
+            name,
+            firstRanges,
+            (id, min, max) -> projection.apply(new SliceRange(id, min, max)));
+    store.startWorkers(
+        RangeHost.Command.class,
+        processOf(name),
+        RangeHost.COUNT,
+        number -> RangeHost.create(setup, number),
+        RangeHost.STOP);
+  }
+
+  /**
+   * Divides the slices of a projection anew, while it runs. Call it on any one node. The old
+   * workers store their offsets and end, and the new ones go on from there within about a second.
+   * No event is skipped. None is repeated, unless an old worker fails, or takes more than 5 s to
+   * end.
+   *
+   * <p>The result fails with an {@link UnsupportedOperationException} if no projection with this name was
+   * started by {@link #initBySlices}. After another failure the change may have begun; the workers
+   * then complete it.
+   *
+   * @throws IllegalArgumentException if the number is not from 1 to 256
+   */
+  public CompletionStage<Done> changeRanges(String name, int ranges) {
+    return forCaller(store.changeRanges(name, ranges));
+  }
+
+  /**
+   * Gives a projection its first offset, such as the one that it had in another database. Let the
+   * result complete before the projection starts. The call changes nothing once an offset was
+   * stored or cleared, so every node may make it at every start.
+   *
+   * @throws IllegalArgumentException if an offset of this class cannot be stored
+   */
+  public CompletionStage<Done> startFrom(ProjectionId id, Object offset) {
+    return forCaller(store.slot(id.name(), id.key()).startFrom(offset));
+  }
+
+  private static String processOf(String name) {
+    if (!name.matches("[A-Za-z0-9_.-]{1,100}")) {
+      throw new IllegalArgumentException(
+          "'%s' is no name of a projection: use 1 to 100 letters, digits, -, _ or ."
+              .formatted(name));
+    }
+    return "projection-" + name;
+  }
+
+  /** Keeps the caller's code off Troupe's threads. */
+  private CompletionStage<Done> forCaller(CompletionStage<Done> stage) {
+    CompletableFuture<Done> result = new CompletableFuture<>();
+    stage.whenCompleteAsync(
+        (done, failure) -> {
+          if (failure == null) {
+            result.complete(done);
+          } else {
+            result.completeExceptionally(
+                failure instanceof CompletionException && failure.getCause() != null
+                    ? failure.getCause()
+                    : failure);
+          }
+        },
+        system.executionContext());
+    return result;
+  }
+}

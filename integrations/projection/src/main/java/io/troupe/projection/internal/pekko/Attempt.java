@@ -1,0 +1,159 @@
+package io.troupe.projection.internal.pekko;
+
+import io.troupe.sharding.spi.ProjectionClaim;
+import io.troupe.sharding.spi.ProjectionClaim.Verdict;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.event.Logging;
+import org.apache.pekko.event.LoggingAdapter;
+import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.projection.RunningProjection;
+import org.apache.pekko.projection.internal.InternalProjectionState;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.OptionConverters;
+
+/** One run of a projection's stream, under one claim of its offset. Thread-safe. */
+final class Attempt<O, E> extends InternalProjectionState<O, E> {
+  /** A worker learns so soon that it is paused, resumed, reset or replaced. */
+  private static final Duration LOOK_INTERVAL = Duration.ofMillis(500);
+
+  private final Plan<O, E> plan;
+  private final ActorSystem<?> system;
+  private final CompletableFuture<ProjectionClaim> claim;
+  private final LastHandled<E> handled;
+  private volatile boolean isEnding;
+
+  Attempt(Plan<O, E> plan, ActorSystem<?> system) {
+    this(plan, system, new CompletableFuture<>(), new LastHandled<>(plan.observer()));
+  }
+
+  private Attempt(
+      Plan<O, E> plan,
+      ActorSystem<?> system,
+      CompletableFuture<ProjectionClaim> claim,
+      LastHandled<E> handled) {
+    super(
+        plan.id(),
+        new ClaimedSource<>(plan.source(), claim),
+        plan.offsets(),
+        plan.handler(),
+        handled,
+        plan.settings());
+    this.plan = plan;
+    this.system = system;
+    this.claim = claim;
+    this.handled = handled;
+  }
+
+  /** Runs the stream. Completes, after the claim has ended, with whether to run again at once. */
+  CompletionStage<Boolean> run() {
+    Future<Done> handlerStopped = mappedSource().asJava().to(Sink.ignore()).run(system);
+    claim.minimalCompletionStage().thenAccept(this::lookLater);
+    return Futures.toJava(handlerStopped)
+        .handle((done, failure) -> release(failure))
+        .thenCompose(again -> again);
+  }
+
+  /** Lets the stream end: a handler that runs completes, and its offset is stored. */
+  void end() {
+    isEnding = true;
+    killSwitch().shutdown();
+    abort().tryFailure(RunningProjection.AbortProjectionException$.MODULE$);
+  }
+
+  private void lookLater(ProjectionClaim own) {
+    if (!isEnding) {
+      system
+          .scheduler()
+          .scheduleOnce(
+              LOOK_INTERVAL,
+              () ->
+                  own.refresh()
+                      .whenCompleteAsync((read, failure) -> look(own), system.executionContext()),
+              system.executionContext());
+    }
+  }
+
+  private void look(ProjectionClaim own) {
+    if (own.verdict() == Verdict.GO_ON) {
+      lookLater(own);
+    } else {
+      end();
+    }
+  }
+
+  private CompletionStage<Boolean> release(@Nullable Throwable thrown) {
+    isEnding = true;
+    Optional<Throwable> failure =
+        Optional.ofNullable(thrown)
+            .map(Futures::causeOf)
+            .filter(it -> !(it instanceof RunningProjection.AbortProjectionException$));
+    return claim.thenCompose(
+        own -> {
+          Verdict verdict = own.verdict();
+          Optional<Throwable> cause =
+              switch (verdict) {
+                case GO_ON -> failure;
+                case RESTART -> Optional.empty();
+                case TAKEN -> Optional.of(own.lost());
+              };
+          return own.release(handled.envelope().map(plan.source()::extractOffset), cause)
+              .thenCompose(
+                  released ->
+                      cause.isPresent()
+                          ? CompletableFuture.failedStage(cause.get())
+                          : CompletableFuture.completedStage(verdict == Verdict.RESTART));
+        });
+  }
+
+  /** Pekko calls this first, and once. */
+  @Override
+  public Future<Object> readPaused() {
+    plan.slot()
+        .claim(plan.feed(), () -> isEnding)
+        .whenComplete(
+            (own, failure) -> {
+              if (failure == null) {
+                claim.complete(own);
+              } else {
+                claim.completeExceptionally(failure);
+              }
+            });
+    return Futures.toScala(claim.thenApply(own -> (Object) own.isIdle()));
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the offset is one that this projection has stored
+  public Future<Option<O>> readOffsets() {
+    return Futures.toScala(
+        claim.thenApply(own -> OptionConverters.toScala((Optional<O>) own.offset())));
+  }
+
+  @Override
+  public Future<Done> saveOffset(ProjectionId id, O offset) {
+    return Futures.toScala(claim.thenCompose(own -> own.save(offset)));
+  }
+
+  @Override
+  public LoggingAdapter logger() {
+    return Logging.getLogger(system.classicSystem(), Attempt.class);
+  }
+
+  @Override
+  public ActorSystem<?> system() {
+    return system;
+  }
+
+  @Override
+  public ExecutionContext executionContext() {
+    return system.executionContext();
+  }
+}

@@ -1,0 +1,68 @@
+package io.troupe.projection.internal.pekko;
+
+import io.troupe.sharding.spi.ProjectionClaim;
+import io.troupe.sharding.spi.ProjectionSlot;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.persistence.query.DurableStateChange;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.typed.EventEnvelope;
+import org.apache.pekko.projection.OffsetVerification;
+import org.apache.pekko.projection.scaladsl.SourceProvider;
+import org.apache.pekko.projection.scaladsl.VerifiableSourceProvider;
+import org.apache.pekko.stream.scaladsl.Source;
+import scala.Function0;
+import scala.Option;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
+
+/**
+ * The application's source, without what earlier slice ranges have handled. It fails at an offset
+ * that cannot be stored, before the handler gets its envelope.
+ *
+ * @param claim is complete before the source is asked for
+ */
+record ClaimedSource<O, E>(SourceProvider<O, E> all, CompletableFuture<ProjectionClaim> claim)
+    implements VerifiableSourceProvider<O, E> {
+  private static final int SLICES = 1024;
+
+  @Override
+  public Future<Source<E, NotUsed>> source(Function0<Future<Option<O>>> offset) {
+    return all.source(offset)
+        .map(
+            source -> source.asJava().filter(this::isNew).asScala(),
+            ExecutionContext.parasitic$.MODULE$);
+  }
+
+  private boolean isNew(E envelope) {
+    String id;
+    if (envelope instanceof EventEnvelope<?> event) {
+      id = event.persistenceId();
+    } else if (envelope instanceof DurableStateChange<?> change) {
+      id = change.persistenceId();
+    } else {
+      return true;
+    }
+    return !(all.extractOffset(envelope) instanceof Sequence offset
+        && claim.join().isHandled(Math.abs(id.hashCode() % SLICES), offset.value()));
+  }
+
+  @Override
+  public O extractOffset(E envelope) {
+    O offset = all.extractOffset(envelope);
+    ProjectionSlot.requireStorable(offset);
+    return offset;
+  }
+
+  @Override
+  public long extractCreationTime(E envelope) {
+    return all.extractCreationTime(envelope);
+  }
+
+  @Override
+  public OffsetVerification verifyOffset(O offset) {
+    return all instanceof VerifiableSourceProvider<O, E> verifiable
+        ? verifiable.verifyOffset(offset)
+        : OffsetVerification.verificationSuccess();
+  }
+}

@@ -1,0 +1,63 @@
+package io.troupe.projection.internal.pekko;
+
+import java.util.Optional;
+import org.apache.pekko.projection.HandlerRecoveryStrategy;
+import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.projection.StatusObserver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes the last envelope that the handler has completed, and passes all on to the application's
+ * observer. Pekko drops the offsets that wait to be stored when a handler fails. A handler that
+ * keeps failing would then get the envelopes before that one again and again, until their keys
+ * expire.
+ */
+final class LastHandled<E> extends StatusObserver<E> {
+  private final StatusObserver<E> observer;
+  private volatile @Nullable E last;
+
+  LastHandled(StatusObserver<E> observer) {
+    this.observer = observer;
+  }
+
+  Optional<E> envelope() {
+    return Optional.ofNullable(last);
+  }
+
+  @Override
+  public void afterProcess(ProjectionId id, E envelope) {
+    last = envelope;
+    observer.afterProcess(id, envelope);
+  }
+
+  @Override
+  public void started(ProjectionId id) {
+    observer.started(id);
+  }
+
+  @Override
+  public void failed(ProjectionId id, Throwable cause) {
+    observer.failed(id, cause);
+  }
+
+  @Override
+  public void stopped(ProjectionId id) {
+    observer.stopped(id);
+  }
+
+  @Override
+  public void beforeProcess(ProjectionId id, E envelope) {
+    observer.beforeProcess(id, envelope);
+  }
+
+  @Override
+  public void offsetProgress(ProjectionId id, E envelope) {
+    observer.offsetProgress(id, envelope);
+  }
+
+  @Override
+  public void error(
+      ProjectionId id, E envelope, Throwable cause, HandlerRecoveryStrategy strategy) {
+    observer.error(id, envelope, cause, strategy);
+  }
+}

@@ -1,0 +1,129 @@
+package io.troupe.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.ProjectionStatus.State;
+import io.troupe.sharding.spi.StoredProjections;
+import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Offsets in a backup and in an export. Both have the events 1 to 12, and two paused projections:
+ * one by tag that has handled 1 to 4, and one in three slice ranges that has handled 1 to 8.
+ */
+@Tag("ci")
+class MovedOffsetsTest {
+  @TempDir private static Path files;
+
+  private final Seen byTag = new Seen();
+  private final Seen bySlices = new Seen();
+
+  @BeforeAll
+  static void fill(@TempDir Path directory) {
+    MovedOffsetsTest old = new MovedOffsetsTest();
+    try (TestCluster cluster = old.cluster(directory, "")) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Cart.add(system, "tea", 1, 4);
+      old.byTag.awaitOnce(1, 4);
+      pause(system, "tea");
+      Waiting.get(ProjectionWorkers.get(system).changeRanges("sliced", 3));
+      Cart.add(system, "tea", 5, 8);
+      old.bySlices.awaitOnce(1, 8);
+      pause(system, "sliced");
+      Cart.add(system, "tea", 9, 12);
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      Results.done(admin.backup(files.resolve("backups").toUri(), true, progress -> {}));
+      Results.done(admin.export(files.resolve("all.jsonl"), progress -> {}));
+    }
+  }
+
+  private TestCluster cluster(Path directory, String settings) {
+    return TestCluster.in(directory)
+        .size(1)
+        .settings(settings)
+        .onStart(Cart::init)
+        .onStart(
+            system -> {
+              ProjectionWorkers workers = ProjectionWorkers.get(system);
+              workers.init("tea", 1, number -> byTag.byTag(system, "tea"));
+              workers.initBySlices("sliced", 2, range -> bySlices.bySlices(system, range, "tea"));
+            })
+        .start();
+  }
+
+  private static void pause(ActorSystem<?> system, String name) {
+    Waiting.get(new StoredProjections(system).slots(name)).forEach(it -> Waiting.get(it.pause()));
+  }
+
+  private void goOn(ActorSystem<?> system) {
+    assertThat(Seen.await(system, "sliced", it -> it.state() == State.PAUSED)).hasSize(3);
+    Cart.add(system, "tea", 13, 15);
+    for (String name : new String[] {"tea", "sliced"}) {
+      Waiting.get(new StoredProjections(system).slots(name))
+          .forEach(it -> Waiting.get(it.resume()));
+      Seen.awaitCaughtUp(system, name);
+    }
+    byTag.awaitOnce(5, 15);
+    bySlices.awaitOnce(9, 15);
+  }
+
+  @Test
+  void projections_go_on_after_a_restore_into_other_shards(@TempDir Path directory) {
+    try (TestCluster cluster =
+        cluster(directory, "troupe.sharding { shards = 5, await-restore = on }")) {
+      ActorSystem<?> system = cluster.system("node-1");
+
+      Results.done(
+          ShardingAdmin.get(system).restore(files.resolve("backups").toUri(), progress -> {}));
+
+      goOn(system);
+    }
+  }
+
+  @Test
+  void running_projections_go_on_after_an_import_that_is_repeated(@TempDir Path directory) {
+    try (TestCluster cluster = cluster(directory, "troupe.sharding.shards = 5")) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Seen.await(system, "tea", it -> it.state() == State.RUNNING);
+
+      for (int run = 0; run < 2; run++) {
+        var copied =
+            Results.done(
+                ShardingAdmin.get(system).importFrom(files.resolve("all.jsonl"), progress -> {}));
+        assertThat(copied.refused()).isEmpty();
+        assertThat(copied.warnings()).isEmpty();
+      }
+
+      goOn(system);
+    }
+  }
+
+  @Test
+  void an_import_skips_no_event_that_the_store_has_of_its_own(@TempDir Path directory) {
+    try (TestCluster cluster = cluster(directory, "")) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Seen.await(system, "tea", it -> it.state() == State.RUNNING);
+      pause(system, "tea");
+      Cart.add(system, "tea", 13, 13);
+
+      var copied =
+          Results.done(
+              ShardingAdmin.get(system).importFrom(files.resolve("all.jsonl"), progress -> {}));
+      Waiting.get(new StoredProjections(system).slot("tea", "all").resume());
+
+      assertThat(copied.warnings())
+          .singleElement()
+          .asString()
+          .contains("[sliced, tea] are left out");
+      byTag.awaitOnce(1, 13);
+      bySlices.awaitOnce(1, 13);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.troupe.sharding.internal.plugins.journal;
+
+import io.troupe.sharding.internal.common.LeaseIds;
+
+/** The durable states that Troupe keeps for itself. Lists of ids and copies leave them out. */
+public final class OwnStates {
+  /** The persistence id of the notes of copies from and to other journals. */
+  public static final String COPIES = "troupe-copy|offsets";
+
+  /** Begins the persistence ids of the states of projections. */
+  public static final String PROJECTIONS = "troupe-projection|";
+
+  /** The id of Pekko's serializer for arrays of bytes, so that any reader can load the states. */
+  public static final int BYTES_SERIALIZER = 4;
+
+  private OwnStates() {}
+
+  public static boolean include(String persistenceId) {
+    return persistenceId.equals(COPIES)
+        || persistenceId.startsWith(PROJECTIONS)
+        || LeaseIds.includes(persistenceId);
+  }
+}

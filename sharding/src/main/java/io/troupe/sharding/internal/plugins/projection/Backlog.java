@@ -1,0 +1,106 @@
+package io.troupe.sharding.internal.plugins.projection;
+
+import io.troupe.actors.spi.Stages;
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.plugins.journal.StateStorage;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.proto.projection.Feed;
+import io.troupe.sharding.internal.proto.projection.Position;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.Slices;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.persistence.query.Offset;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+
+/**
+ * The events or states that wait behind a position, as far as one page of each shard shows them.
+ *
+ * @param isComplete false if there may be more than were counted
+ * @param oldestMillis when the oldest was written; {@code Long.MAX_VALUE} if none was counted
+ */
+public record Backlog(long count, boolean isComplete, long oldestMillis) {
+  /** A page is empty if all its events are deleted, or of other slices. */
+  private static final int MAX_EMPTY_PAGES = 8;
+
+  /** Reads the backlog of a position that has a feed. It writes nothing, unlike a query. */
+  public static CompletionStage<Backlog> read(Shards shards, Position position) {
+    Offset offset = (Offset) StoredOffsets.of(position).orElse(Offset.noOffset());
+    Feed feed = position.getFeed();
+    CompletionStage<Long> after =
+        feed.hasTag() && !feed.getOfStates() && CopiedOffsets.mayBeOfOtherJournal(offset)
+            ? CopiedOffsets.read(shards)
+                .thenApply(
+                    it ->
+                        CopiedOffsets.translate(
+                            CopiedOffsets.journalsIn(it), feed.getTag(), offset))
+            : CompletableFuture.completedStage(Math.max(0, position.getSequence()));
+    return after
+        .thenCompose(
+            start ->
+                Stages.all(
+                    shards.all().stream().map(it -> read(it, position, start, MAX_EMPTY_PAGES))))
+        .thenApply(all -> all.stream().reduce(Backlog::plus).orElseThrow());
+  }
+
+  private static CompletionStage<Backlog> read(
+      Shard shard, Position position, long after, int pages) {
+    Feed feed = position.getFeed();
+    ReadByOffset.Builder which =
+        ReadByOffset.newBuilder()
+            .setAfter(after)
+            .setTo(Long.MAX_VALUE)
+            .setOfStates(feed.getOfStates());
+    if (feed.hasTag()) {
+      which.setTag(feed.getTag());
+    } else {
+      which.setSlices(
+          Slices.newBuilder()
+              .setEntityType(feed.getEntityType())
+              .setMin(feed.getMinSlice())
+              .setMax(feed.getMaxSlice()));
+    }
+    return shard
+        .read(Query.newBuilder().setByOffset(which).build())
+        .thenCompose(
+            page -> {
+              List<Item> items =
+                  page.getItemsList().stream().filter(it -> waits(position, it)).toList();
+              if (items.isEmpty() && !page.getIsEnd() && pages > 1) {
+                return read(shard, position, page.getCompleteTo(), pages - 1);
+              }
+              long oldest = items.isEmpty() ? Long.MAX_VALUE : millisOf(items.get(0), feed);
+              return CompletableFuture.completedStage(
+                  new Backlog(items.size(), page.getIsEnd(), oldest));
+            });
+  }
+
+  private static boolean waits(Position position, Item item) {
+    int slice = EntityTypes.sliceOf(item.getPersistenceId());
+    return !StoredOffsets.isHandledAhead(position, slice, item.getOffset());
+  }
+
+  private static long millisOf(Item item, Feed feed) {
+    try {
+      return feed.getOfStates()
+          ? StateStorage.parse(item).getTimestamp()
+          : EventRecord.parseFrom(item.getBytes()).getEvent().getTimestamp();
+    } catch (InvalidProtocolBufferException e) {
+      throw new JournalException.Damaged("an event is not readable", e);
+    }
+  }
+
+  private Backlog plus(Backlog other) {
+    return new Backlog(
+        count + other.count,
+        isComplete && other.isComplete,
+        Math.min(oldestMillis, other.oldestMillis));
+  }
+}

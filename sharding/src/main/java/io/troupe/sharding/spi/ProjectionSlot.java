@@ -1,0 +1,132 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.sharding.internal.plugins.projection.Positions;
+import io.troupe.sharding.internal.plugins.projection.Slot;
+import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.proto.projection.Feed;
+import io.troupe.sharding.internal.proto.projection.Position;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.Done;
+
+/**
+ * The stored offset and pause of one name and key of a projection. Results complete on an internal
+ * thread. Thread-safe.
+ */
+public final class ProjectionSlot {
+  private final Positions positions;
+  private final Slot slot;
+
+  ProjectionSlot(Positions positions, Slot slot) {
+    this.positions = positions;
+    this.slot = slot;
+  }
+
+  /**
+   * Checks that an offset can be stored.
+   *
+   * @throws IllegalArgumentException if it cannot; the message names the classes that can
+   */
+  public static void requireStorable(Object offset) {
+    StoredOffsets.require(offset);
+  }
+
+  public String key() {
+    return slot.key();
+  }
+
+  public CompletionStage<Optional<Object>> offset() {
+    return positions.read(slot).thenApply(read -> StoredOffsets.of(read.position()));
+  }
+
+  public CompletionStage<Boolean> isPaused() {
+    return positions.read(slot).thenApply(read -> read.position().getIsPaused());
+  }
+
+  /** Completes when the worker has stored its offset and has ended, or is shut out after 5 s. */
+  public CompletionStage<Done> pause() {
+    return done(positions.halt(slot, it -> changed(it).setIsPaused(true).build()));
+  }
+
+  /** Ends a pause, and the hold of an import. */
+  public CompletionStage<Done> resume() {
+    return done(
+        positions.update(slot, it -> changed(it).clearIsPaused().clearImportStep().build()));
+  }
+
+  /**
+   * Replaces the offset. A worker that runs can store no other, and starts again from this one.
+   *
+   * @param offset {@code NoOffset} for the beginning
+   */
+  public CompletionStage<Done> reset(Object offset) {
+    requireStorable(offset);
+    return done(positions.update(slot, it -> restarted(it, offset)));
+  }
+
+  /** Stores an offset unless one was ever stored or cleared. */
+  public CompletionStage<Done> startFrom(Object offset) {
+    requireStorable(offset);
+    return done(positions.update(slot, it -> it.getIsBegun() ? it : restarted(it, offset)));
+  }
+
+  private Position restarted(Position position, Object offset) {
+    return StoredOffsets.movedTo(changed(position).clearAhead().clearOwner().build(), offset)
+        .build();
+  }
+
+  private Position.Builder changed(Position position) {
+    if (position.getIsRetired()) {
+      throw new IllegalStateException(
+          "other slice ranges take the place of the " + slot + ": try again with those");
+    }
+    return position.toBuilder();
+  }
+
+  /**
+   * Takes the offset over from any earlier worker, unless the projection is halted.
+   *
+   * @param isAbandoned whether the caller has ended meanwhile, and must not disturb its successor
+   */
+  public CompletionStage<ProjectionClaim> claim(
+      Optional<ProjectionFeed> feed, BooleanSupplier isAbandoned) {
+    long owner = positions.states().run().newRequest();
+    String node = positions.states().run().self().toString();
+    return positions
+        .update(
+            slot,
+            position -> {
+              if (isAbandoned.getAsBoolean() || position.getIsRetired()) {
+                return position;
+              }
+              Position.Builder next = position.toBuilder().clearFeed();
+              feed.map(ProjectionSlot::encode).ifPresent(next::setFeed);
+              return Positions.isHalted(position)
+                  ? next.build()
+                  : next.setOwner(owner).setNode(node).build();
+            })
+        .thenApply(read -> new ProjectionClaim(positions, read, owner));
+  }
+
+  private static Feed encode(ProjectionFeed feed) {
+    Feed.Builder encoded = Feed.newBuilder().setOfStates(feed.isOfStates());
+    if (feed.isByTag()) {
+      return encoded.setTag(feed.name()).build();
+    }
+    return encoded
+        .setEntityType(feed.name())
+        .setMinSlice(feed.minSlice())
+        .setMaxSlice(feed.maxSlice())
+        .build();
+  }
+
+  private static CompletionStage<Done> done(CompletionStage<?> stage) {
+    return stage.thenApply(result -> Done.getInstance());
+  }
+
+  @Override
+  public String toString() {
+    return slot.toString();
+  }
+}

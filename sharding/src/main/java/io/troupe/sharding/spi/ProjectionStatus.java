@@ -1,0 +1,43 @@
+package io.troupe.sharding.spi;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How far one worker of a projection is.
+ *
+ * @param offset the stored one; empty at the beginning
+ * @param node where its last worker has run; empty if none has
+ * @param failure the class of the exception, if the state is {@code FAILING}
+ * @param lag empty if it reads no query of this store that Troupe recognises, or a shard is silent
+ */
+public record ProjectionStatus(
+    String name,
+    String key,
+    State state,
+    Optional<Object> offset,
+    Optional<String> node,
+    Optional<String> failure,
+    Optional<Lag> lag) {
+
+  /** The states of a worker. */
+  public enum State {
+    /** A worker has started, and has not said that it has ended. Its node may have died. */
+    RUNNING,
+    PAUSED,
+    /** An attempt has failed, and no offset was stored after it. */
+    FAILING,
+    /** Its last worker has ended, or none has started. */
+    STOPPED,
+    /** An import that has not ended holds it. */
+    IMPORTING
+  }
+
+  /**
+   * The events or changes after the stored offset.
+   *
+   * @param hasMore whether more may wait than were counted
+   * @param age of the oldest that waits; zero if none does
+   */
+  public record Lag(long waiting, boolean hasMore, Duration age) {}
+}

@@ -1,0 +1,212 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.projection.Backlog;
+import io.troupe.sharding.internal.plugins.projection.Layouts;
+import io.troupe.sharding.internal.plugins.projection.Positions;
+import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
+import io.troupe.sharding.internal.plugins.projection.Slot;
+import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.proto.projection.Import;
+import io.troupe.sharding.internal.proto.projection.Layout;
+import io.troupe.sharding.internal.proto.projection.Position;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.spi.ProjectionStatus.Lag;
+import io.troupe.sharding.spi.ProjectionStatus.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+
+/**
+ * The store's side of projections, for {@code troupe-projection} and for operators' tools. It needs
+ * no class of Pekko Projections. Results complete on an internal thread. A wrong name, key or
+ * number throws an {@link IllegalArgumentException}. Thread-safe.
+ */
+public final class StoredProjections {
+  /** The lags that are not read within this time stay unknown. */
+  private static final Duration MAX_TIME_FOR_LAGS = Duration.ofSeconds(5);
+
+  private final ActorSystem<?> system;
+  private final StoreNode node;
+  private final Positions positions;
+  private final Layouts layouts;
+
+  /** Starts the store of {@code system} if need be. */
+  public StoredProjections(ActorSystem<?> system) {
+    this.system = system;
+    this.node = StoreNode.get(system);
+    this.positions =
+        new Positions(new ProjectionStates(node.shards(), node.run()), Steps.of(system));
+    this.layouts = new Layouts(positions);
+  }
+
+  /** The slice ranges of a projection, at one moment. */
+  public final class Ranges {
+    private final String name;
+    private final Layout layout;
+
+    private Ranges(String name, Layout layout) {
+      this.name = name;
+      this.layout = layout;
+    }
+
+    public int count() {
+      return layout.getRanges();
+    }
+
+    /** Returns a number that grows with each change of the ranges. */
+    public long generation() {
+      return layout.getGeneration();
+    }
+
+    /** Returns the first slice of a range; 1,024 for the range after the last. */
+    public int firstSlice(int range) {
+      return Layouts.firstSlice(layout, range);
+    }
+
+    public ProjectionSlot slot(int range) {
+      return new ProjectionSlot(positions, Layouts.slot(name, layout, range));
+    }
+
+    /** Completes a change of the ranges that has begun, as its caller may have died. */
+    public CompletionStage<Ranges> completed() {
+      return layouts.complete(name, layout).thenApply(next -> new Ranges(name, next));
+    }
+  }
+
+  /** Checks a number of slice ranges. */
+  public static void requireRanges(int ranges) {
+    Layouts.requireRanges(ranges);
+  }
+
+  /** Returns whether the shards take requests: they are placed, and wait for no restore. */
+  public boolean isOpen() {
+    return node.shards().open().toCompletableFuture().isDone();
+  }
+
+  /** Starts a daemon process whose workers do not wait for their predecessors. */
+  public <T> void startWorkers(
+      Class<T> messages, String name, int count, IntFunction<Behavior<T>> worker, T stopMessage) {
+    new DaemonProcess<>(
+            messages,
+            name,
+            count,
+            worker,
+            ShardedDaemonProcessSettings.create(system),
+            Optional.of(stopMessage),
+            Optional.empty())
+        .startWithQuickTakeover(system);
+  }
+
+  public ProjectionSlot slot(String name, String key) {
+    return new ProjectionSlot(positions, new Slot(name, key));
+  }
+
+  /** Returns the slots of a projection that the store has. */
+  public CompletionStage<List<ProjectionSlot>> slots(String name) {
+    return positions
+        .list(Optional.of(name), any -> true)
+        .thenApply(
+            all -> all.stream().map(it -> new ProjectionSlot(positions, it.slot())).toList());
+  }
+
+  /** Returns the ranges of a projection, which are {@code ifNew} if it has had none. */
+  public CompletionStage<Ranges> ranges(String name, int ifNew) {
+    return layouts.readOrCreate(name, ifNew).thenApply(layout -> new Ranges(name, layout));
+  }
+
+  /** Fails with an {@link UnsupportedOperationException} if the projection cannot be divided anew. */
+  public CompletionStage<Done> changeRanges(String name, int ranges) {
+    return layouts.change(name, ranges).thenApply(layout -> Done.getInstance());
+  }
+
+  /** Returns all projections, by name and key. It reads a page of each shard for each of them. */
+  public CompletionStage<List<ProjectionStatus>> statusOfAll() {
+    return status(any -> true);
+  }
+
+  /** Returns the projections whose offsets are in the shards that this node leads. */
+  public CompletionStage<List<ProjectionStatus>> statusOfLed() {
+    return status(shard -> shard.leader().equals(Optional.of(node.run().self())));
+  }
+
+  private CompletionStage<List<ProjectionStatus>> status(Predicate<Shard> which) {
+    return positions.list(Optional.empty(), which).thenCompose(this::withLags);
+  }
+
+  /** Takes one after the other, so that the pages of only one are in memory. */
+  private CompletionStage<List<ProjectionStatus>> withLags(List<Positions.Read> all) {
+    Steps steps = positions.steps();
+    long deadlineNanos = steps.nowNanos() + MAX_TIME_FOR_LAGS.toNanos();
+    List<ProjectionStatus> found = new ArrayList<>();
+    Iterator<Positions.Read> left = all.iterator();
+    return steps
+        .repeat(
+            () -> {
+              if (!left.hasNext()) {
+                return CompletableFuture.completedStage(false);
+              }
+              Positions.Read read = left.next();
+              return lag(read.position(), Duration.ofNanos(deadlineNanos - steps.nowNanos()))
+                  .thenApply(lag -> found.add(status(read, lag)));
+            })
+        .thenApply(end -> List.copyOf(found));
+  }
+
+  private CompletionStage<Optional<Lag>> lag(Position position, Duration limit) {
+    if (!position.hasFeed() || limit.isNegative()) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    CompletableFuture<Optional<Lag>> lag =
+        node.shards()
+            .open()
+            .thenCompose(shards -> Backlog.read(shards, position))
+            .handle((backlog, failure) -> Optional.ofNullable(backlog).flatMap(this::lagOf))
+            .toCompletableFuture();
+    return positions.steps().atMost(limit, lag).thenApply(waited -> lag.getNow(Optional.empty()));
+  }
+
+  private Optional<Lag> lagOf(Backlog backlog) {
+    long ageMillis = Math.max(0, node.run().currentMillis() - backlog.oldestMillis());
+    return backlog.count() == 0 && !backlog.isComplete()
+        ? Optional.empty()
+        : Optional.of(
+            new Lag(backlog.count(), !backlog.isComplete(), Duration.ofMillis(ageMillis)));
+  }
+
+  private static ProjectionStatus status(Positions.Read read, Optional<Lag> lag) {
+    Position position = read.position();
+    State state = stateOf(position, lag.filter(it -> it.waiting() == 0).isPresent());
+    return new ProjectionStatus(
+        read.slot().name(),
+        read.slot().key(),
+        state,
+        StoredOffsets.of(position),
+        Optional.of(position.getNode()).filter(it -> !it.isEmpty()),
+        Optional.of(position.getFailure()).filter(it -> state == State.FAILING),
+        lag);
+  }
+
+  private static State stateOf(Position position, boolean hasCaughtUp) {
+    if (position.getImportStep() != Import.NO_IMPORT) {
+      return State.IMPORTING;
+    } else if (position.getIsPaused()) {
+      return State.PAUSED;
+    } else if (!position.getFailure().isEmpty() && !(hasCaughtUp && position.getOwner() != 0)) {
+      return State.FAILING;
+    }
+    return position.getOwner() == 0 ? State.STOPPED : State.RUNNING;
+  }
+}
