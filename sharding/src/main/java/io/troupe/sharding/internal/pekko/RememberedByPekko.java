@@ -21,12 +21,18 @@ public final class RememberedByPekko {
 
   /** Applies a snapshot or an event of such a shard to the ids of its entities. */
   public static void apply(Object stored, Set<String> entityIds) {
+    addStarted(stored, entityIds);
+    if (stored instanceof EventSourcedRememberEntitiesShardStore.EntitiesStopped stopped) {
+      entityIds.removeAll(CollectionConverters.asJava(stopped.entities()));
+    }
+  }
+
+  /** Adds the entities that a snapshot holds, or that an event starts. */
+  public static void addStarted(Object stored, Set<String> entityIds) {
     if (stored instanceof EventSourcedRememberEntitiesShardStore.State state) {
       entityIds.addAll(CollectionConverters.asJava(state.entities()));
     } else if (stored instanceof EventSourcedRememberEntitiesShardStore.EntitiesStarted started) {
       entityIds.addAll(CollectionConverters.asJava(started.entities()));
-    } else if (stored instanceof EventSourcedRememberEntitiesShardStore.EntitiesStopped stopped) {
-      entityIds.removeAll(CollectionConverters.asJava(stopped.entities()));
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -19,12 +20,22 @@ import java.util.stream.Collectors;
 record RememberedEntities(StoreRecords store, StoredObjects objects) {
   private static final int ENTITIES_IN_COMMAND = 200;
 
+  /**
+   * Notes each entity that an earlier copy may have had the store remember. That copy may have been
+   * killed before it forgot those that its events stop.
+   */
   void noteBefore(Entity entity) {
     if (typeOf(entity).isPresent()) {
-      entity.staged().addAllRememberedBefore(entitiesOf(entity.id()));
+      Set<String> ever = new HashSet<>();
+      replay(
+          entity.id(),
+          store.snapshotFrom(entity.id(), 0),
+          stored -> RememberedByPekko.addStarted(stored, ever));
+      entity.staged().addAllRememberedBefore(ever);
     }
   }
 
+  /** Call it before the id's snapshots are replaced, which tell a repeated copy what to forget. */
   void write(Entity entity) {
     entity
         .remembered()
@@ -32,14 +43,15 @@ record RememberedEntities(StoreRecords store, StoredObjects objects) {
     typeOf(entity)
         .ifPresent(
             type -> {
-              Set<String> now = entitiesOf(entity.id());
+              Set<String> now = new HashSet<>();
+              replay(
+                  entity.id(),
+                  entity.snapshots().findFirst().or(() -> store.snapshotFrom(entity.id(), 0)),
+                  stored -> RememberedByPekko.apply(stored, now));
               Set<String> stopped = new HashSet<>(entity.staged().getRememberedBeforeList());
               stopped.removeAll(now);
               change(type, stopped, /* forget= */ true);
-              if (entity.staged().getStored() < entity.history().getHighest()
-                  || entity.staged().getIsSnapshotStoreRead()) {
-                change(type, now, /* forget= */ false);
-              }
+              change(type, now, /* forget= */ false);
             });
   }
 
@@ -47,21 +59,18 @@ record RememberedEntities(StoreRecords store, StoredObjects objects) {
     return RememberedByPekko.typeOf(entity.id()).filter(type -> entity.staged().getIsJournalRead());
   }
 
-  private Set<String> entitiesOf(String shardId) {
-    Set<String> entityIds = new HashSet<>();
-    Optional<Snapshot> snapshot = store.snapshotFrom(shardId, 0);
-    snapshot.ifPresent(
-        it -> RememberedByPekko.apply(objects.payload("snapshot", it.getState()), entityIds));
+  /** Passes on the state of a snapshot, and the store's events after it. */
+  private void replay(String shardId, Optional<Snapshot> snapshot, Consumer<Object> each) {
+    snapshot.ifPresent(it -> each.accept(objects.payload("snapshot", it.getState())));
     long read = snapshot.map(Snapshot::getSequenceNr).orElse(0L);
     List<EventRecord> page;
     do {
       page = store.events(shardId, read + 1, Long.MAX_VALUE);
       for (EventRecord event : page) {
-        RememberedByPekko.apply(objects.event(shardId, event).payload(), entityIds);
+        each.accept(objects.event(shardId, event).payload());
         read = Entity.numberOf(event);
       }
     } while (!page.isEmpty());
-    return entityIds;
   }
 
   private void change(String type, Set<String> entityIds, boolean forget) {

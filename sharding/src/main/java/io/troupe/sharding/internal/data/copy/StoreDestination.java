@@ -180,6 +180,7 @@ final class StoreDestination implements Destination {
       StoreAppender.write(
           store, run, source, StoreAppender.begin(id, history.getHighest(), history).build());
     }
+    remembered.write(entity);
     if (staged.getIsSnapshotStoreRead()) {
       replaceSnapshots(entity, written);
     } else {
@@ -192,7 +193,6 @@ final class StoreDestination implements Destination {
       deleteEvents(id, history.getDeletedTo());
     }
     written.states().add(states.write(entity) ? 1 : 0);
-    remembered.write(entity);
   }
 
   private void deleteEvents(String id, long to) {

@@ -250,12 +250,31 @@ class CopyFromPluginsTest {
     store.write(OLD, shard, 3, new EntitiesStarted(scalaSet("carla")));
     copy(SOURCE);
 
+    assertThat(remembered("Cart")).containsExactlyInAnyOrder("berta", "carla");
+  }
+
+  @Test
+  void the_remembered_entities_are_right_after_a_copy_that_was_killed_after_its_events() {
+    String shard = "/sharding/OrderShard/7";
+    store.write(OLD, shard, 1, new EntitiesStarted(scalaSet("anna", "berta")));
+    copy(SOURCE);
+    for (String journal : List.of(OLD, JOURNAL)) { // as the killed copy has left them
+      store.write(journal, shard, 2, new EntitiesStopped(scalaSet("anna")));
+      store.write(journal, shard, 3, new EntitiesStarted(scalaSet("carla")));
+    }
+
+    copy(CopySource.empty().withJournal(OLD).withTags(Set.of("all", "mail")));
+
+    assertThat(remembered("Order")).containsExactlyInAnyOrder("berta", "carla");
+  }
+
+  private static List<String> remembered(String type) {
     Query query =
-        Query.newBuilder().setRemembered(ReadRemembered.newBuilder().setType("Cart")).build();
-    assertThat(await(StoreNode.get(store.kit().system()).shards().open()).all())
-        .flatMap(each -> await(each.read(query)).getItemsList())
+        Query.newBuilder().setRemembered(ReadRemembered.newBuilder().setType(type)).build();
+    return await(StoreNode.get(store.kit().system()).shards().open()).all().stream()
+        .flatMap(each -> await(each.read(query)).getItemsList().stream())
         .map(Item::getPersistenceId)
-        .containsExactlyInAnyOrder("berta", "carla");
+        .toList();
   }
 
   private static scala.collection.immutable.Set<String> scalaSet(String... ids) {
