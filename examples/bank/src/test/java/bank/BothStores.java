@@ -167,6 +167,12 @@ final class BothStores implements AutoCloseable {
     }
   }
 
+  /** Replaces the database's tables with empty ones, whose offsets begin at 1 again. */
+  void renewTablesOfDatabase() {
+    await(SchemaUtils.dropIfExists(database.system()));
+    await(SchemaUtils.createIfNotExists(database.system()));
+  }
+
   /** Returns the ids of the database's durable states that have a tag. */
   Set<String> taggedStatesOfDatabase() throws SQLException {
     String query = "select \"persistence_id\" from \"durable_state\" where \"tag\" = '%s'";

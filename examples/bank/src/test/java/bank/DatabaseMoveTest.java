@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -156,6 +157,57 @@ class DatabaseMoveTest {
     stores.copyIn(DATABASE.onlyChanges());
 
     assertOnBoth(new Ledger("4 ", 1, 0), state);
+  }
+
+  @Test
+  void an_entity_that_changes_between_the_listing_and_its_reading_arrives_whole() {
+    String retained = Kind.RETAINED.id("anna");
+    String purged = Kind.PURGING.id("anna");
+    String growing = Kind.CENTS.id("anna");
+    List.of(retained, purged, growing).forEach(id -> database.add(id, 1, 2));
+
+    BothStores.whole(
+        stores
+            .admin()
+            .copyFrom(
+                DATABASE,
+                progress -> {
+                  if (progress.step().equals("reading ids")) {
+                    database.add(retained, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16);
+                    database.add(purged, 3);
+                    database.run(purged, Action.SAVE_SNAPSHOT);
+                    database.add(growing, 3);
+                  }
+                }));
+
+    assertEquals(database.recover(retained), troupe.recover(retained));
+    assertOnBoth(new Ledger("1 2 3 ", 3, 3), purged);
+    stores.copyIn(DATABASE.onlyChanges());
+    assertOnBoth(new Ledger("1 2 3 ", 3, 0), growing);
+  }
+
+  @Test
+  void a_copy_into_new_tables_gives_their_offsets_and_not_those_of_the_old_ones() {
+    String purged = Kind.PURGING.id("anna");
+    String kept = Kind.CENTS.id("anna");
+    database.add(purged, 1, 3, 5);
+    database.add(kept, 11);
+    stores.copyIn(DATABASE);
+    troupe.run(purged, Action.SAVE_SNAPSHOT);
+    stores.renewTablesOfDatabase();
+
+    stores.copyOut();
+
+    Map<String, Offset> offsets = await(stores.admin().offsetsOfCopy("jdbc-journal"));
+    assertEquals(Map.of("most", Offset.sequence(1)), offsets);
+
+    database.add(kept, 13);
+    Offset caughtUp = database.currentEvents("most", offsets.get("most")).get(0).offset();
+    stores.copyIn(DATABASE);
+    troupe.add(kept, 15);
+    assertEquals(
+        List.of(15L),
+        troupe.currentEvents("most", caughtUp).stream().map(it -> it.event()).toList());
   }
 
   @Test

@@ -171,10 +171,19 @@ public final class Copies {
   /** Returns the offset of each tag's last event in a journal, at the end of the last copy. */
   public static SortedMap<String, Offset> offsetsIn(StateRecord notes, String journal) {
     SortedMap<String, Offset> offsets = new TreeMap<>();
-    CopiedOffsets.journalsIn(notes)
-        .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance())
-        .getTagsMap()
-        .forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end.getThere())));
+    CopiedJournal noted =
+        CopiedOffsets.journalsIn(notes)
+            .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance());
+    if (noted.hasWritten()) {
+      noted
+          .getWritten()
+          .getEndsMap()
+          .forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end)));
+    } else {
+      noted
+          .getTagsMap()
+          .forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end.getThere())));
+    }
     return offsets;
   }
 

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.copy.CopiedTag;
 import io.troupe.sharding.internal.proto.copy.OtherOffset;
+import io.troupe.sharding.internal.proto.copy.TagEnds;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -81,6 +82,10 @@ final class CopyNotes {
     }
   }
 
+  void forgetEvents() {
+    ends.clear();
+  }
+
   /**
    * Stores the notes of a copy that has ended, and returns its warnings.
    *
@@ -93,6 +98,13 @@ final class CopyNotes {
       now.putAllCompleteTo(completeTo);
     }
     boolean hasNewEvents = copied.filter(it -> it.events() > 0).isPresent();
+    if (hasNewEvents) {
+      now.clearWritten();
+    } else if (copied.isEmpty() && (!ends.isEmpty() || before.getTagsCount() > 0)) {
+      TagEnds.Builder written = TagEnds.newBuilder();
+      ends.forEach((tag, offset) -> written.putEnds(tag, CopiedOffsets.encode(offset)));
+      now.setWritten(written);
+    }
     long here = ends.isEmpty() ? 0 : store.passAll();
     ends.forEach(
         (tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here, hasNewEvents));
@@ -111,13 +123,15 @@ final class CopyNotes {
   /**
    * A copy that brings nothing new leaves the offset here as it is, because entities may have
    * written after it. An end that has not moved may still have got events, of an id that was
-   * refused before.
+   * refused before. After a copy to the journal, an earlier end may be that of new tables.
    */
   private void noteEnd(
       CopiedJournal.Builder now, String tag, OtherOffset there, long here, boolean hasNewEvents) {
     if (!now.containsTags(tag) && now.getTagsCount() >= MAX_TAGS) {
       hasTooManyTags = true;
-    } else if (!now.containsTags(tag) || isLater(there, now.getTagsOrThrow(tag).getThere())) {
+    } else if (!now.containsTags(tag)
+        || (hasNewEvents && before.hasWritten())
+        || isLater(there, now.getTagsOrThrow(tag).getThere())) {
       now.putTags(tag, CopiedTag.newBuilder().setThere(there).setHere(here).build());
     } else if (hasNewEvents) {
       now.putTags(tag, now.getTagsOrThrow(tag).toBuilder().setHere(here).build());

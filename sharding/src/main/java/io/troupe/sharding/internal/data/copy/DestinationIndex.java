@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.data.source.SourceIndex;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,8 @@ final class DestinationIndex {
   void listInto(StagedIds ids) {
     try (SourceIndex index = SourceIndex.of(system, plugins)) {
       index.listEvents(
-          id -> ids.add(StagedId.newBuilder().setId(id).setHasEventsInDestination(true)));
+          (id, highest) ->
+              ids.add(StagedId.newBuilder().setId(id).setHasEventsInDestination(true)));
       index.listStates(
           (id, tag, timestamp) ->
               ids.add(StagedId.newBuilder().setId(id).setHasStateInDestination(true)));
@@ -62,10 +64,17 @@ final class DestinationIndex {
 
   /** Notes the offsets from which projections go on there, and returns warnings. */
   List<String> noteOffsets(StoreRecords store, NodeRun run, Job job) {
-    if (plugins.journal().isEmpty() || tags.isEmpty() || !StoreAppender.storesCopies(store)) {
+    if (plugins.journal().isEmpty() || !StoreAppender.storesCopies(store)) {
       return List.of();
     }
     CopyNotes notes = new CopyNotes(store, plugins.journal().get());
+    List<String> warnings = new ArrayList<>(tags.isEmpty() ? List.of() : scan(notes, job));
+    warnings.addAll(notes.save(Optional.empty(), /* hasUntaggedEvents= */ false, run));
+    return warnings;
+  }
+
+  /** Notes no end unless the scan is complete, and returns warnings. */
+  private List<String> scan(CopyNotes notes, Job job) {
     Counter scanned = new Counter(job::report, "reading offsets", 0);
     try (SourceIndex index = SourceIndex.of(system, plugins.withTags(tags))) {
       List<String> feeds = index.feeds();
@@ -85,8 +94,9 @@ final class DestinationIndex {
     } catch (CancellationException stopping) {
       throw stopping;
     } catch (RuntimeException failure) {
+      notes.forgetEvents();
       return List.of("the offsets for projections cannot be read: " + Job.reasonOf(failure));
     }
-    return notes.save(Optional.empty(), /* hasUntaggedEvents= */ false, run);
+    return List.of();
   }
 }

@@ -110,7 +110,8 @@ final class EntityReads {
     String id = staged.getId();
     SourceEvents source = Objects.requireNonNull(journal);
     for (int reads = 1; reads <= MAX_READS; reads++) {
-      long highest = source.highest(id);
+      boolean isListed = reads == 1 && staged.getListedHighest() > 0;
+      long highest = isListed ? staged.getListedHighest() : source.highest(id);
       if (highest == 0) {
         return;
       }
@@ -120,6 +121,9 @@ final class EntityReads {
           id, from, highest, Long.MAX_VALUE, event -> pages.add(record(event, isOrderedByTime)));
       boolean isWhole = pages.first() == 0 || (!pages.hasGap() && pages.last() == highest);
       long first = from == 1 && isWhole ? pages.first() : firstOf(id, highest);
+      if (isListed && (first != 1 || pages.last() != highest)) {
+        continue; // events were deleted, perhaps for a snapshot that is beyond the listed number
+      }
       if (first != 0 ? first <= pages.first() : pages.first() == 0) {
         if (first != 0 && pages.last() != highest) {
           throw new RefusedIdException(

@@ -129,7 +129,9 @@ final class PluginSource {
     boolean hasStates = listedIds > beforeStates || !source.ids().isEmpty();
     boolean listsSnapshots = false;
     if (isWhole) {
-      index.listEvents(id -> add.accept(id, it -> it.setHasEventsInSource(true)));
+      index.listEvents(
+          (id, highest) ->
+              add.accept(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
       listsSnapshots =
           index.listSnapshots(id -> add.accept(id, it -> it.setHasSnapshotInSource(true)));
     }

@@ -20,13 +20,21 @@ interface SourceEvents {
   /** Returns the events as a journal has stored them, before any adapter. */
   static SourceEvents stored(JournalClient journal) {
     return new SourceEvents() {
+      /** The plugin can be called only once its actor has started. */
+      private volatile boolean hasAnswered;
+
       @Override
       public long highest(String id) {
-        return Blocking.await(journal.highest(id));
+        long highest = Blocking.await(journal.highest(id));
+        hasAnswered = true;
+        return highest;
       }
 
       @Override
       public void replay(String id, long from, long to, long max, Consumer<PersistentRepr> each) {
+        if (!hasAnswered) {
+          highest(id);
+        }
         LongAdder replayed = new LongAdder();
         CompletableFuture<?> end =
             journal

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.apache.pekko.persistence.query.Sequence;
 final class JdbcIndex implements SourceIndex {
   private static final String EVENTS = "event_journal";
   private static final String TAGS = "event_tag";
+  private static final String SNAPSHOTS = "snapshot";
   private static final String STATES = "durable_state";
   private static final long ORDERINGS_IN_PAGE = 50_000;
 
@@ -65,22 +67,33 @@ final class JdbcIndex implements SourceIndex {
     return open.computeIfAbsent(pluginId, id -> new JdbcTables(system, id));
   }
 
-  private void listIds(String pluginId, String table, Consumer<String> each) {
+  private void listSnapshots(String pluginId, Consumer<String> each) {
     JdbcTables sql = tables(pluginId);
     sql.query(
         "SELECT DISTINCT %s FROM %s"
-            .formatted(sql.column(table, "persistenceId"), sql.table(table)),
+            .formatted(sql.column(SNAPSHOTS, "persistenceId"), sql.table(SNAPSHOTS)),
         row -> each.accept(row.getString(1)));
   }
 
   @Override
-  public void listEvents(Consumer<String> each) {
-    journal().ifPresentOrElse(id -> listIds(id, EVENTS, each), () -> others.listEvents(each));
+  public void listEvents(ObjLongConsumer<String> each) {
+    if (journal().isEmpty()) {
+      others.listEvents(each);
+      return;
+    }
+    JdbcTables sql = tables(journal().get());
+    sql.query(
+        "SELECT %1$s, MIN(%2$s), MAX(%2$s) FROM %3$s GROUP BY %1$s"
+            .formatted(
+                sql.column(EVENTS, "persistenceId"),
+                sql.column(EVENTS, "sequenceNumber"),
+                sql.table(EVENTS)),
+        row -> each.accept(row.getString(1), row.getLong(2) == 1 ? row.getLong(3) : 0));
   }
 
   @Override
   public boolean listSnapshots(Consumer<String> each) {
-    snapshots().ifPresent(id -> listIds(id, "snapshot", each));
+    snapshots().ifPresent(id -> listSnapshots(id, each));
     return snapshots().isPresent() || others.listSnapshots(each);
   }
 

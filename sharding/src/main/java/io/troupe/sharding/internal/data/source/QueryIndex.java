@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.UpdatedDurableState;
@@ -54,7 +55,7 @@ public final class QueryIndex implements SourceIndex {
   }
 
   @Override
-  public void listEvents(Consumer<String> each) {
+  public void listEvents(ObjLongConsumer<String> each) {
     Optional<CurrentPersistenceIdsQuery> ids = query(CurrentPersistenceIdsQuery.class);
     ids.ifPresent(
         query ->
@@ -63,7 +64,7 @@ public final class QueryIndex implements SourceIndex {
                 query
                     .currentPersistenceIds()
                     .filterNot(id -> OtherPlugins.isTagOfLeveldb(query, id)),
-                each));
+                id -> each.accept(id, 0)));
     source.journal().ifPresent(journal -> noteIds(journal, ids.isPresent()));
   }
 

@@ -13,7 +13,7 @@ public final class SourceIds {
   public static List<String> list(ActorSystem system, CopySource source, Consumer<String> each) {
     try (SourceIndex index = SourceIndex.of(system, source)) {
       source.ids().forEach(each);
-      index.listEvents(each);
+      index.listEvents((id, highest) -> each.accept(id));
       index.listSnapshots(each);
       index.listStates((id, tag, timestamp) -> each.accept(id));
       return index.warnings();

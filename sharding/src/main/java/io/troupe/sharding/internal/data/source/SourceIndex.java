@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.data.source;
 import io.troupe.sharding.CopySource;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 
@@ -39,8 +40,11 @@ public interface SourceIndex extends AutoCloseable {
     return new JdbcIndex(system, source, new QueryIndex(system, source));
   }
 
-  /** Lists the ids that have or had events. */
-  void listEvents(Consumer<String> each);
+  /**
+   * Lists the ids that have or had events, each with its highest sequence number. The number is 0
+   * if the listing does not know it, or if the id's first events are gone.
+   */
+  void listEvents(ObjLongConsumer<String> each);
 
   /** Lists the ids that have snapshots, or returns false if that is not possible. */
   boolean listSnapshots(Consumer<String> each);

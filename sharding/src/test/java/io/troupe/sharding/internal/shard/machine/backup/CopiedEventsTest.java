@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.copy.CopiedTag;
 import io.troupe.sharding.internal.proto.copy.OtherOffset;
+import io.troupe.sharding.internal.proto.copy.TagEnds;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -160,7 +161,12 @@ class CopiedEventsTest {
                 Map.entry("described", described),
                 Map.entry("stream", StreamRecord.newBuilder().setCopiedFrom(SOURCE).build()),
                 Map.entry("state", ChangeState.newBuilder().setReplaces(5).build()),
-                Map.entry("notes", CopiedJournals.newBuilder().putJournals("j", journal).build()))
+                Map.entry("notes", CopiedJournals.newBuilder().putJournals("j", journal).build()),
+                Map.entry(
+                    "written",
+                    CopiedJournal.newBuilder()
+                        .setWritten(TagEnds.newBuilder().putEnds("t", end.getThere()))
+                        .build()))
             .map(it -> it.getKey() + " " + HexFormat.of().formatHex(it.getValue().toByteArray()))
             .toList();
     if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
