@@ -6,14 +6,13 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.View;
-import io.troupe.sharding.ViewKey;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -87,11 +86,12 @@ final class NotesNode implements AutoCloseable {
                       if (text.startsWith("mail ")) {
                         out.send(MAIL, out.entityId(), text);
                       }
-                    })
-                .view(
-                    View.of("notes", String.class),
-                    (text, rows) -> rows.put(ViewKey.of(text, text.length()), text)));
+                    }));
     until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
+  }
+
+  ActorSystem<?> system() {
+    return cluster.system("node-1");
   }
 
   String address() {

@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.sharding.spi.StoredProjections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,23 @@ class RealNodeTest {
   }
 
   @Test
+  void a_projection_is_listed_divided_paused_resumed_and_reset() {
+    new StoredProjections(node.system()).ranges("mail", 1).toCompletableFuture().join();
+
+    assertThat(node.run("projection", "ranges", "mail", "2").done()).contains("0-511, 512-1023");
+    assertThat(node.run("projection", "pause", "mail").done()).contains("paused mail");
+    node.run("projection", "resume", "mail", "--worker", "0-511").done();
+    assertThat(node.run("projection", "reset", "mail").failed(2)).contains("--yes");
+    assertThat(node.run("projection", "reset", "mail", "--to", "x").failed(2)).contains("number");
+    node.run("projection", "reset", "mail", "--worker", "0-511", "--to", "77", "--yes").done();
+
+    assertThat(node.run("projection", "list").done())
+        .containsPattern("mail +0-511 +stopped +- +77 ")
+        .containsPattern("mail +512-1023 +paused +- +- ");
+    assertThat(node.run("projection", "pause", "post").failed(1)).contains("No projection");
+  }
+
+  @Test
   void what_cannot_be_done_is_refused_with_the_reason() {
     assertThat(node.run("drain", "node-1").failed(1)).contains("cannot be drained");
     assertThat(node.run("replace", "node-9").failed(1)).contains("no node node-9");
@@ -66,28 +84,6 @@ class RealNodeTest {
         .contains("one", "more with --from 2")
         .doesNotContain("three");
     assertThat(node.run("entity", "Notes", "nobody").failed(1)).contains("nothing is stored");
-  }
-
-  @Test
-  void views_and_entities_are_listed_in_pages_and_stay_text() throws IOException {
-    node.add("v1", "same\u001b[2J");
-    node.add("v2", "same\u001b[2J");
-    String first = node.run("views", "notes", "--prefix", "same\u001b[2J", "--limit", "1").done();
-    String cursor = first.substring(first.indexOf("--after ") + 8).strip();
-
-    assertThat(first).contains("Notes|v1", "same\\u001b[2J, 8").matches("[ -~\n]*");
-    assertThat(
-            node.run("views", "notes", "--prefix", "[\"same\\u001b[2J\", 8]", "--after", cursor)
-                .done())
-        .contains("Notes|v2")
-        .doesNotContain("Notes|v1", "--after");
-    assertThat(node.run("views").done()).containsPattern("notes +Notes +\\d+ +ready");
-    assertThat(node.run("entities", "Notes").done().lines())
-        .containsSubsequence("anna", "v1", "v2");
-    assertThat(node.run("views", "none").err()).contains("No shard keeps a view");
-    assertThat(node.run("views", "notes", "--after", "x").err()).contains("is damaged");
-    assertThat(node.run("views", "notes", "--prefix", "[1.5]").err()).contains("prefix is invalid");
-    assertThat(node.run("views", "notes", "--limit", "0").err()).contains("from 1 to 250");
   }
 
   @Test

@@ -2,13 +2,19 @@ package io.troupe.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.ProjectionStatus.State;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.projection.ProjectionId;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 class MovedOffsetsTest {
+  private static final String OTHER = "troupe.persistence.leveldb.journal";
+  private static final String OTHER_STATES = "troupe.persistence.leveldb.durable-state";
+
   @TempDir private static Path files;
 
   private final Seen byTag = new Seen();
@@ -28,7 +37,7 @@ class MovedOffsetsTest {
   @BeforeAll
   static void fill(@TempDir Path directory) {
     MovedOffsetsTest old = new MovedOffsetsTest();
-    try (TestCluster cluster = old.cluster(directory, "")) {
+    try (TestCluster cluster = old.cluster(directory, otherJournal())) {
       ActorSystem<?> system = cluster.system("node-1");
       Cart.add(system, "tea", 1, 4);
       old.byTag.awaitOnce(1, 4);
@@ -41,7 +50,16 @@ class MovedOffsetsTest {
       ShardingAdmin admin = ShardingAdmin.get(system);
       Results.done(admin.backup(files.resolve("backups").toUri(), true, progress -> {}));
       Results.done(admin.export(files.resolve("all.jsonl"), progress -> {}));
+      var copied =
+          Results.done(
+              admin.copyTo(
+                  Optional.of(OTHER), Optional.empty(), Optional.of(OTHER_STATES), progress -> {}));
+      assertThat(copied.states()).as("offsets stay behind").isZero();
     }
+  }
+
+  private static String otherJournal() {
+    return "troupe.persistence.leveldb.journal.dir = \"%s\"".formatted(files.resolve("other"));
   }
 
   private TestCluster cluster(Path directory, String settings) {
@@ -102,6 +120,61 @@ class MovedOffsetsTest {
       }
 
       goOn(system);
+    }
+  }
+
+  @Test
+  void projections_wait_for_an_import_that_was_interrupted_after_its_events(
+      @TempDir Path directory) {
+    try (TestCluster cluster = cluster(directory, "")) {
+      Path file = files.resolve("all.jsonl");
+      CompletableFuture<Boolean> hasEvents = new CompletableFuture<>();
+      CompletableFuture<Boolean> isKilled = new CompletableFuture<>();
+      ActorSystem<?> first = cluster.system("node-1");
+      ShardingAdmin.get(first)
+          .importFrom(
+              file,
+              progress -> {
+                if (progress.step().startsWith("writing snapshots")) {
+                  hasEvents.complete(true);
+                  isKilled.join();
+                }
+              });
+      Waiting.get(hasEvents);
+
+      first.classicSystem().registerOnTermination(() -> isKilled.complete(true));
+      cluster.kill("node-1");
+      ActorSystem<?> system = cluster.start("node-1");
+      Seen.await(system, "tea", it -> it.state() == State.IMPORTING);
+
+      Results.done(ShardingAdmin.get(system).importFrom(file, progress -> {}));
+
+      goOn(system);
+    }
+  }
+
+  @Test
+  void a_projection_starts_from_its_offset_in_a_journal_that_has_moved_in(@TempDir Path directory) {
+    try (TestCluster cluster = cluster(directory, otherJournal())) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      CopySource source = CopySource.empty().withJournal(OTHER).withTags(List.of("tea"));
+      Results.done(admin.copyFrom(source, progress -> {}));
+      Offset offset = Waiting.get(admin.offsetsOfCopy(OTHER)).get("tea");
+      ProjectionId id = ProjectionId.of("moved", "all");
+      ProjectionWorkers workers = ProjectionWorkers.get(system);
+      Seen moved = new Seen();
+
+      Waiting.get(workers.startFrom(id, offset));
+      workers.init(
+          "moved",
+          1,
+          number ->
+              ReplicatedProjection.atLeastOnce(id, Seen.tagged(system, "tea"), moved::handler));
+
+      Seen.awaitCaughtUp(system, "moved");
+      Cart.add(system, "tea", 13, 15);
+      moved.awaitOnce(13, 15);
     }
   }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How far one worker of a projection is.
+ * The progress of one worker of a projection.
  *
  * @param offset the stored one; empty at the beginning
  * @param node where its last worker has run; empty if none has

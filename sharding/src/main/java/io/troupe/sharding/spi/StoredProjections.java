@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -117,7 +116,7 @@ public final class StoredProjections {
   /** Returns the slots of a projection that the store has. */
   public CompletionStage<List<ProjectionSlot>> slots(String name) {
     return positions
-        .list(Optional.of(name), any -> true)
+        .list(Optional.of(name), Shard::storesRows)
         .thenApply(
             all -> all.stream().map(it -> new ProjectionSlot(positions, it.slot())).toList());
   }
@@ -127,23 +126,21 @@ public final class StoredProjections {
     return layouts.readOrCreate(name, ifNew).thenApply(layout -> new Ranges(name, layout));
   }
 
-  /** Fails with an {@link UnsupportedOperationException} if the projection cannot be divided anew. */
+  /**
+   * Fails with an {@link UnsupportedOperationException} if the projection cannot be divided anew.
+   */
   public CompletionStage<Done> changeRanges(String name, int ranges) {
     return layouts.change(name, ranges).thenApply(layout -> Done.getInstance());
   }
 
   /** Returns all projections, by name and key. It reads a page of each shard for each of them. */
   public CompletionStage<List<ProjectionStatus>> statusOfAll() {
-    return status(any -> true);
+    return positions.list(Optional.empty(), Shard::storesRows).thenCompose(this::withLags);
   }
 
   /** Returns the projections whose offsets are in the shards that this node leads. */
   public CompletionStage<List<ProjectionStatus>> statusOfLed() {
-    return status(shard -> shard.leader().equals(Optional.of(node.run().self())));
-  }
-
-  private CompletionStage<List<ProjectionStatus>> status(Predicate<Shard> which) {
-    return positions.list(Optional.empty(), which).thenCompose(this::withLags);
+    return positions.listLed().thenCompose(this::withLags);
   }
 
   /** Takes one after the other, so that the pages of only one are in memory. */

@@ -19,6 +19,12 @@ public enum Metric {
   OLDEST_DUE(
       "deliveries.oldest.due.seconds",
       "Time that the oldest send or timer led here has been due, or 0"),
+  PROJECTION_LAG(
+      "projection.lag.seconds", "Age of the oldest event after a projection's stored offset, or 0"),
+  PROJECTION_WAITING("projection.waiting", "Events after a projection's stored offset, at least"),
+  PROJECTION_OFFSET("projection.offset", "A projection's stored offset, rounded"),
+  PROJECTION_PAUSED("projection.paused", "1 if a projection is paused, else 0"),
+  PROJECTION_FAILING("projection.failing", "1 if a projection's last attempt has failed, else 0"),
   ELECTIONS("elections", "Times that this node has become the leader of a shard"),
   LAG("replica.lag.entries", "Committed entries that a peer lacks in the shards that are led here"),
   SYNC("journal.sync", "Time to write and sync one batch of the journal"),

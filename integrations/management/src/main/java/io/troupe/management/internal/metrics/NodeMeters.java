@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StorePresence;
+import io.troupe.sharding.spi.StoredProjections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class NodeMeters {
 
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration DISK_INTERVAL = Duration.ofSeconds(15);
+  private static final Duration PROJECTIONS_INTERVAL = Duration.ofSeconds(5);
 
   /** Not one of the application's, which it may block. */
   private static final DispatcherSelector DISPATCHER =
@@ -88,6 +90,11 @@ public final class NodeMeters {
     if (meters == null) {
       meters = new Meters(registry, admin.self());
       every(DISK_INTERVAL, new DiskMeters(meters, store.dataDirectory())::update);
+      every(
+          PROJECTIONS_INTERVAL,
+          new ProjectionMeters(
+                  meters, new StoredProjections(system), system.dispatchers().lookup(DISPATCHER))
+              ::update);
     }
     if (events == null) {
       events = new EventMeters(meters);

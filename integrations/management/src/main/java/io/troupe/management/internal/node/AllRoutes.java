@@ -14,8 +14,8 @@ import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
 import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
+import io.troupe.management.internal.routes.ProjectionRoutes;
 import io.troupe.management.internal.routes.Store;
-import io.troupe.management.internal.routes.ViewRoutes;
 import io.troupe.management.internal.security.Locations;
 import io.troupe.management.internal.security.PluginRules;
 import io.troupe.management.spi.Router;
@@ -38,7 +38,7 @@ final class AllRoutes {
     DataReads reads = new DataReads(system);
     new EntityRoutes(system, store, reads).addTo(router);
     new DeliveryRoutes(system, store, reads).addTo(router);
-    new ViewRoutes(system, store, reads).addTo(router);
+    new ProjectionRoutes(system, store).addTo(router);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     Dashboard dashboard = new Dashboard(system, registry);
     NodeMeters.start(system, registry, dashboard::onSample);

@@ -64,6 +64,10 @@ final class Body {
     return new Body(object);
   }
 
+  boolean has(String name) {
+    return object.hasNonNull(name);
+  }
+
   String text(String name) {
     return optionalText(name).orElseThrow(() -> wrong(name, "a text"));
   }

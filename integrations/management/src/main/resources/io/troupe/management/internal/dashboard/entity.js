@@ -1,32 +1,14 @@
 // Looks up one entity: where it is, its newest events, its newest snapshot, its durable state, and its sends
-// and timers. Also lists the stuck sends and timers of all entities, and the views with their rows.
+// and timers. Also lists the stuck sends and timers of all entities.
 
 import {byId, count, el, plural} from './dom.js';
+import {ask, failed} from './requests.js';
 
 const PAGE_EVENTS = 10;
-const PAGE_ROWS = 10;
 const MAX_DELIVERIES = 10;
-const TIMEOUT_MILLIS = 15_000;
 
 const found = byId('found');
 let lastLook = 0;
-
-class NeedsToken extends Error {}
-
-/** Returns the answer of a route; null for 404 if that may be. The token stays in its field. */
-async function ask(route, query, mayLack) {
-  const token = byId('token').value.trim();
-  if (!/^[ -~]*$/.test(token)) throw new NeedsToken();
-  const response = await fetch(`${route}?${new URLSearchParams(query)}`, {
-    headers: token === '' ? {} : {Authorization: `Bearer ${token}`},
-    signal: AbortSignal.timeout(TIMEOUT_MILLIS),
-  }).catch(() => { throw new Error('The node does not answer.'); });
-  if (response.status === 401) throw new NeedsToken();
-  if (response.status === 404 && mayLack) return null;
-  const answer = await response.json().catch(() => { throw new Error(`The node does not answer (${response.status}).`); });
-  if (!response.ok) throw new Error(answer.detail);
-  return answer;
-}
 
 const localTime = time => new Date(time).toLocaleString('sv');
 
@@ -85,7 +67,7 @@ async function addEvents(list, which, last) {
 async function describe(which) {
   const place = await ask('entity', which);
   const [{snapshots}, state, waiting] = await Promise.all([
-    ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, true), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
+    ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, {mayLack: true}), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
   const list = el('ol', 'records',
     ...waiting.deliveries.map(it => delivery(it, false)),
     ...(waiting.next === null ? [] : [el('li', 'note', 'More sends or timers wait: ', el('code', '', 'troupe entity'), ' lists them.')]),
@@ -97,50 +79,6 @@ async function describe(which) {
     el('p', 'place', el('strong', '', place.persistenceId),
       el('span', 'note', `shard ${place.shard} on ${place.nodes.join(', ')}; ${leader}; ${plural(place.lastSequenceNr, 'event')}`)),
     list.children.length > 0 ? list : el('p', 'note', 'Nothing is stored under this id.')];
-}
-
-/** Adds a page of a view's rows, and a button for the next. */
-async function addRows(list, view, after) {
-  const {rows, next} = await ask('views/rows', {view, limit: PAGE_ROWS, ...(after ? {after} : {})});
-  list.append(...rows.map(row => record(el('bdi', '', row.key.join(', ')), null, row.payload, [row.persistenceId])));
-  if (next !== null) {
-    const more = el('button', 'quiet', 'More rows');
-    const item = el('li', '', more);
-    more.addEventListener('click', () => {
-      item.remove();
-      addRows(list, view, next).catch(failure => list.append(el('li', '', failed(failure))));
-    });
-    list.append(item);
-  }
-}
-
-async function listRows(view) {
-  const list = el('ol', 'records');
-  await addRows(list, view, null);
-  return [el('p', 'place', el('strong', '', view)), list.children.length > 0 ? list : el('p', 'note', 'This view has no rows.')];
-}
-
-function summary(view) {
-  const open = el('button', 'quiet', 'Show the rows');
-  open.addEventListener('click', () => show(listRows(view.name)));
-  const progress = Object.assign(el('progress', ''), {max: Math.max(1, view.total), value: view.done});
-  return el('li', 'record view',
-    el('p', '', el('strong', '', view.name), ...view.types.map(type => el('span', 'tag', type)), el('span', 'note', plural(view.rows, 'row'))),
-    el('p', 'note facts-of', ...(view.ready ? [open] : [progress, ` Being built: ${count(view.done)} of ${count(view.total)} entities`])),
-    ...(view.failure === null ? [] : [el('p', 'bad facts-of', el('bdi', '', view.failure))]));
-}
-
-async function listViews() {
-  const {views} = await ask('views', {});
-  return [views.length > 0 ? el('ol', 'records', ...views.map(summary)) : el('p', 'note', 'The store has no view.')];
-}
-
-function failed(failure) {
-  if (!(failure instanceof NeedsToken)) return el('p', 'bad', failure.message);
-  const wasAsked = !byId('token-field').hidden;
-  byId('token-field').hidden = false;
-  byId('token').focus();
-  return wasAsked ? el('p', 'bad', 'The node does not accept this token.') : '';
 }
 
 /** Shows the answer to the last question only. */
@@ -156,4 +94,3 @@ byId('look').addEventListener('submit', event => {
   show(describe({type: byId('entity-type').value, id: byId('entity-id').value}));
 });
 byId('stuck').addEventListener('click', () => show(listStuck()));
-byId('views').addEventListener('click', () => show(listViews()));

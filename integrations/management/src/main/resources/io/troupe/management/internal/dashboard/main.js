@@ -4,6 +4,7 @@ import {showCharts} from './charts.js';
 import {showChanges, showDeliveries, showNodes, showProblems, showTypes} from './cluster.js';
 import {byId, clock, colorOf, plural, setText} from './dom.js';
 import './entity.js';
+import {refreshProjections} from './projections.js';
 import {showRing} from './ring.js';
 import {follow} from './stream.js';
 
@@ -54,6 +55,7 @@ function onMessage(message, isFirst) {
   showCharts(points);
   showTypes(message.now);
   showDeliveries(message.now.deliveries);
+  if (cluster?.notReady.length === 0) refreshProjections();
 }
 
 function onLost(reason) {

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.projection;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.proto.projection.Import;
@@ -108,6 +109,20 @@ public record Positions(ProjectionStates states, Steps steps) {
    * @param name of one projection; empty for all
    */
   public CompletionStage<List<Read>> list(Optional<String> name, Predicate<Shard> which) {
+    return list(name, which, /* mayBeStale= */ false);
+  }
+
+  /** Returns the positions in the shards that this node leads. It wakes no shard that has none. */
+  public CompletionStage<List<Read>> listLed() {
+    Optional<NodeId> self = Optional.of(states.run().self());
+    return list(
+        Optional.empty(),
+        shard -> shard.storesRows() && shard.leader().equals(self),
+        /* mayBeStale= */ true);
+  }
+
+  private CompletionStage<List<Read>> list(
+      Optional<String> name, Predicate<Shard> which, boolean mayBeStale) {
     String prefix = OwnStates.PROJECTIONS + name.map(it -> Slot.requireName(it) + "|").orElse("");
     return states
         .access()
@@ -117,7 +132,10 @@ public record Positions(ProjectionStates states, Steps steps) {
                 Stages.all(
                     shards.all().stream()
                         .filter(which)
-                        .map(it -> ProjectionStates.ids(it, prefix, prefix, new ArrayList<>()))))
+                        .map(
+                            it ->
+                                ProjectionStates.ids(
+                                    it, mayBeStale, prefix, prefix, new ArrayList<>()))))
         .thenCompose(
             ids ->
                 Stages.all(

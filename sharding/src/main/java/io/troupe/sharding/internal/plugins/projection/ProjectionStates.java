@@ -96,9 +96,9 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
 
   /** Adds the ids of a shard that begin with a prefix, from an id on, and returns the list. */
   static CompletionStage<List<String>> ids(
-      Shard shard, String prefix, String from, List<String> found) {
-    return shard
-        .read(Query.newBuilder().setStateIds(ReadStateIds.newBuilder().setFrom(from)).build())
+      Shard shard, boolean mayBeStale, String prefix, String from, List<String> found) {
+    Query query = Query.newBuilder().setStateIds(ReadStateIds.newBuilder().setFrom(from)).build();
+    return (mayBeStale ? shard.readHere(query) : shard.read(query))
         .thenCompose(
             page -> {
               String last = from;
@@ -115,7 +115,7 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
               }
               return page.getIsEnd() || !last.startsWith(prefix)
                   ? CompletableFuture.completedStage(found)
-                  : ids(shard, prefix, last + '\0', found);
+                  : ids(shard, mayBeStale, prefix, last + '\0', found);
             });
   }
 }

@@ -178,7 +178,6 @@ public final class Events {
     if (append.hasRows()) {
       rows.store(id, append.getRows());
     }
-    rows.written(id, append.getRows());
     return Replies.DONE;
   }
 

@@ -1,0 +1,49 @@
+package io.troupe.management.internal.routes;
+
+import io.troupe.sharding.spi.ProjectionStatus;
+import java.util.Locale;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.TimeBasedUUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One worker of a projection, as JSON.
+ *
+ * @param offset a text, as JavaScript would round the number; null at the beginning
+ * @param lag null if it is not known
+ */
+record ProjectionView(
+    String name,
+    String key,
+    String state,
+    @Nullable String offset,
+    @Nullable String node,
+    @Nullable String failure,
+    @Nullable LagView lag) {
+
+  record LagView(long waiting, boolean more, long millis) {}
+
+  static ProjectionView of(ProjectionStatus status) {
+    return new ProjectionView(
+        status.name(),
+        status.key(),
+        status.state().name().toLowerCase(Locale.ROOT),
+        status.offset().map(ProjectionView::shown).orElse(null),
+        status.node().orElse(null),
+        status.failure().orElse(null),
+        status
+            .lag()
+            .map(it -> new LagView(it.waiting(), it.hasMore(), it.age().toMillis()))
+            .orElse(null));
+  }
+
+  /** An offset that is a text may be users' data, which needs credentials. */
+  private static String shown(Object offset) {
+    if (offset instanceof Sequence sequence) {
+      return Long.toString(sequence.value());
+    } else if (offset instanceof TimeBasedUUID uuid) {
+      return uuid.value().toString();
+    }
+    return offset instanceof String ? "(a text)" : offset.toString();
+  }
+}

@@ -1,0 +1,71 @@
+// Lists the workers of all projections, and pauses, resumes or resets one.
+
+import {age, byId, count, el, millis, setText} from './dom.js';
+import {ask, failed} from './requests.js';
+
+const INTERVAL_MILLIS = 3000;
+
+const outcome = byId('projection-outcome');
+/** The rows are kept, so that a button does not lose the focus. */
+const rows = new Map();
+let lastLook = 0;
+
+async function change(action, {name, key}) {
+  if (action === 'reset' && !confirm(`The handler of ${name} (${key}) gets all events again, from the beginning. Go on?`)) return;
+  outcome.replaceChildren(el('p', 'note', 'Asking …'));
+  outcome.replaceChildren(await ask(`projections/${action}`, {}, {body: {name, key}}).then(() => '', failed));
+  await look();
+}
+
+function newRow(worker) {
+  const cells = ['Key', 'State', 'Node', 'Offset', 'Waiting', 'Lag'].map(label => {
+    const cell = el('td', '');
+    cell.dataset.label = label;
+    return cell;
+  });
+  const toggle = el('button', 'quiet');
+  const reset = el('button', 'quiet', 'Reset');
+  toggle.addEventListener('click', () => change(toggle.textContent.toLowerCase(), worker));
+  reset.addEventListener('click', () => change('reset', worker));
+  return {cells, toggle, element: el('tr', '', el('th', '', worker.name), ...cells, el('td', '', toggle, ' ', reset))};
+}
+
+function fill({cells, toggle}, {key, state, failure, node, offset, lag}) {
+  [key, failure === null ? state : `${state}: ${failure}`, node ?? '–', offset ?? '–',
+    lag === null ? '?' : count(lag.waiting) + (lag.more ? '+' : ''),
+    lag === null ? '?' : lag.millis < 10_000 ? millis(lag.millis) : age(lag.millis),
+  ].forEach((text, index) => setText(cells[index], text));
+  cells[1].className = state === 'failing' ? 'bad' : '';
+  setText(toggle, state === 'paused' ? 'Resume' : 'Pause');
+}
+
+function show(workers) {
+  const ids = workers.map(it => `${it.name}|${it.key}`);
+  if (JSON.stringify(ids) !== JSON.stringify([...rows.keys()])) {
+    rows.clear();
+    workers.forEach((it, index) => rows.set(ids[index], newRow(it)));
+    byId('workers').replaceChildren(...[...rows.values()].map(row => row.element));
+  }
+  workers.forEach((it, index) => fill(rows.get(ids[index]), it));
+  byId('projections').hidden = workers.length === 0;
+}
+
+async function look() {
+  const own = ++lastLook;
+  const answer = await ask('projections', {}).catch(() => null);
+  if (own !== lastLook) return;
+  setText(byId('projections-note'), answer === null ? 'as last read: not all shards answer now' : 'of the whole store');
+  if (answer !== null) show(answer.projections);
+}
+
+let nextMillis = 0;
+let isLooking = false;
+
+/** Reads the projections again if that is due. Call it whenever the node has shown that it runs. */
+export async function refreshProjections() {
+  if (isLooking || performance.now() < nextMillis) return;
+  isLooking = true;
+  await look();
+  isLooking = false;
+  nextMillis = performance.now() + INTERVAL_MILLIS;
+}
