@@ -38,6 +38,11 @@
     </dependency>
 
     <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-projection</artifactId>
+    </dependency>
+
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
     </dependency>

@@ -21,9 +21,11 @@ public final class TransferScenario {
   private final List<Outage> outages = new ArrayList<>();
   private final OptionalInt shardsOfRestore;
   private final boolean skipsTime;
+  private final boolean hasProjections;
   private final RandomGenerator random;
 
-  private TransferScenario(long seed) {
+  private TransferScenario(long seed, boolean hasProjections) {
+    this.hasProjections = hasProjections;
     this.first = EntityScenario.draw(Recipe.of(seed, EntityScenario.HORIZON_MILLIS));
     this.random = new Seed(seed).stream("transfers");
     outages.addAll(StoreScenario.drawOutages(seed, first.nodes()).subList(0, random.nextInt(3)));
@@ -44,7 +46,16 @@ public final class TransferScenario {
   }
 
   public static TransferScenario draw(long seed) {
-    return new TransferScenario(seed);
+    return new TransferScenario(seed, false);
+  }
+
+  /** Draws the same faults as {@link #draw}, for a run that also has projections. */
+  public static TransferScenario drawWithProjections(long seed) {
+    return new TransferScenario(seed, true);
+  }
+
+  boolean hasProjections() {
+    return hasProjections;
   }
 
   private static Outage outage(Duration length, StoreFault fault) {

@@ -27,6 +27,7 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of transfers with timeouts, by asks with keys, sends and timers. It has the short faults
@@ -51,6 +52,7 @@ public final class TransferSimulation extends OutageWorld {
   private final BackupOperator backups;
   private final LeaseClients leases;
   private final RandomGenerator whims;
+  private final @Nullable ProjectedTotals totals;
 
   private final HandledCommands handled = new HandledCommands(this::count);
 
@@ -64,7 +66,7 @@ public final class TransferSimulation extends OutageWorld {
   private TransferSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
     super(
         new Setup(
-            "TransferSimulationTest",
+            scenario.hasProjections() ? "ProjectionSimulationTest" : "TransferSimulationTest",
             Recipe.of(scenario.first().recipe().seed()),
             scenario,
             scenario.first().nodes(),
@@ -83,6 +85,8 @@ public final class TransferSimulation extends OutageWorld {
     this.backups = new BackupOperator(this, seed);
     this.leases =
         new LeaseClients(this, seed.stream("leases"), scenario.first().plan().keepsClocks());
+    this.totals =
+        scenario.hasProjections() ? new ProjectedTotals(this, seed.stream("totals")) : null;
     this.whims = seed.stream("whims");
     this.hasHadFaults = !scenario.first().isCalm();
   }
@@ -104,7 +108,13 @@ public final class TransferSimulation extends OutageWorld {
   @Override
   NodeId start(NodeId node, ActorSystem<?> system) {
     TransferAccount.init(system, new Place(node, node(node).lives()));
+    int life = node(node).lives();
+    totals().ifPresent(it -> it.init(system, () -> isOver(node, life)));
     return node;
+  }
+
+  private Optional<ProjectedTotals> totals() {
+    return Optional.ofNullable(totals);
   }
 
   /** One life of a node, as its accounts see it. */
@@ -202,6 +212,7 @@ public final class TransferSimulation extends OutageWorld {
     clients.transferWithin(
         first.horizonNanos(), first.horizonNanos() / first.operationIntervalNanos() / 8);
     leases.keepBusy();
+    totals().ifPresent(it -> it.keepBusy(first.horizonNanos(), 4 * TRANSFERS_IN_BURST));
     if (first.moves()) {
       operator.keepDraining(first.horizonNanos());
     }
@@ -221,6 +232,8 @@ public final class TransferSimulation extends OutageWorld {
     all().forEach(ActorNode::restart); // those whose replicas have stopped for good
     operator.admitAll();
     clients.settle();
+    totals().ifPresent(ProjectedTotals::erase);
+    totals().ifPresent(it -> it.keepBusy(BURST.toNanos(), TRANSFERS_IN_BURST));
     URI target = path("backups").toUri();
     for (Outage outage : scenario.outages()) {
       if (scenario.shardsOfRestore().isPresent()) {
@@ -247,6 +260,7 @@ public final class TransferSimulation extends OutageWorld {
   /** Returns in the middle of a burst of transfers. */
   private void burst() {
     clients.transferWithin(BURST.toNanos(), TRANSFERS_IN_BURST);
+    totals().ifPresent(it -> it.keepBusy(BURST.toNanos(), TRANSFERS_IN_BURST));
     pass(BURST.multipliedBy(2).dividedBy(3));
   }
 
@@ -310,6 +324,7 @@ public final class TransferSimulation extends OutageWorld {
     clients.settle();
     isAuditing = true;
     awaitLateRequests();
+    totals().ifPresent(ProjectedTotals::audit);
     for (int minute = 0; minute < 6 && clients.isAsking(); minute++) {
       passMinutes(1); // the leap below ends the keys that are older than ten minutes
     }
@@ -363,6 +378,7 @@ public final class TransferSimulation extends OutageWorld {
     all().forEach(node -> node.crash(Loss.EVERYTHING));
     pass(Duration.ofSeconds(10));
     forgetTerms();
+    totals().ifPresent(ProjectedTotals::restored);
     for (ActorNode<NodeId> node : all()) {
       node.wipe();
       node.configure(

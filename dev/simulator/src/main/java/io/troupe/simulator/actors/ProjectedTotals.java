@@ -1,0 +1,219 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.projection.EventKeys;
+import io.troupe.projection.ProjectionWorkers;
+import io.troupe.projection.ReplicatedProjection;
+import io.troupe.projection.SliceRange;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.simulator.InvariantViolation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.typed.EventEnvelope;
+import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
+import org.apache.pekko.projection.javadsl.Handler;
+import org.apache.pekko.projection.javadsl.SourceProvider;
+
+/**
+ * Two projections of the source {@link Tally}s, whose slice ranges an operator changes. Each event
+ * has an amount of its own. One projection adds it to a total, which must get each event once
+ * (I60). The other is at most once, and its handler must get no event twice (I61).
+ */
+final class ProjectedTotals {
+  private static final String TOTALS = "totals";
+  private static final String AT_MOST_ONCE = "at-most-once";
+  private static final List<String> SOURCES =
+      List.of("anna", "ben", "carla", "dora", "emil", "finn");
+  private static final List<String> TOTAL_IDS = List.of("even", "odd");
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final TransferSimulation world;
+  private final RandomGenerator random;
+
+  /** The source of each amount. */
+  private final List<String> sent = new ArrayList<>();
+
+  /** The amounts that may be in a total and in no source. */
+  private final Set<Long> erased = new HashSet<>();
+
+  private final Set<Long> handled = new HashSet<>();
+  private final Set<Long> handledAtMostOnce = new HashSet<>();
+  private boolean isRestored;
+  private String difference = "";
+
+  ProjectedTotals(TransferSimulation world, RandomGenerator random) {
+    this.world = world;
+    this.random = random;
+  }
+
+  /**
+   * Starts the entities and the projections in a process.
+   *
+   * @param isOver whether the process has crashed, so that what it does counts for nothing
+   */
+  void init(ActorSystem<?> system, BooleanSupplier isOver) {
+    Tally.init(system);
+    ProjectionWorkers workers = ProjectionWorkers.get(system);
+    workers.initBySlices(
+        TOTALS,
+        2,
+        range ->
+            ReplicatedProjection.atLeastOnce(
+                range.id(),
+                events(system, range),
+                () -> Handler.fromFunction(it -> count(system, it))));
+    workers.initBySlices(
+        AT_MOST_ONCE,
+        1,
+        range ->
+            ReplicatedProjection.atMostOnce(
+                range.id(),
+                events(system, range),
+                () -> Handler.fromFunction(it -> note(it, isOver))));
+  }
+
+  private static SourceProvider<Offset, EventEnvelope<Long>> events(
+      ActorSystem<?> system, SliceRange range) {
+    return EventSourcedProvider.eventsBySlices(
+        system, ReplicatedReadJournal.IDENTIFIER, Tally.SOURCE.name(), range.min(), range.max());
+  }
+
+  private CompletionStage<Done> count(ActorSystem<?> system, EventEnvelope<Long> event) {
+    long amount = event.getEvent();
+    if (!handled.add(amount)) {
+      world.count(ProjectionCase.EVENT_HANDLED_AGAIN);
+    }
+    return ReplicatedSharding.get(system)
+        .entityRefOnce(Tally.TOTAL, TOTAL_IDS.get((int) (amount % 2)), EventKeys.of(TOTALS, event))
+        .<String>ask(replyTo -> Tally.add(amount, replyTo), TIMEOUT)
+        // Without an executor, a stage that comes from Scala would take a thread of its own.
+        .thenApplyAsync(reply -> Done.getInstance(), Runnable::run);
+  }
+
+  private CompletionStage<Done> note(EventEnvelope<Long> event, BooleanSupplier isOver) {
+    if (!isOver.getAsBoolean() && !handledAtMostOnce.add(event.getEvent())) {
+      world.fail("I61", "a handler that is at most once gets " + event.getEvent() + " again");
+    }
+    world.count(ProjectionCase.HANDLED_AT_MOST_ONCE);
+    return CompletableFuture.completedFuture(Done.getInstance());
+  }
+
+  /** Adds some amounts at random times, and now and then changes the ranges. */
+  void keepBusy(long nanos, long amounts) {
+    for (int count = 0; count < amounts; count++) {
+      Consumer<NodeProcess> step = random.nextInt(12) == 0 ? this::changeRanges : this::add;
+      world.time().after(random.nextLong(nanos), () -> world.anyRunning(random).ifPresent(step));
+    }
+  }
+
+  private void add(NodeProcess process) {
+    long amount = sent.size();
+    String source = SOURCES.get(random.nextInt(SOURCES.size()));
+    sent.add(source);
+    ReplicatedSharding.get(process.system())
+        .entityRefOnce(Tally.SOURCE, source)
+        .<String>ask(replyTo -> Tally.add(amount, replyTo), TIMEOUT);
+  }
+
+  private void changeRanges(NodeProcess process) {
+    ProjectionWorkers.get(process.system())
+        .changeRanges(random.nextBoolean() ? TOTALS : AT_MOST_ONCE, random.nextInt(1, 5))
+        .thenRun(() -> world.count(ProjectionCase.RANGES_CHANGED));
+  }
+
+  /** Erases a source, whose later events get the same sequence numbers again. */
+  void erase() {
+    String source = SOURCES.get(random.nextInt(SOURCES.size()));
+    CompletableFuture<? extends AdminResult<?>> result =
+        ShardingAdmin.get(world.anyProcess(random).system())
+            .erase(Tally.SOURCE.name(), source, progress -> {})
+            .toCompletableFuture();
+    world.await("the erasure does not end", result::isDone);
+    if (result.join() instanceof AdminResult.Done) {
+      world.count(ProjectionCase.SOURCE_ERASED);
+    }
+    for (int amount = 0; amount < sent.size(); amount++) {
+      if (sent.get(amount).equals(source)) {
+        erased.add((long) amount);
+      }
+    }
+  }
+
+  /** The offsets have gone back to those of the backup. */
+  void restored() {
+    isRestored = true;
+    handledAtMostOnce.clear();
+  }
+
+  /** Lets the projection catch up (L2), and compares the totals with the sources. */
+  void audit() {
+    boolean[] hasMatched = {false};
+    keepComparing(hasMatched);
+    world.await(() -> hasMatched[0], () -> "I60: the totals do not match (" + difference + ")");
+    world.count(
+        isRestored ? ProjectionCase.TOTALS_MATCHED_AFTER_RESTORE : ProjectionCase.TOTALS_MATCHED);
+  }
+
+  private void keepComparing(boolean[] hasMatched) {
+    Map<String, List<Long>> lists = new HashMap<>();
+    SOURCES.forEach(id -> read(Tally.SOURCE, id, lists));
+    TOTAL_IDS.forEach(id -> read(Tally.TOTAL, id, lists));
+    world
+        .time()
+        .after(
+            Duration.ofSeconds(1).toNanos(),
+            () -> {
+              hasMatched[0] = lists.size() == SOURCES.size() + TOTAL_IDS.size() && matches(lists);
+              if (!hasMatched[0]) {
+                keepComparing(hasMatched);
+              }
+            });
+  }
+
+  private void read(EntityTypeKey<Booking.Asked> type, String id, Map<String, List<Long>> into) {
+    world
+        .anyRunning(random)
+        .ifPresent(
+            process ->
+                ReplicatedSharding.get(process.system())
+                    .entityRefFor(type, id)
+                    .<String>ask(Tally::read, TIMEOUT)
+                    .thenAcceptAsync(reply -> into.put(id, Tally.amountsIn(reply)), Runnable::run));
+  }
+
+  private boolean matches(Map<String, List<Long>> lists) {
+    Set<Long> counted = new TreeSet<>();
+    for (long amount : all(TOTAL_IDS, lists)) {
+      if (!counted.add(amount)) {
+        throw new InvariantViolation("I60", "a total has counted " + amount + " twice");
+      }
+    }
+    List<Long> stored = all(SOURCES, lists);
+    List<Long> missing = stored.stream().filter(it -> !counted.contains(it)).toList();
+    List<Long> invented =
+        counted.stream().filter(it -> !stored.contains(it) && !erased.contains(it)).toList();
+    difference = "not counted: " + missing + "; in no source: " + invented;
+    return missing.isEmpty() && invented.isEmpty();
+  }
+
+  private static List<Long> all(List<String> ids, Map<String, List<Long>> lists) {
+    return ids.stream().flatMap(id -> lists.getOrDefault(id, List.of()).stream()).toList();
+  }
+}
