@@ -1,19 +1,22 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.entity.once.OnceBehaviors;
 import io.troupe.sharding.internal.entity.once.OnceType;
 import io.troupe.sharding.internal.entity.once.OnceType.Kind;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 
 /**
- * The sends and timers that follow from an entity's events, and are stored with them. A type that
- * is started with durable effects also takes {@link ReplicatedSharding#entityRefOnce asks with a
- * key}, and receives sends.
+ * The sends, timers and rows of {@link View}s that follow from an entity's events, and are stored
+ * with them. A type that is started with durable effects also takes {@link
+ * ReplicatedSharding#entityRefOnce asks with a key}, and receives sends.
  *
  * <pre>{@code
  * sharding.init(
@@ -65,8 +68,17 @@ public final class DurableEffects<M, E, S> {
   private final EntityTypeKey<M> type;
   private final Kind kind;
   private final List<Rule<M, ?, S>> rules;
+  private final List<View<?>> views;
+  private final List<View.RowMaker<S, ?>> makers;
 
-  private DurableEffects(EntityTypeKey<M> type, Kind kind, List<Rule<M, ?, S>> rules) {
+  private DurableEffects(
+      EntityTypeKey<M> type,
+      Kind kind,
+      List<Rule<M, ?, S>> rules,
+      List<View<?>> views,
+      List<View.RowMaker<S, ?>> makers) {
+    this.views = List.copyOf(views);
+    this.makers = List.copyOf(makers);
     this.type = Objects.requireNonNull(type, "type");
     this.kind = kind;
     this.rules = List.copyOf(rules);
@@ -74,7 +86,7 @@ public final class DurableEffects<M, E, S> {
 
   /** Returns the effects of a type that takes keys and receives sends, and has none of its own. */
   public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
-    return new DurableEffects<>(type, Kind.NONE, List.of());
+    return new DurableEffects<>(type, Kind.NONE, List.of(), List.of(), List.of());
   }
 
   /** Returns {@link #none(EntityTypeKey)} for Pekko's Scala API. */
@@ -90,7 +102,7 @@ public final class DurableEffects<M, E, S> {
    */
   public static <M, E, S> DurableEffects<M, E, S> ofEvents(
       EntityTypeKey<M> type, Class<E> events, Class<S> state) {
-    return new DurableEffects<>(type, Kind.EVENTS, List.of());
+    return new DurableEffects<>(type, Kind.EVENTS, List.of(), List.of(), List.of());
   }
 
   /** Returns {@link #ofEvents(EntityTypeKey, Class, Class)} for Pekko's Scala API. */
@@ -108,7 +120,7 @@ public final class DurableEffects<M, E, S> {
    * @param state gives the handlers their type
    */
   public static <M, S> DurableEffects<M, M, S> ofState(EntityTypeKey<M> type, Class<S> state) {
-    return new DurableEffects<>(type, Kind.STATE, List.of());
+    return new DurableEffects<>(type, Kind.STATE, List.of(), List.of(), List.of());
   }
 
   /** Returns {@link #ofState(EntityTypeKey, Class)} for Pekko's Scala API. */
@@ -126,7 +138,62 @@ public final class DurableEffects<M, E, S> {
     more.add(
         new Rule<>(
             Objects.requireNonNull(event, "event"), Objects.requireNonNull(handler, "handler")));
-    return new DurableEffects<>(type, kind, more);
+    return new DurableEffects<>(type, kind, more, views, makers);
+  }
+
+  /**
+   * Returns these effects with a view. If entities exist already, it is built in the background.
+   * Several types may declare one view, which then has the rows of them all.
+   *
+   * @throws IllegalArgumentException if these effects have a view with that name
+   */
+  public <V> DurableEffects<M, E, S> view(View<V> view, View.RowMaker<S, V> rows) {
+    if (views.stream().anyMatch(it -> it.name().equals(view.name()))) {
+      throw new IllegalArgumentException(
+          "%s has the view %s twice: put all its rows in one function"
+              .formatted(type, view.name()));
+    }
+    List<View<?>> moreViews = new ArrayList<>(views);
+    moreViews.add(view);
+    List<View.RowMaker<S, ?>> moreMakers = new ArrayList<>(makers);
+    moreMakers.add(Objects.requireNonNull(rows, "rows"));
+    return new DurableEffects<>(type, kind, rules, moreViews, moreMakers);
+  }
+
+  /** Returns the views, in the order in which they were added. */
+  public List<View<?>> views() {
+    return views;
+  }
+
+  /**
+   * Returns the rows that a state has in a view, in the order in which they were put. Troupe calls
+   * this; a test may, too.
+   *
+   * @throws IllegalArgumentException if these effects lack the view, or there are too many rows
+   */
+  @SuppressWarnings("unchecked") // each function was added with its view
+  public <V> Map<ViewKey, V> rows(View<V> view, S state) {
+    int index = views.indexOf(view);
+    if (index < 0) {
+      throw new IllegalArgumentException(
+          "%s does not have %s: add it with view".formatted(type, view));
+    }
+    Map<ViewKey, V> rows = new LinkedHashMap<>();
+    ((View.RowMaker<S, V>) makers.get(index))
+        .make(
+            state,
+            (key, value) -> {
+              rows.put(
+                  Objects.requireNonNull(key, "the key of a row is null"),
+                  view.valueClass()
+                      .cast(Objects.requireNonNull(value, "the value of a row is null")));
+              if (rows.size() > ViewLimits.MAX_ROWS_OF_ENTITY) {
+                throw new IllegalArgumentException(
+                    "an entity has more than %d rows in one view: put fewer, or divide the entity"
+                        .formatted(ViewLimits.MAX_ROWS_OF_ENTITY));
+              }
+            });
+    return rows;
   }
 
   /** Returns the type of entity that has these effects. */

@@ -6,6 +6,7 @@ import io.troupe.cli.data.BackupCommand;
 import io.troupe.cli.data.CopyCommand;
 import io.troupe.cli.data.DeliveriesCommand;
 import io.troupe.cli.data.DropDeliveryCommand;
+import io.troupe.cli.data.EntitiesCommand;
 import io.troupe.cli.data.EntityCommand;
 import io.troupe.cli.data.EraseCommand;
 import io.troupe.cli.data.ExportCommand;
@@ -13,6 +14,7 @@ import io.troupe.cli.data.ImportCommand;
 import io.troupe.cli.data.JobsCommand;
 import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.RestoreCommand;
+import io.troupe.cli.data.ViewsCommand;
 import io.troupe.cli.group.GroupCommand;
 import io.troupe.cli.store.AdmitCommand;
 import io.troupe.cli.store.CanStopCommand;
@@ -63,6 +65,8 @@ public final class OperatorCommand implements Program {
           ReplaceCommand.class,
           RecoverCommand.class,
           EntityCommand.class,
+          EntitiesCommand.class,
+          ViewsCommand.class,
           DeliveriesCommand.class,
           DropDeliveryCommand.class,
           ProjectionCommand.class,

@@ -6,6 +6,8 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
@@ -86,7 +88,10 @@ final class NotesNode implements AutoCloseable {
                       if (text.startsWith("mail ")) {
                         out.send(MAIL, out.entityId(), text);
                       }
-                    }));
+                    })
+                .view(
+                    View.of("notes", String.class),
+                    (text, rows) -> rows.put(ViewKey.of(text, text.length()), text)));
     until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
   }
 

@@ -87,6 +87,28 @@ class RealNodeTest {
   }
 
   @Test
+  void views_and_entities_are_listed_in_pages_and_stay_text() throws IOException {
+    node.add("v1", "same\u001b[2J");
+    node.add("v2", "same\u001b[2J");
+    String first = node.run("views", "notes", "--prefix", "same\u001b[2J", "--limit", "1").done();
+    String cursor = first.substring(first.indexOf("--after ") + 8).strip();
+
+    assertThat(first).contains("Notes|v1", "same\\u001b[2J, 8").matches("[ -~\n]*");
+    assertThat(
+            node.run("views", "notes", "--prefix", "[\"same\\u001b[2J\", 8]", "--after", cursor)
+                .done())
+        .contains("Notes|v2")
+        .doesNotContain("Notes|v1", "--after");
+    assertThat(node.run("views").done()).containsPattern("notes +Notes +\\d+ +ready");
+    assertThat(node.run("entities", "Notes").done().lines())
+        .containsSubsequence("anna", "v1", "v2");
+    assertThat(node.run("views", "none").err()).contains("No shard keeps a view");
+    assertThat(node.run("views", "notes", "--after", "x").err()).contains("is damaged");
+    assertThat(node.run("views", "notes", "--prefix", "[1.5]").err()).contains("prefix is invalid");
+    assertThat(node.run("views", "notes", "--limit", "0").err()).contains("from 1 to 250");
+  }
+
+  @Test
   void ids_and_events_stay_text() throws IOException {
     String id = "@pom.xml &+/%?\u001b[2Jü";
     String text = "\u001b]0;title\u0007\r\n\u009b31m\u202e";

@@ -6,6 +6,9 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.management.TroupeManagement;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -152,6 +156,44 @@ class DashboardEntityTest {
     browser.click("#look button");
     browser.await("#found", "Send to .*More sends or timers wait.*Event 12");
     assertThat(browser.count(".delivery")).isEqualTo(10);
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void the_page_lists_views_and_shows_the_markup_in_their_rows_as_text() throws IOException {
+    EntityTypeKey<ActorRef<String>> type = typeKey("Viewed");
+    View<String> view = View.of("marked-up", String.class);
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(
+        Entity.of(type, context -> new Markup("Viewed")),
+        DurableEffects.ofEvents(type, String.class, String.class)
+            .view(
+                view,
+                (state, rows) ->
+                    IntStream.range(0, 12).forEach(i -> rows.put(ViewKey.of(state, i), state))));
+    sharding
+        .entityRefFor(type, MARKUP)
+        .<String>ask(it -> it, Program.TIMEOUT)
+        .toCompletableFuture()
+        .join();
+    Views.get(system).whenReady(view, progress -> {}).toCompletableFuture().join();
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+    browser.await("#types", "Viewed");
+
+    browser.click("#views");
+    browser.await("#token-field", "token");
+    browser.type("#token", TOKEN);
+    browser.click("#views");
+    browser.await("#found", "marked-up.*Viewed.*12 rows");
+    browser.click("#found button");
+    browser.await("#found", "More rows");
+    browser.click("#found button");
+    browser.await("#found", ", 11");
+
+    assertThat(browser.text(".record pre").lines()).hasSize(12).containsOnly(MARKUP);
+    assertThat(browser.count("main img")).isZero();
+    browser.checkLayouts("view");
     assertThat(browser.errors()).isEmpty();
   }
 

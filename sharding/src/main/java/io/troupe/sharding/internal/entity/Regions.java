@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.once.AskKeys;
 import io.troupe.sharding.internal.entity.once.OnceType;
 import io.troupe.sharding.internal.entity.routing.Asks;
+import io.troupe.sharding.internal.entity.views.NodeViews;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -43,12 +44,15 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.Patterns;
@@ -69,6 +73,7 @@ public final class Regions implements Extension {
   private final RegionTransport transport;
   private final Differences differences;
   private final AskKeys askKeys;
+  private final NodeViews views;
   private final org.apache.pekko.actor.typed.ActorRef<ClusterShardingQuery> state;
 
   /** A type has one {@link RegionActor} on a node, however it was started. */
@@ -101,6 +106,7 @@ public final class Regions implements Extension {
     this.access = store.shards();
     this.ring = store.ring();
     this.askKeys = new AskKeys(system, run);
+    this.views = new NodeViews(system, run.self(), access);
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
@@ -139,6 +145,10 @@ public final class Regions implements Extension {
     return state;
   }
 
+  public NodeViews views() {
+    return views;
+  }
+
   public Differences differences() {
     return differences;
   }
@@ -159,6 +169,7 @@ public final class Regions implements Extension {
               .formatted(entity.typeKey(), earlier));
     }
     if (earlier == null && !started.containsKey(name)) {
+      effects.ifPresent(it -> views.check(name, it.effects().views()));
       EntityType type =
           EntityType.typed(
               entity, system, effects.map(it -> new OnceType(system, it, settings.keyRetention())));
@@ -172,6 +183,7 @@ public final class Regions implements Extension {
                   () ->
                       entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
+      type.once().ifPresent(once -> views.add(once.views(), id -> withoutHost(entity, id)));
       (effects.isPresent() ? withEffects : withoutEffects).add(name);
       if (effects.isPresent() && withEffects.size() == 1) {
         startDeliveries();
@@ -179,6 +191,12 @@ public final class Regions implements Extension {
     }
     typeKeys.put(name, entity.typeKey());
     return Adapter.toTyped(shardRegion(name));
+  }
+
+  private <M> Behavior<M> withoutHost(Entity<M, ?> entity, String entityId) {
+    EntityContext<M> context =
+        new EntityContext<>(entity.typeKey(), entityId, system.deadLetters());
+    return Behaviors.setup(actor -> entity.createBehavior().apply(context));
   }
 
   private void checkEffects(EntityTypeKey<?> type, DurableEffects<?, ?, ?> effects) {

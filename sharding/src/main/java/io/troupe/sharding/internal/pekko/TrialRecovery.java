@@ -95,7 +95,7 @@ public final class TrialRecovery {
             Behaviors.intercept(
                 () -> trial.new Failures(),
                 Behaviors.setup(context -> trial.start(behavior.get(), context))),
-            "troupe-rehearsal-" + ACTORS.incrementAndGet(),
+            "troupe-recovery-" + ACTORS.incrementAndGet(),
             Props.empty());
     Cancellable timeout =
         system

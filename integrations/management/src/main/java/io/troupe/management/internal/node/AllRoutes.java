@@ -16,6 +16,7 @@ import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.ProjectionRoutes;
 import io.troupe.management.internal.routes.Store;
+import io.troupe.management.internal.routes.ViewRoutes;
 import io.troupe.management.internal.security.Locations;
 import io.troupe.management.internal.security.PluginRules;
 import io.troupe.management.spi.Router;
@@ -39,6 +40,7 @@ final class AllRoutes {
     new EntityRoutes(system, store, reads).addTo(router);
     new DeliveryRoutes(system, store, reads).addTo(router);
     new ProjectionRoutes(system, store).addTo(router);
+    new ViewRoutes(system, store, reads).addTo(router);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     Dashboard dashboard = new Dashboard(system, registry);
     NodeMeters.start(system, registry, dashboard::onSample);

@@ -1,10 +1,11 @@
 // Looks up one entity: where it is, its newest events, its newest snapshot, its durable state, and its sends
-// and timers. Also lists the stuck sends and timers of all entities.
+// and timers. Also lists the stuck sends and timers of all entities, and the views with their rows.
 
 import {byId, count, el, plural} from './dom.js';
 import {ask, failed} from './requests.js';
 
 const PAGE_EVENTS = 10;
+const PAGE_ROWS = 10;
 const MAX_DELIVERIES = 10;
 
 const found = byId('found');
@@ -81,6 +82,42 @@ async function describe(which) {
     list.children.length > 0 ? list : el('p', 'note', 'Nothing is stored under this id.')];
 }
 
+/** Adds a page of a view's rows, and a button for the next. */
+async function addRows(list, view, after) {
+  const {rows, next} = await ask('views/rows', {view, limit: PAGE_ROWS, ...(after ? {after} : {})});
+  list.append(...rows.map(row => record(el('bdi', '', row.key.join(', ')), null, row.payload, [row.persistenceId])));
+  if (next !== null) {
+    const more = el('button', 'quiet', 'More rows');
+    const item = el('li', '', more);
+    more.addEventListener('click', () => {
+      item.remove();
+      addRows(list, view, next).catch(failure => list.append(el('li', '', failed(failure))));
+    });
+    list.append(item);
+  }
+}
+
+async function listRows(view) {
+  const list = el('ol', 'records');
+  await addRows(list, view, null);
+  return [el('p', 'place', el('strong', '', view)), list.children.length > 0 ? list : el('p', 'note', 'This view has no rows.')];
+}
+
+function summary(view) {
+  const open = el('button', 'quiet', 'Show the rows');
+  open.addEventListener('click', () => show(listRows(view.name)));
+  const progress = Object.assign(el('progress', ''), {max: Math.max(1, view.total), value: view.done});
+  return el('li', 'record view',
+    el('p', '', el('strong', '', view.name), ...view.types.map(type => el('span', 'tag', type)), el('span', 'note', plural(view.rows, 'row'))),
+    el('p', 'note facts-of', ...(view.ready ? [open] : [progress, ` Being built: ${count(view.done)} of ${count(view.total)} entities`])),
+    ...(view.failure === null ? [] : [el('p', 'bad facts-of', el('bdi', '', view.failure))]));
+}
+
+async function listViews() {
+  const {views} = await ask('views', {});
+  return [views.length > 0 ? el('ol', 'records', ...views.map(summary)) : el('p', 'note', 'The store has no view.')];
+}
+
 /** Shows the answer to the last question only. */
 async function show(answer) {
   const look = ++lastLook;
@@ -94,3 +131,4 @@ byId('look').addEventListener('submit', event => {
   show(describe({type: byId('entity-type').value, id: byId('entity-id').value}));
 });
 byId('stuck').addEventListener('click', () => show(listStuck()));
+byId('views').addEventListener('click', () => show(listViews()));

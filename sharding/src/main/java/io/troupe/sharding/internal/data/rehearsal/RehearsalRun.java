@@ -1,13 +1,18 @@
 package io.troupe.sharding.internal.data.rehearsal;
 
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.data.source.BlockingStreams;
 import io.troupe.sharding.internal.data.source.SourceIds;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
+import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.sharding.plugin.ReplicatedStateStore;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +25,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 
 /** One rehearsal. It blocks the job's thread, on which it also compares the states. */
 public final class RehearsalRun {
@@ -49,7 +57,7 @@ public final class RehearsalRun {
   private final RehearsalPlan plan;
   private final Job job;
   private final SourceStores source;
-  private final TroupeStores troupe;
+  private final ReadOnlyStores troupe;
   private final Queue<Trial> running = new ArrayDeque<>();
   private final Map<Verdict, Long> counts = new EnumMap<>(Verdict.class);
   private final SortedMap<String, String> findings = new TreeMap<>();
@@ -69,7 +77,7 @@ public final class RehearsalRun {
     this.plan = plan;
     this.job = job;
     this.source = new SourceStores(system.classicSystem(), plan.source());
-    this.troupe = new TroupeStores(system.classicSystem());
+    this.troupe = new ReadOnlyStores(system.classicSystem());
   }
 
   public Rehearsal.Result run() throws IOException {
@@ -78,7 +86,7 @@ public final class RehearsalRun {
       List<String> warnings =
           new ArrayList<>(
               SourceIds.list(system.classicSystem(), plan.source(), id -> add(ids, id)));
-      troupe.listIds(plan.source(), id -> add(ids, id));
+      listStoredIds(plan.source(), id -> add(ids, id));
       total = ids.choose();
       warnings.addAll(ids.warnings());
       report();
@@ -107,6 +115,26 @@ public final class RehearsalRun {
     ids.add(id);
     if (++listed % (100 * IDS_IN_REPORT) == 0) {
       job.report(new Progress("listing ids", listed, 0));
+    }
+  }
+
+  /** Lists Troupe's ids of the kinds of data that a source has, on this thread. */
+  private void listStoredIds(CopySource source, Consumer<String> each) {
+    if (source.journal().isPresent()) {
+      BlockingStreams.forEach(
+          system.classicSystem(),
+          PersistenceQuery.get(system)
+              .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+              .currentPersistenceIds(),
+          each);
+    }
+    if (source.stateStore().isPresent()) {
+      BlockingStreams.forEach(
+          system.classicSystem(),
+          DurableStateStoreRegistry.get(system)
+              .getDurableStateStoreFor(ReplicatedStateStore.class, ReplicatedStateStore.IDENTIFIER)
+              .currentPersistenceIds(Optional.empty(), Long.MAX_VALUE),
+          each);
     }
   }
 

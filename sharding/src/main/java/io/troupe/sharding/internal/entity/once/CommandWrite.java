@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.sharding.View;
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
+import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
 import io.troupe.sharding.internal.proto.entity.Keying;
@@ -13,14 +15,16 @@ import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one command: its receipt with the reply, and the sends and timers of its events. The
- * entity's actor makes them; afterwards the plugin takes them, and says how the write has ended.
+ * The rows of one command: its receipt with the reply, the sends and timers of its events, and the
+ * rows of views. The entity's actor makes them; afterwards the plugin takes them, and says how the
+ * write has ended.
  */
 final class CommandWrite implements WithRows.Source {
   private final OnceHost host;
   private final String entityId;
   private final @Nullable Envelope envelope;
   private final boolean persists;
+  private final boolean deletes;
   private final Rows.Builder builder = Rows.newBuilder();
   private final @Nullable Function<@Nullable Object, @Nullable Object> replyOfState;
   private Rows rows = Rows.getDefaultInstance();
@@ -33,6 +37,7 @@ final class CommandWrite implements WithRows.Source {
     this.entityId = entityId;
     this.envelope = envelope;
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
+    this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();
     this.replyOfState =
         asker == null ? null : effect.takeReply(asker, this::inPlaceOfReply).orElse(null);
@@ -55,6 +60,12 @@ final class CommandWrite implements WithRows.Source {
 
   /** Completes the rows, with the state after the command. */
   void finish(@Nullable Object state) {
+    if (persists && host.shard().storesRows()) { // until then, no shard keeps a view
+      TypeViews type = host.type().views();
+      for (View<?> view : type.views()) {
+        builder.addViews(type.rowsOf(view, entityId, deletes ? null : state));
+      }
+    }
     if (envelope != null) {
       Keying keying = envelope.ticket.keyed.keying();
       Receipt.Builder receipt =
@@ -114,7 +125,7 @@ final class CommandWrite implements WithRows.Source {
 
   /** Call it after {@link #finish}. */
   boolean hasRows() {
-    return rows.hasKey() || rows.getSendsCount() + rows.getTimersCount() > 0;
+    return rows.hasKey() || rows.getSendsCount() + rows.getTimersCount() + rows.getViewsCount() > 0;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
@@ -43,6 +44,7 @@ public final class OnceType {
   private final Config config;
   private final Plugins plugins;
   private final PayloadCodec codec;
+  private final TypeViews views;
   private final Duration keyRetention;
   private final AtomicBoolean hasNotedEnvelopes = new AtomicBoolean();
   private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
@@ -60,6 +62,7 @@ public final class OnceType {
     this.config = system.settings().config();
     this.plugins = Plugins.get(system.classicSystem());
     this.codec = new PayloadCodec(system.classicSystem());
+    this.views = new TypeViews(effects, codec::serialize);
     this.keyRetention = keyRetention;
     RowNames.persistenceId(name(), "id");
     WrappedHandlers.misfit(system.deadLetters())
@@ -81,9 +84,13 @@ public final class OnceType {
     return effects;
   }
 
-  /** Returns whether events may lead to sends or timers. */
+  /** Returns whether events may lead to sends, timers or rows of views. */
   boolean hasEffects() {
-    return kind != Kind.NONE;
+    return kind != Kind.NONE || !views.views().isEmpty();
+  }
+
+  public TypeViews views() {
+    return views;
   }
 
   Plugins plugins() {

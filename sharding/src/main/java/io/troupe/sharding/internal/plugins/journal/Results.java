@@ -18,7 +18,7 @@ public final class Results {
   /**
    * @throws JournalException.NotContiguous if the command was refused
    */
-  static Done done(Reply reply) {
+  public static Done done(Reply reply) {
     if (reply.hasRefused()) {
       throw refusal(reply);
     }

@@ -24,7 +24,7 @@ public final class ConcurrencyLimit {
   }
 
   /** Makes a request when it is its turn, which ends with the request, however that ends. */
-  <T> CompletionStage<T> take(Supplier<CompletionStage<T>> request) {
+  public <T> CompletionStage<T> take(Supplier<CompletionStage<T>> request) {
     CompletableFuture<Done> turn = new CompletableFuture<>();
     CompletionStage<T> result = turn.thenCompose(begun -> request.get());
     result.whenComplete((value, failure) -> end());

@@ -186,6 +186,11 @@ public final class Shard {
     return awaitLevel(RowLimits.LEVEL, "the offsets of projections need");
   }
 
+  /** Completes when shards keep views, and fails as {@link #awaitRows} does. */
+  public CompletionStage<?> awaitViews() {
+    return awaitLevel(RowLimits.LEVEL, "views and lists of entities need");
+  }
+
   private CompletionStage<?> awaitLevel(int level, String whatNeeds) {
     return retries.untilAnswered(
         () ->

@@ -40,6 +40,8 @@ public final class ReplicaLink {
 
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
   private volatile @Nullable Runnable deliveryWatcher;
+  private volatile @Nullable Runnable viewWatcher;
+  private volatile boolean hasAnnouncedViews;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
   public ReplicaLink(LargeItems largeItems) {
@@ -89,6 +91,25 @@ public final class ReplicaLink {
     deliveries = now;
     Runnable told = deliveryWatcher;
     if (hasNew && told != null) {
+      told.run();
+    }
+  }
+
+  /**
+   * Sets who is told, on the replica's thread, that the shard's leader may have views to build or
+   * to drop. It must return at once. If the replica has said so before, the watcher is told now.
+   */
+  public void watchViews(Runnable watcher) {
+    viewWatcher = watcher;
+    if (hasAnnouncedViews) {
+      watcher.run();
+    }
+  }
+
+  void announceViews() {
+    hasAnnouncedViews = true;
+    Runnable told = viewWatcher;
+    if (told != null) {
       told.run();
     }
   }

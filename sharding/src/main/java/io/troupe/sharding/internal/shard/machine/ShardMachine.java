@@ -4,12 +4,15 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.FrozenState;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
+import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.shard.machine.backup.Holds;
 import io.troupe.sharding.internal.shard.machine.backup.LoadedRecords;
 import io.troupe.sharding.internal.shard.machine.backup.Loading;
@@ -37,6 +40,7 @@ import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -69,6 +73,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Snapshots snapshots;
   private final States states;
   private final ShardRows rows;
+  private final ShardViews views;
   private final Remembered remembered;
   private final Uploads uploads;
   private final FreedSpace space;
@@ -119,9 +124,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
     this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
     this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent, changes);
+    this.views = new ShardViews(keys, overlay, digest, streams);
     this.rows =
         new ShardRows(
-            keys, shards, database, overlay, counters, digest, streams, changes, cacheBytes);
+            keys, shards, database, overlay, counters, digest, streams, changes, views, cacheBytes);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
@@ -185,6 +191,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     changes.read();
     holds.read();
     rows.read();
+    views.read();
     applied = storedIndex();
     written = applied;
     purge.wake();
@@ -203,6 +210,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     if (!loading.isLoading() && rows.takeHasChanged()) {
       link.publish(rows.storedReceipts());
       link.publish(rows.waitingDeliveries(), rows.takeHasNewDelivery());
+    }
+    if (!loading.isLoading() && views.takeHasNewWork()) {
+      link.announceViews();
     }
   }
 
@@ -241,26 +251,44 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       return loading.refusal();
     }
     return switch (command.getBodyCase()) {
-      case LOAD -> loading.apply(command.getLoad());
+      case LOAD -> {
+        views.startOver();
+        yield loading.apply(command.getLoad());
+      }
       case CLAIM -> events.claim(command.getClaim());
       case CLAIM_TYPE -> events.claim(command.getClaimType());
       case APPEND -> events.append(command.getAppend(), rows);
       case DELETE_EVENTS -> {
         purge.wake();
-        yield events.delete(command.getDeleteEvents());
+        DeleteEvents delete = command.getDeleteEvents();
+        yield changingHistory(delete.getPersistenceId(), delete.getRun(), events.delete(delete));
       }
       case COPY_EVENTS -> {
         purge.wake();
-        yield CopiedStreams.store(command.getCopyEvents(), events);
+        Reply reply = CopiedStreams.store(command.getCopyEvents(), events);
+        command
+            .getCopyEvents()
+            .getPartsList()
+            .forEach(part -> changingHistory(part.getAppend().getPersistenceId(), 0, reply));
+        yield reply;
       }
-      case SAVE_SNAPSHOT -> snapshots.save(command.getSaveSnapshot());
-      case DELETE_SNAPSHOTS -> snapshots.delete(command.getDeleteSnapshots());
+      case SAVE_SNAPSHOT -> {
+        SaveSnapshot save = command.getSaveSnapshot();
+        yield changingHistory(save.getPersistenceId(), save.getRun(), snapshots.save(save));
+      }
+      case DELETE_SNAPSHOTS -> {
+        DeleteSnapshots delete = command.getDeleteSnapshots();
+        yield changingHistory(delete.getPersistenceId(), delete.getRun(), snapshots.delete(delete));
+      }
       case CHANGE_STATE -> states.change(command.getChangeState(), rows);
       case WRITE_ROWS -> events.write(command.getWriteRows(), rows);
       case END_ATTEMPTS -> rows.endAttempts(command.getEndAttempts());
       case DROP_DELIVERY -> rows.drop(command.getDropDelivery()) ? DROPPED : NOT_WAITING;
       case EXPIRE_RECEIPTS -> rows.expire(command.getExpireReceipts());
       case IMPORT_ROWS -> rows.importRows(command.getImportRows());
+      case KEEP_VIEWS -> views.keep(command.getKeepViews());
+      case REBUILD_ROWS -> views.rebuild(command.getRebuildRows());
+      case DROP_VIEW -> views.drop(command.getDropView());
       case INDEX_STATES -> states.indexOlder();
       case PASS_OFFSET -> {
         counters.pass(command.getPassOffset().getOffset());
@@ -287,6 +315,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
           throw new IllegalStateException(
               "a command of a later release of Troupe: upgrade this node");
     };
+  }
+
+  private Reply changingHistory(String id, long run, Reply reply) {
+    if (reply.hasDone()) {
+      views.historyChanged(id, run);
+    }
+    return reply;
   }
 
   private Reply apply(Request request, long index) {
@@ -326,7 +361,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     } else if (query.hasHold()) {
       return holds.status();
     } else if (!query.hasFreeSpace()) {
-      return rows.answer(query).orElseGet(() -> reader.answer(query, link.largeItems()));
+      return rows.answer(query)
+          .or(() -> views.answer(query))
+          .orElseGet(() -> reader.answer(query, link.largeItems()));
     }
     if (erasedEvents.hasWork()) {
       erasedEvents.step(this::write);
@@ -388,6 +425,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     durability.begin();
     transfer.deleteAll();
     rows.read();
+    views.read();
     publishNoRows();
   }
 

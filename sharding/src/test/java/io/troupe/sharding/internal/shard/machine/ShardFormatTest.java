@@ -14,6 +14,7 @@ import static io.troupe.sharding.internal.shard.machine.Commands.request;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -41,10 +42,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -126,6 +129,30 @@ class ShardFormatTest {
     requireGolden(
         "shard-level-2-remembered.txt",
         List.of(request(1, 1, 1, ofLeader.build()), request(2, 1, 1, outdated.build())));
+  }
+
+  @Test
+  void a_shard_at_level_3_answers_and_stores_views_as_ever() throws IOException {
+    ViewKey key = ViewKey.of("a\0b", -1, Instant.ofEpochSecond(1, 2));
+    List<Command> commands =
+        List.of(
+            FIRST.append("a|old", 1, 1),
+            putState("a|state", 1, 1, "state"),
+            ViewCommands.keep("a", "one", "two"),
+            RowCommands.with(
+                FIRST.append("a|new", 1, 1),
+                RowCommands.rows().addViews(ViewCommands.rows("one", Map.of(key, "value")))),
+            ViewCommands.rebuild(4, "a|old", ViewCommands.rows("one", Map.of(key, "rebuilt"))),
+            ViewCommands.rebuild(
+                4,
+                "a|state",
+                ViewCommands.rows("one", Map.of()).toBuilder().setFailure("why").build()),
+            ViewCommands.drop(2));
+    requireGolden(
+        "shard-level-3-views.txt",
+        IntStream.range(0, commands.size())
+            .mapToObj(i -> request(1, i + 1, i + 1, commands.get(i)))
+            .toList());
   }
 
   @Test

@@ -178,6 +178,7 @@ public final class Events {
     if (append.hasRows()) {
       rows.store(id, append.getRows());
     }
+    rows.written(id, append.getRows());
     return Replies.DONE;
   }
 

@@ -11,4 +11,7 @@ public interface RowWriter {
 
   /** Stores rows for which there is no {@link #refusal}. */
   void store(String persistenceId, Rows rows);
+
+  /** Events or a state were stored. Call it also if the write had no rows, with empty ones. */
+  void written(String persistenceId, Rows rows);
 }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
@@ -60,7 +61,7 @@ public final class States {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.outdated(id));
     }
     if (change.getIsStart()) {
-      return start(change, newest);
+      return start(change, newest, rows);
     }
     if (change.getRevision() != 0 && change.getRevision() != next) {
       return Replies.refused(
@@ -91,6 +92,7 @@ public final class States {
     if (change.hasRows()) {
       rows.store(id, change.getRows());
     }
+    rows.written(id, change.getRows());
     return Replies.DONE;
   }
 
@@ -105,13 +107,14 @@ public final class States {
   }
 
   /** The timestamp of an imported state is not this cluster's time, so offsets do not follow it. */
-  private Reply start(ChangeState change, StateRecord newest) {
+  private Reply start(ChangeState change, StateRecord newest, RowWriter rows) {
     String id = change.getPersistenceId();
     if (newest.getRevision() != 0
         && (change.getReplaces() == 0 || change.getReplaces() != newest.getChange())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, id + " has a state already");
     }
     put(id, newest, recordOf(change, change.getRevision()), 0);
+    rows.written(id, Rows.getDefaultInstance());
     return Replies.DONE;
   }
 

@@ -35,6 +35,7 @@ import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -53,6 +54,7 @@ public final class ShardRows implements RowWriter {
   private final Counters counters;
   private final Streams streams;
   private final ChangeIndex changes;
+  private final ShardViews views;
   private final RowCounts counts;
   private final Receipts receipts;
   private final DueIndex due;
@@ -72,12 +74,14 @@ public final class ShardRows implements RowWriter {
       Digest digest,
       Streams streams,
       ChangeIndex changes,
+      ShardViews views,
       int cacheBytes) {
     RowKeys keys = new RowKeys(shardKeys);
     this.shard = shardKeys.shard();
     this.counters = counters;
     this.streams = streams;
     this.changes = changes;
+    this.views = views;
     this.counts = new RowCounts(keys, overlay);
     this.receipts =
         new Receipts(
@@ -195,6 +199,11 @@ public final class ShardRows implements RowWriter {
     }
   }
 
+  @Override
+  public void written(String id, Rows rows) {
+    views.written(id, rows.getViewsList());
+  }
+
   private DeliveryId.Builder newId(String id, long clock) {
     return DeliveryId.newBuilder().setPersistenceId(id).setNumber(counters.nextOffset(clock));
   }
@@ -242,6 +251,7 @@ public final class ShardRows implements RowWriter {
    * the erasure in the {@link ChangeIndex}.
    */
   public boolean eraseSome(String id) {
+    views.erase(id);
     boolean hadDeliveries = waiting.removeSome(id);
     boolean hadReceipts = receipts.removeSome(id);
     return hadDeliveries || hadReceipts;

@@ -1,46 +1,42 @@
-package io.troupe.sharding.internal.data.rehearsal;
+package io.troupe.sharding.internal.plugins;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.CopySource;
-import io.troupe.sharding.internal.data.source.BlockingStreams;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
 import io.troupe.sharding.internal.plugins.journal.ReadOnlyJournal;
 import io.troupe.sharding.internal.plugins.journal.ReadOnlySnapshotStore;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
-import io.troupe.sharding.plugin.ReplicatedJournal;
-import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.sharding.plugin.ReplicatedStateStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.persistence.query.PersistenceQuery;
-import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 
 /**
  * The replicated store, read without taking any persistence id over. Each read-only plugin has the
  * settings, and so the event adapters, of the plugin that a behavior would use. Thread-safe.
  */
-final class TroupeStores implements TrialRecovery.Stores {
+public final class ReadOnlyStores implements TrialRecovery.Stores {
   private final ActorSystem system;
   private final StateStorage states;
 
-  TroupeStores(ActorSystem system) {
+  /** By kind and id, for the behaviors that have no configuration of their own. */
+  private final Map<String, Plugin> known = new ConcurrentHashMap<>();
+
+  public ReadOnlyStores(ActorSystem system) {
     this.system = system;
     this.states =
         new StateStorage(
-            system, ConfigFactory.parseMap(Map.of("shares-data", true)), "troupe-rehearsal");
+            system, ConfigFactory.parseMap(Map.of("shares-data", true)), "troupe-read-only");
   }
 
   private static boolean isReplicated(Config config, String id) {
     return !id.isEmpty()
         && config.hasPath(id + ".class")
-        && config.getString(id + ".class").startsWith(ReplicatedJournal.class.getPackageName());
+        && config.getString(id + ".class").startsWith("io.troupe.sharding.plugin.");
   }
 
   @Override
@@ -54,6 +50,12 @@ final class TroupeStores implements TrialRecovery.Stores {
   }
 
   private Plugin readOnly(Plugin own, String kind, Class<?> plugin) {
+    return own.config().isPresent()
+        ? derive(own, kind, plugin)
+        : known.computeIfAbsent(kind + " " + own.id(), key -> derive(own, kind, plugin));
+  }
+
+  private Plugin derive(Plugin own, String kind, Class<?> plugin) {
     Config node = system.settings().config();
     Config all = own.config().map(it -> it.withFallback(node)).orElse(node);
     String model =
@@ -64,7 +66,7 @@ final class TroupeStores implements TrialRecovery.Stores {
     // The replicated journal has no replay filter either.
     Map<String, Object> changes =
         Map.of("class", plugin.getName(), "shares-data", true, "replay-filter.mode", "off");
-    String id = "troupe-rehearsal." + model;
+    String id = "troupe-read-only." + model;
     return new Plugin(
         id,
         Optional.of(ConfigFactory.parseMap(changes).withFallback(all.getConfig(model)).atPath(id)));
@@ -73,25 +75,5 @@ final class TroupeStores implements TrialRecovery.Stores {
   @Override
   public CompletionStage<GetObjectResult<Object>> state(String id) {
     return states.read(id);
-  }
-
-  /** Lists the ids of the kinds of data that a source has, on this thread. */
-  void listIds(CopySource source, Consumer<String> each) {
-    if (source.journal().isPresent()) {
-      BlockingStreams.forEach(
-          system,
-          PersistenceQuery.get(system)
-              .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
-              .currentPersistenceIds(),
-          each);
-    }
-    if (source.stateStore().isPresent()) {
-      BlockingStreams.forEach(
-          system,
-          DurableStateStoreRegistry.get(system)
-              .getDurableStateStoreFor(ReplicatedStateStore.class, ReplicatedStateStore.IDENTIFIER)
-              .currentPersistenceIds(Optional.empty(), Long.MAX_VALUE),
-          each);
-    }
   }
 }

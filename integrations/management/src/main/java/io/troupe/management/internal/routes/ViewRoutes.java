@@ -1,0 +1,193 @@
+package io.troupe.management.internal.routes;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.management.spi.Access;
+import io.troupe.management.spi.Call;
+import io.troupe.management.spi.Json;
+import io.troupe.management.spi.Problem;
+import io.troupe.management.spi.Router;
+import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.spi.StoredViews;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the views, their rows, and the entities of a type. */
+public final class ViewRoutes {
+
+  /** With so many values of the largest size, an answer is still one that the command takes. */
+  private static final int MAX_ROWS = 250;
+
+  private static final int MAX_IDS = 1_000;
+
+  private static final ObjectMapper PARTS =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+  private final ActorSystem<?> system;
+  private final Store store;
+  private final DataReads reads;
+
+  record Summary(
+      String name,
+      List<String> types,
+      long rows,
+      boolean ready,
+      long done,
+      long total,
+      @Nullable String failure) {}
+
+  record Summaries(List<Summary> views) {}
+
+  /**
+   * @param key its parts as texts, as JavaScript would round large numbers
+   */
+  record Row(List<String> key, String persistenceId, PayloadView payload) {}
+
+  record Rows(List<Row> rows, @Nullable String next) {}
+
+  record Ids(List<String> ids, @Nullable String next) {}
+
+  public ViewRoutes(ActorSystem<?> system, Store store, DataReads reads) {
+    this.system = system;
+    this.store = store;
+    this.reads = reads;
+  }
+
+  public void addTo(Router router) {
+    router.get("/troupe/views", Access.DATA, call -> list());
+    router.get("/troupe/views/rows", Access.DATA, this::rows);
+    router.get("/troupe/entities", Access.DATA, this::entities);
+  }
+
+  private <T> CompletionStage<HttpResponse> read(
+      String source,
+      Function<StoredViews, CompletionStage<T>> read,
+      Function<T, HttpResponse> answer) {
+    store.placed();
+    return reads.run(
+        source,
+        () -> {
+          try {
+            return read.apply(
+                StoredViews.ofOpenStore(system).orElseThrow(DataReads.NOT_OPEN::raised));
+          } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(String.valueOf(e.getMessage())).raised();
+          } catch (IllegalStateException e) {
+            throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
+          }
+        },
+        answer);
+  }
+
+  private CompletionStage<HttpResponse> list() {
+    return read(
+        "The views",
+        StoredViews::list,
+        all ->
+            Json.ok(
+                new Summaries(
+                    all.stream()
+                        .map(
+                            it ->
+                                new Summary(
+                                    it.name(),
+                                    it.types(),
+                                    it.rows(),
+                                    it.isReady(),
+                                    it.done(),
+                                    it.total(),
+                                    it.failure().orElse(null)))
+                        .toList())));
+  }
+
+  private CompletionStage<HttpResponse> rows(Call call) {
+    String view = required(call, "view");
+    int limit = (int) call.number("limit", 1, MAX_ROWS, 20);
+    String order = call.parameter("order").orElse("ascending");
+    if (!List.of("ascending", "descending").contains(order)) {
+      throw Problem.badRequest("order is invalid: give ascending or descending.").raised();
+    }
+    return read(
+        "The view",
+        views ->
+            views.rows(
+                view,
+                keyIn(call.parameter("prefix").orElse("[]")),
+                order.equals("descending"),
+                limit,
+                call.parameter("after")),
+        found ->
+            found
+                .map(
+                    page ->
+                        Json.ok(
+                            new Rows(
+                                page.rows().stream().map(ViewRoutes::row).toList(),
+                                page.next().orElse(null))))
+                .orElseGet(
+                    () ->
+                        new Problem(
+                                404,
+                                "No such view",
+                                "No shard keeps a view with this name: /troupe/views lists them.")
+                            .toResponse()));
+  }
+
+  private static Row row(StoredViews.Row row) {
+    return new Row(
+        row.key().stream().map(String::valueOf).toList(),
+        row.persistenceId(),
+        PayloadView.of(row.value()));
+  }
+
+  private CompletionStage<HttpResponse> entities(Call call) {
+    String type = required(call, "type");
+    int limit = (int) call.number("limit", 1, MAX_IDS, 100);
+    return read(
+        "The entities",
+        views -> views.entities(type, limit, call.parameter("after")),
+        page -> Json.ok(new Ids(page.ids(), page.next().orElse(null))));
+  }
+
+  private static String required(Call call, String name) {
+    return call.parameter(name)
+        .filter(value -> !value.isEmpty())
+        .orElseThrow(
+            () ->
+                Problem.badRequest("The parameter " + name + " is missing: add it to the query.")
+                    .raised());
+  }
+
+  /** A text is one part, unless it begins with a bracket. */
+  private static ViewKey keyIn(String prefix) {
+    if (!prefix.startsWith("[")) {
+      return ViewKey.of(prefix);
+    }
+    try {
+      List<Object> parts = new ArrayList<>();
+      for (JsonNode part : PARTS.readTree(prefix)) {
+        if (part.isIntegralNumber() && part.canConvertToLong()) {
+          parts.add(part.longValue());
+        } else {
+          parts.add(
+              part.isTextual() ? part.textValue() : Instant.parse(part.path("time").asText()));
+        }
+      }
+      return new ViewKey(parts);
+    } catch (JsonProcessingException | DateTimeParseException e) {
+      throw new IllegalArgumentException(
+          "the prefix is invalid: give one text, or parts in JSON such as [\"anna\", 3, {\"time\":"
+              + " \"2030-01-31T12:00:00Z\"}]",
+          e);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.troupe.sharding;
+
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.plugins.journal.Names;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key of a row in a {@link View}: texts, whole numbers and times. Keys are ordered by their
+ * first parts, then by their second, and so on; a key comes before those that begin with it. Texts
+ * are ordered by their code points, so capitals come first. If parts differ in kind, numbers come
+ * before times, and times before texts.
+ *
+ * @param parts each a {@link String}, a {@link Long} or an {@link Instant}
+ */
+public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
+
+  /**
+   * Checks the parts, and turns an {@link Integer}, {@link Short} or {@link Byte} into a {@link
+   * Long}.
+   *
+   * @throws IllegalArgumentException if a part is null or of another class, or if the key takes
+   *     more than 1 KiB: 9 bytes for a number, 13 for a time, and 3 beside the UTF-8 of a text
+   */
+  public ViewKey {
+    List<Object> checked = new ArrayList<>(parts.size());
+    for (Object part : parts) {
+      checked.add(check(part));
+    }
+    parts = Collections.unmodifiableList(checked);
+    if (ViewKeys.encode(parts).size() > ViewLimits.MAX_KEY_BYTES) {
+      throw tooLong();
+    }
+  }
+
+  /** Returns the key with these parts, or throws as the constructor does. */
+  public static ViewKey of(Object... parts) {
+    return new ViewKey(Arrays.asList(parts));
+  }
+
+  private static Object check(@Nullable Object part) {
+    if (part instanceof String text) {
+      if (text.length() > ViewLimits.MAX_KEY_BYTES) {
+        throw tooLong();
+      }
+      return Names.require("part of a key", text);
+    } else if (part instanceof Integer || part instanceof Short || part instanceof Byte) {
+      return ((Number) part).longValue();
+    } else if (part instanceof Long || part instanceof Instant) {
+      return part;
+    }
+    throw new IllegalArgumentException(
+        "a part of a view's key is %s: give a String, a whole number or an Instant"
+            .formatted(part == null ? "null" : "a " + part.getClass().getName()));
+  }
+
+  private static IllegalArgumentException tooLong() {
+    return new IllegalArgumentException(
+        "a view's key takes more than %d bytes: cut its texts, or move them to the row's value"
+            .formatted(ViewLimits.MAX_KEY_BYTES));
+  }
+
+  /** Returns a part that is a text, counted from 0. */
+  public String text(int index) {
+    return (String) parts.get(index);
+  }
+
+  /** Returns a part that is a number, counted from 0. */
+  public long number(int index) {
+    return (Long) parts.get(index);
+  }
+
+  /** Returns a part that is a time, counted from 0. */
+  public Instant time(int index) {
+    return (Instant) parts.get(index);
+  }
+
+  @Override
+  public int compareTo(ViewKey other) {
+    return ViewKeys.compare(ViewKeys.encode(parts), ViewKeys.encode(other.parts));
+  }
+}

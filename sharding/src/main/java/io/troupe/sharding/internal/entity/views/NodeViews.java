@@ -1,0 +1,143 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.settings.Section;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.View;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.plugins.ReadOnlyStores;
+import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
+
+/** The views that the types of a node declare, with their builders. Thread-safe. */
+public final class NodeViews {
+
+  private final ActorSystem<?> system;
+  private final Executor usersCode;
+  private final ViewReads reads;
+  private final ConcurrencyLimit recoveries;
+  private final Map<String, RecoveredRows> types = new ConcurrentSkipListMap<>();
+  private final CompletionStage<List<ViewBuilder>> builders;
+  private @Nullable ReadOnlyStores stores;
+
+  public NodeViews(ActorSystem<?> system, NodeId self, ShardAccess access) {
+    Section settings = StoreSettings.section(system.settings().config());
+    Steps steps = Steps.of(system);
+    this.system = system;
+    this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
+    this.reads = new ViewReads(system, access);
+    this.recoveries =
+        new ConcurrencyLimit(settings.number("views.recoveries-at-once"), steps.executor());
+    ViewBuilder.Setup setup =
+        new ViewBuilder.Setup(
+            self,
+            steps,
+            types,
+            settings.duration("views.drop-after", Duration.ofSeconds(1), Duration.ofDays(366)));
+    this.builders =
+        access
+            .open()
+            .thenApply(open -> open.all().stream().map(shard -> builderOf(shard, setup)).toList());
+  }
+
+  private static ViewBuilder builderOf(Shard shard, ViewBuilder.Setup setup) {
+    ViewBuilder builder = new ViewBuilder(shard, setup);
+    shard.link().watchViews(builder::wake);
+    return builder;
+  }
+
+  /**
+   * Checks that the views of a type fit those of the types that were started before.
+   *
+   * @throws IllegalArgumentException if they do not
+   */
+  public void check(String type, List<View<?>> views) {
+    int count = views.size();
+    for (RecoveredRows other : types.values()) {
+      count += other.views().views().size();
+      for (View<?> view : views) {
+        requireSame(view, other.views(), "the type " + Printable.of(type) + " cannot declare");
+      }
+    }
+    if (count > ViewLimits.MAX_VIEWS) {
+      throw new IllegalArgumentException(
+          "with the type %s there would be %d views, and at most %d are kept: let one view serve several queries, with a first part of its keys for each"
+              .formatted(Printable.of(type), count, ViewLimits.MAX_VIEWS));
+    }
+  }
+
+  private static void requireSame(View<?> view, TypeViews type, String refusal) {
+    for (View<?> declared : type.views()) {
+      if (declared.name().equals(view.name()) && !declared.equals(view)) {
+        throw new IllegalArgumentException(
+            "%s the view %s with values of %s, as the type %s declares it with values of %s: use one View for both, or two names"
+                .formatted(
+                    refusal,
+                    view.name(),
+                    view.valueClass().getName(),
+                    Printable.of(type.type()),
+                    declared.valueClass().getName()));
+      }
+    }
+  }
+
+  /**
+   * Has the views of a type built in the shards that this node leads.
+   *
+   * @param behaviors makes the behavior of an entity id, without its effects
+   */
+  public synchronized void add(TypeViews type, Function<String, Behavior<?>> behaviors) {
+    if (type.views().isEmpty()) {
+      return;
+    } else if (stores == null) {
+      stores = new ReadOnlyStores(system.classicSystem());
+    }
+    types.put(
+        type.type(), new RecoveredRows(system, type, behaviors, stores, recoveries, usersCode));
+    builders.thenAccept(all -> all.forEach(ViewBuilder::wake));
+  }
+
+  /**
+   * Returns the names of the types that declare a view.
+   *
+   * @throws IllegalStateException if there is none
+   * @throws IllegalArgumentException if they declare it with another class of values
+   */
+  public List<String> typesOf(View<?> view) {
+    types.values().forEach(type -> requireSame(view, type.views(), "nobody can read"));
+    List<String> names = typesOf(view.name());
+    if (names.isEmpty()) {
+      throw new IllegalStateException(
+          "this node has started no type with the view %s: add it with DurableEffects.view, and call init first"
+              .formatted(view.name()));
+    }
+    return names;
+  }
+
+  /** Returns the names of the types that declare a view with this name. */
+  public List<String> typesOf(String view) {
+    return types.values().stream()
+        .map(RecoveredRows::views)
+        .filter(type -> type.views().stream().anyMatch(it -> it.name().equals(view)))
+        .map(TypeViews::type)
+        .toList();
+  }
+
+  public ViewReads reads() {
+    return reads;
+  }
+}

@@ -1,0 +1,58 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.View;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.pekko.TrialRecovery;
+import io.troupe.sharding.internal.plugins.ReadOnlyStores;
+import io.troupe.sharding.internal.proto.views.RowsOfEntity;
+import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Makes the rows of entities for a build. It recovers a copy of each behavior that gets no command
+ * and no signal, and so neither starts nor disturbs the entity. Thread-safe.
+ *
+ * @param behaviors makes the behavior of an entity id
+ * @param limit shared by all types of a node
+ */
+record RecoveredRows(
+    ActorSystem<?> system,
+    TypeViews views,
+    Function<String, Behavior<?>> behaviors,
+    ReadOnlyStores stores,
+    ConcurrencyLimit limit,
+    Executor usersCode) {
+
+  /** Returns an entity's rows in all views of its type. A failure is part of the result. */
+  CompletionStage<RowsOfEntity> of(String entityId) {
+    String id = views.type() + "|" + entityId;
+    return limit
+        .take(() -> recover(id, entityId))
+        .handleAsync(
+            (recovered, failure) -> {
+              RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
+              for (View<?> view : views.views()) {
+                entity.addViews(
+                    failure == null
+                        ? views.rowsOrFailure(view, recovered.state())
+                        : TypeViews.failure(view, Stages.causeOf(failure)));
+              }
+              return entity.build();
+            },
+            usersCode);
+  }
+
+  /** No entity of a type with durable effects can start under such an id, so it has no rows. */
+  private CompletionStage<TrialRecovery.Recovered> recover(String id, String entityId) {
+    return entityId.contains("|") || ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES
+        ? CompletableFuture.completedStage(new TrialRecovery.Recovered(null, "", 0))
+        : TrialRecovery.run(system, id, () -> behaviors.apply(entityId), stores);
+  }
+}

@@ -1,0 +1,106 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
+import io.troupe.sharding.internal.proto.views.RowsOfView;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * The views of one type of entity. Makes an entity's rows as they are stored, within their limits.
+ * Runs users' code. Thread-safe.
+ */
+public record TypeViews(
+    DurableEffects<?, ?, Object> effects, Function<Object, Serialized> serializer) {
+
+  public String type() {
+    return effects.typeKey().name();
+  }
+
+  public List<View<?>> views() {
+    return effects.views();
+  }
+
+  /**
+   * Returns an entity's rows in a view.
+   *
+   * @param state null for one that has no rows
+   * @throws IllegalStateException if the function throws, or its rows cannot be stored
+   */
+  public RowsOfView rowsOf(View<?> view, String entityId, @Nullable Object state) {
+    try {
+      return encode(view, state);
+    } catch (Exception e) { // Scala code and serializers throw checked exceptions, too
+      throw new IllegalStateException(
+          "nothing is written for %s, as its rows in the view %s cannot be made: %s"
+              .formatted(
+                  Printable.of(type() + "|" + entityId), view.name(), Printable.of(e.toString())),
+          e);
+    }
+  }
+
+  /** Returns an entity's rows in a view, or else why it has none. */
+  RowsOfView rowsOrFailure(View<?> view, @Nullable Object state) {
+    try {
+      return encode(view, state);
+    } catch (Exception | StackOverflowError | AssertionError e) {
+      return failure(view, e);
+    }
+  }
+
+  static RowsOfView failure(View<?> view, Throwable why) {
+    String text = why.toString();
+    return RowsOfView.newBuilder()
+        .setView(view.name())
+        .setFailure(text.substring(0, Math.min(text.length(), RowLimits.MAX_REASON_CHARS)))
+        .build();
+  }
+
+  private RowsOfView encode(View<?> view, @Nullable Object state) {
+    RowsOfView.Builder rows = RowsOfView.newBuilder().setView(view.name());
+    if (state == null) {
+      return rows.build();
+    }
+    int bytes = 0;
+    for (Map.Entry<ViewKey, ?> row : effects.rows(view, state).entrySet()) {
+      ByteString key = ViewKeys.encode(row.getKey().parts());
+      Serialized value = serialize(row.getValue());
+      bytes += key.size() + value.getSerializedSize();
+      if (bytes > ViewLimits.MAX_BYTES_OF_ENTITY) {
+        throw new IllegalArgumentException(
+            "the rows of one entity take more than %d bytes: put fewer or smaller ones"
+                .formatted(ViewLimits.MAX_BYTES_OF_ENTITY));
+      }
+      rows.addRows(KeyedValue.newBuilder().setKey(key).setValue(value));
+    }
+    return rows.build();
+  }
+
+  private Serialized serialize(Object value) {
+    Serialized serialized;
+    try {
+      serialized = serializer.apply(value);
+    } catch (Exception e) { // serializers throw checked exceptions, too
+      throw new IllegalArgumentException(
+          "a value of %s cannot be serialized: bind its class to a serializer in pekko.actor.serialization-bindings (%s)"
+              .formatted(value.getClass().getName(), e),
+          e);
+    }
+    if (serialized.getSerializedSize() > ViewLimits.MAX_VALUE_BYTES) {
+      throw new IllegalArgumentException(
+          "the value of a row takes %d bytes, and at most %d are stored: put less into it, and ask the entity for the rest"
+              .formatted(serialized.getSerializedSize(), ViewLimits.MAX_VALUE_BYTES));
+    }
+    return serialized;
+  }
+}

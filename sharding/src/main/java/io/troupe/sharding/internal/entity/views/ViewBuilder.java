@@ -1,0 +1,295 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.persistence.Printable;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.View;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.views.DropView;
+import io.troupe.sharding.internal.proto.views.KeepViews;
+import io.troupe.sharding.internal.proto.views.KeptView;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.proto.views.ReadOutdated;
+import io.troupe.sharding.internal.proto.views.RebuildRows;
+import io.troupe.sharding.internal.proto.views.RowsOfEntity;
+import io.troupe.sharding.internal.proto.views.RowsOfView;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Builds and drops the views of one shard while this node leads it. All progress is stored in the
+ * shard, so the next leader goes on. It takes one step at a time, and does nothing while all views
+ * are ready. Thread-safe.
+ */
+final class ViewBuilder {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ViewBuilder.class);
+
+  private static final int ENTITIES_IN_STEP = 64;
+
+  /** A command has at most so many bytes of rows, and those of one entity more. */
+  private static final int BYTES_IN_COMMAND = 64 << 10;
+
+  private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+  private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+
+  /**
+   * The parts that the builders of a node share.
+   *
+   * @param types those that this node has started with views, by name
+   * @param dropAfter how long this node must lead a shard before it drops a view that it lacks
+   */
+  record Setup(NodeId self, Steps steps, Map<String, RecoveredRows> types, Duration dropAfter) {}
+
+  /** A pass through the marked entities of one view. */
+  private static final class Pass {
+    private ByteString from = ByteString.EMPTY;
+    private boolean hasFailed;
+    private Duration retry = FIRST_RETRY;
+    private long notBeforeNanos;
+
+    private Pass(long nowNanos) {
+      this.notBeforeNanos = nowNanos;
+    }
+  }
+
+  private final Shard shard;
+  private final Setup setup;
+  private final AtomicBoolean isWatching = new AtomicBoolean();
+  private volatile boolean leads;
+  private volatile long leadsFromNanos;
+
+  /** The calls of {@link #wake} that no run has answered; a run is under way unless this is 0. */
+  private final AtomicInteger wakes = new AtomicInteger();
+
+  // These belong to the run.
+  private final Map<Integer, Pass> passes = new HashMap<>();
+  private @Nullable Cancellable alarm;
+  private int turn;
+
+  ViewBuilder(Shard shard, Setup setup) {
+    this.shard = shard;
+    this.setup = setup;
+  }
+
+  /** Looks for work, if this node leads the shard. Returns at once. */
+  void wake() {
+    if (!isWatching.getAndSet(true)) {
+      shard.group().watchLeader(now -> onLeader(now.isOf(setup.self())));
+    }
+    if (leads && wakes.getAndIncrement() == 0) {
+      setup.steps().repeat(this::stepOrPause);
+    }
+  }
+
+  private void onLeader(boolean isSelf) {
+    if (isSelf && !leads) {
+      leadsFromNanos = setup.steps().nowNanos();
+    }
+    leads = isSelf;
+    wake();
+  }
+
+  private CompletionStage<Boolean> stepOrPause() {
+    int answered = wakes.get();
+    CompletionStage<Boolean> step =
+        leads
+            ? shard
+                .awaitViews()
+                .thenCompose(level -> ViewReads.keptBy(shard))
+                .thenComposeAsync(this::step, setup.steps().executor())
+            : CompletableFuture.completedStage(false);
+    return step.exceptionallyCompose(
+            failure -> {
+              LOG.debug(
+                  "a step for the views of shard {} has failed, and is repeated",
+                  shard.number(),
+                  failure);
+              return setup.steps().pause(Duration.ofSeconds(1));
+            })
+        .thenApply(hasWorked -> hasWorked || !wakes.compareAndSet(answered, 0));
+  }
+
+  /**
+   * The kinds of work take turns, so that none waits for a long build. Returns whether there was
+   * any.
+   */
+  private CompletionStage<Boolean> step(KeptViews kept) {
+    long now = setup.steps().nowNanos();
+    List<Supplier<CompletionStage<?>>> work = new ArrayList<>();
+    long sleepNanos = Long.MAX_VALUE;
+    for (RecoveredRows type : setup.types().values()) {
+      List<String> unlisted = unlisted(type.views(), kept);
+      if (!unlisted.isEmpty()) {
+        KeepViews.Builder keep =
+            KeepViews.newBuilder().setType(type.views().type()).addAllViews(unlisted);
+        work.add(() -> write(Command.newBuilder().setKeepViews(keep)));
+      }
+    }
+    passes
+        .keySet()
+        .retainAll(
+            kept.getViewsList().stream()
+                .filter(it -> it.getOutdated() > 0)
+                .map(KeptView::getNumber)
+                .toList());
+    for (KeptView view : kept.getViewsList()) {
+      RecoveredRows type = setup.types().get(view.getType());
+      long waitNanos = Long.MAX_VALUE;
+      if (view.getIsDropped() || type == null || !isAmong(view, type.views())) {
+        waitNanos = view.getIsDropped() ? 0 : leadsFromNanos + setup.dropAfter().toNanos() - now;
+        if (waitNanos <= 0) {
+          work.add(() -> drop(view));
+        }
+      } else if (view.getOutdated() > 0 && !view.hasNextId()) {
+        Pass pass = passes.computeIfAbsent(view.getNumber(), number -> new Pass(now));
+        waitNanos = pass.notBeforeNanos - now;
+        if (waitNanos <= 0) {
+          work.add(() -> rebuild(view, type, pass));
+        }
+      }
+      sleepNanos = Math.min(sleepNanos, waitNanos);
+    }
+    if (work.isEmpty()) {
+      wakeAfter(sleepNanos);
+      return CompletableFuture.completedStage(false);
+    }
+    return work.get(Math.floorMod(turn++, work.size())).get().thenApply(done -> true);
+  }
+
+  /** Returns the views that the shard does not keep, or whose entities it has not all marked. */
+  private static List<String> unlisted(TypeViews type, KeptViews kept) {
+    List<String> names = new ArrayList<>(type.views().stream().map(View::name).toList());
+    for (KeptView view : kept.getViewsList()) {
+      if (view.getType().equals(type.type()) && !view.getIsDropped() && !view.hasNextId()) {
+        names.remove(view.getName());
+      }
+    }
+    return names;
+  }
+
+  private static boolean isAmong(KeptView view, TypeViews type) {
+    return type.views().stream().anyMatch(it -> it.name().equals(view.getName()));
+  }
+
+  private void wakeAfter(long nanos) {
+    if (alarm != null) {
+      alarm.cancel();
+    }
+    Steps steps = setup.steps();
+    alarm =
+        nanos == Long.MAX_VALUE
+            ? null
+            : steps
+                .scheduler()
+                .scheduleOnce(
+                    Duration.ofNanos(Math.min(nanos, LAST_RETRY.toNanos())),
+                    this::wake,
+                    steps.executor());
+  }
+
+  private CompletionStage<?> drop(KeptView view) {
+    if (!view.getIsDropped()) {
+      LOG.info(
+          "shard {} drops the view {} of type {}, as this node has not started the type with it",
+          shard.number(),
+          view.getName(),
+          Printable.of(view.getType()));
+    }
+    return write(
+        Command.newBuilder().setDropView(DropView.newBuilder().setNumber(view.getNumber())));
+  }
+
+  private CompletionStage<?> rebuild(KeptView view, RecoveredRows type, Pass pass) {
+    ReadOutdated.Builder next =
+        ReadOutdated.newBuilder()
+            .setNumber(view.getNumber())
+            .setFrom(pass.from)
+            .setLimit(ENTITIES_IN_STEP);
+    return shard
+        .readRows(Query.newBuilder().setOutdated(next))
+        .thenApply(Reply::getListing)
+        .thenComposeAsync(
+            marked -> {
+              List<CompletableFuture<RowsOfEntity>> rows =
+                  marked.getRowsList().stream()
+                      .map(id -> type.of(id.getKey().toStringUtf8()).toCompletableFuture())
+                      .toList();
+              return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
+                  .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())
+                  .thenCompose(
+                      made ->
+                          store(made, marked.getLastMark())
+                              .thenRun(() -> advance(pass, view, marked, made)));
+            },
+            setup.steps().executor());
+  }
+
+  private CompletionStage<?> store(List<RowsOfEntity> entities, long lastMark) {
+    if (entities.isEmpty()) {
+      return CompletableFuture.completedStage(Done.getInstance());
+    }
+    int count = 0;
+    for (long bytes = 0; count < entities.size() && bytes < BYTES_IN_COMMAND; count++) {
+      bytes += entities.get(count).getSerializedSize();
+    }
+    List<RowsOfEntity> rest = entities.subList(count, entities.size());
+    RebuildRows.Builder rows =
+        RebuildRows.newBuilder().setLastMark(lastMark).addAllEntities(entities.subList(0, count));
+    return write(Command.newBuilder().setRebuildRows(rows))
+        .thenCompose(done -> store(rest, lastMark));
+  }
+
+  /** After a pass in which rows could not be made, the next one waits, and longer each time. */
+  private void advance(Pass pass, KeptView view, Listing marked, List<RowsOfEntity> made) {
+    for (RowsOfEntity entity : made) {
+      for (RowsOfView rows : entity.getViewsList()) {
+        if (!pass.hasFailed
+            && rows.getView().equals(view.getName())
+            && !rows.getFailure().isEmpty()) {
+          pass.hasFailed = true;
+          LOG.warn(
+              "the view {} cannot be read until the rows of {} can be made, which is tried again:"
+                  + " {}",
+              view.getName(),
+              Printable.of(entity.getPersistenceId()),
+              Printable.of(rows.getFailure()));
+        }
+      }
+    }
+    pass.from = marked.hasCompleteTo() ? ViewKeys.after(marked.getCompleteTo()) : ByteString.EMPTY;
+    if (!marked.hasCompleteTo()) {
+      pass.retry =
+          pass.hasFailed
+              ? Collections.min(List.of(pass.retry.multipliedBy(2), LAST_RETRY))
+              : FIRST_RETRY;
+      pass.notBeforeNanos = setup.steps().nowNanos() + pass.retry.toNanos();
+      pass.hasFailed = false;
+    }
+  }
+
+  private CompletionStage<Done> write(Command.Builder command) {
+    return shard.write(command.build()).thenApply(Results::done);
+  }
+}

@@ -1,0 +1,217 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.sharding.EntityPage;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.proto.views.ReadEntities;
+import io.troupe.sharding.internal.proto.views.ReadKeptViews;
+import io.troupe.sharding.internal.proto.views.ReadView;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Reads views and lists of entities from all shards. Stages may end on a thread of consensus.
+ * Thread-safe.
+ */
+public final class ViewReads {
+
+  /** A read waits for a view that lacks no more entities than these, and for so long. */
+  private static final int FEW_ENTITIES = 1_000;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration BETWEEN_TRIES = Duration.ofMillis(50);
+  private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(1);
+
+  /** A build that has a failure, and has got no further in so many reports, has failed. */
+  private static final int REPORTS_WITHOUT_PROGRESS = 10;
+
+  private static final ViewKeys.Range ALL = ViewKeys.prefix(List.of());
+
+  private final ShardAccess access;
+  private final Steps steps;
+  private final Executor usersCode;
+
+  public ViewReads(ActorSystem<?> system, ShardAccess access) {
+    this.access = access;
+    this.steps = Steps.of(system);
+    this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
+  }
+
+  private CompletionStage<List<Shard>> shards() {
+    return access
+        .open()
+        .thenCompose(open -> open.all().get(0).awaitViews().thenApply(level -> open.all()));
+  }
+
+  /** Reads a page of a view of some types. */
+  public CompletionStage<MergedRows> rows(
+      String view, Collection<String> types, PageRequest request) {
+    return shards().thenCompose(shards -> rows(shards, view, types, request, steps.nowNanos()));
+  }
+
+  private CompletionStage<MergedRows> rows(
+      List<Shard> shards,
+      String view,
+      Collection<String> types,
+      PageRequest request,
+      long startNanos) {
+    AtomicBoolean lacksRows = new AtomicBoolean();
+    List<MergedPage.Part> parts = new ArrayList<>();
+    for (Shard shard : shards) {
+      for (String type : types) {
+        ReadView which =
+            ReadView.newBuilder()
+                .setType(type)
+                .setView(view)
+                .setIsDescending(request.isDescending())
+                .build();
+        parts.add((range, limit) -> read(shard, which, range, limit, lacksRows));
+      }
+    }
+    return MergedPage.read(parts, request, steps)
+        .thenCompose(
+            page ->
+                lacksRows.get()
+                    ? waitOrFail(view, types, startNanos)
+                        .thenCompose(waited -> rows(shards, view, types, request, startNanos))
+                    : CompletableFuture.completedStage(page));
+  }
+
+  private static CompletionStage<Listing> read(
+      Shard shard, ReadView which, ViewKeys.Range range, int limit, AtomicBoolean lacksRows) {
+    ReadView.Builder query =
+        which.toBuilder().setFrom(range.from()).setUntil(range.until()).setLimit(limit);
+    return shard
+        .readRows(Query.newBuilder().setView(query))
+        .thenApply(
+            reply -> {
+              lacksRows.compareAndSet(false, reply.getListing().getIsNotReady());
+              return reply.getListing();
+            });
+  }
+
+  private CompletionStage<?> waitOrFail(String view, Collection<String> types, long startNanos) {
+    return state(view, types)
+        .thenCompose(
+            state -> {
+              if (state.total() - state.done() > FEW_ENTITIES
+                  || state.failure().isPresent()
+                  || steps.nowNanos() - startNanos > PATIENCE.toNanos()) {
+                throw state.notReady(view);
+              }
+              return steps.pause(BETWEEN_TRIES);
+            });
+  }
+
+  /**
+   * Reads a page of the ids of a type's entities.
+   *
+   * @throws IllegalArgumentException if the type, the limit or the cursor is invalid
+   */
+  public CompletionStage<EntityPage> entities(String type, int limit, Optional<String> after) {
+    Cursors cursors = Cursors.ofEntities(Names.require("entity type", type));
+    PageRequest request = new PageRequest(ALL, false, limit, after.map(cursors::decode));
+    return shards()
+        .thenCompose(
+            shards ->
+                MergedPage.read(
+                    shards.stream().map(shard -> entitiesOf(shard, type)).toList(), request, steps))
+        .thenApply(
+            page ->
+                new EntityPage(
+                    page.rows().stream().map(row -> row.getKey().toStringUtf8()).toList(),
+                    page.next().map(cursors::encode)));
+  }
+
+  private static MergedPage.Part entitiesOf(Shard shard, String type) {
+    return (range, limit) ->
+        shard
+            .readRows(
+                Query.newBuilder()
+                    .setEntities(
+                        ReadEntities.newBuilder()
+                            .setType(type)
+                            .setFrom(range.from())
+                            .setLimit(limit)))
+            .thenApply(Reply::getListing);
+  }
+
+  /** Returns the views that each shard keeps. */
+  public CompletionStage<List<KeptViews>> kept() {
+    return shards()
+        .thenCompose(
+            shards -> {
+              List<CompletableFuture<KeptViews>> answers =
+                  shards.stream().map(shard -> keptBy(shard).toCompletableFuture()).toList();
+              return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                  .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
+            });
+  }
+
+  static CompletionStage<KeptViews> keptBy(Shard shard) {
+    return shard
+        .readRows(Query.newBuilder().setKeptViews(ReadKeptViews.getDefaultInstance()))
+        .thenApply(Reply::getKeptViews);
+  }
+
+  private CompletionStage<ViewState> state(String view, Collection<String> types) {
+    return kept().thenApply(shards -> ViewState.of(shards, view, types));
+  }
+
+  /** Completes when a view of some types is ready, and fails if its build is stuck at a failure. */
+  public CompletionStage<Done> whenReady(
+      String view, Collection<String> types, Consumer<Progress> progress) {
+    Watch watch = new Watch(view, progress);
+    return steps
+        .repeat(() -> state(view, types).thenComposeAsync(watch::goesOn, usersCode))
+        .thenApply(ended -> Done.getInstance());
+  }
+
+  /** Follows one build for {@link #whenReady}. */
+  private final class Watch {
+    private final String view;
+    private final Consumer<Progress> progress;
+    private Duration pause = BETWEEN_TRIES;
+    private long done;
+    private int stuckReports;
+
+    private Watch(String view, Consumer<Progress> progress) {
+      this.view = view;
+      this.progress = progress;
+    }
+
+    private CompletionStage<Boolean> goesOn(ViewState state) {
+      if (state.isReady()) {
+        return CompletableFuture.completedStage(false);
+      }
+      stuckReports = state.failure().isPresent() && state.done() == done ? stuckReports + 1 : 0;
+      done = state.done();
+      if (stuckReports == REPORTS_WITHOUT_PROGRESS) {
+        throw state.notReady(view);
+      }
+      progress.accept(new Progress("entities", state.done(), state.total()));
+      pause = Collections.min(List.of(pause.multipliedBy(2), BETWEEN_REPORTS));
+      return steps.pause(pause);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.ViewNotReadyException;
+import io.troupe.sharding.internal.proto.views.KeptView;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far a view is in all shards together.
+ *
+ * @param done the entities whose rows were made in the present build
+ * @param total the entities of that build that the shards have listed so far
+ * @param isListed whether all shards keep the view, and have listed their entities
+ * @param failure names an entity whose rows cannot be made, and says why
+ */
+public record ViewState(
+    long rows, long done, long total, boolean isListed, Optional<String> failure) {
+
+  /** Adds up what each shard keeps of a view of some types. */
+  public static ViewState of(List<KeptViews> shards, String view, Collection<String> types) {
+    List<KeptView> parts =
+        shards.stream()
+            .flatMap(shard -> shard.getViewsList().stream())
+            .filter(
+                it ->
+                    !it.getIsDropped() && it.getName().equals(view) && types.contains(it.getType()))
+            .toList();
+    long total = parts.stream().mapToLong(KeptView::getMarked).sum();
+    return new ViewState(
+        parts.stream().mapToLong(KeptView::getRows).sum(),
+        total - parts.stream().mapToLong(KeptView::getOutdated).sum(),
+        total,
+        parts.size() == shards.size() * types.size()
+            && parts.stream().noneMatch(KeptView::hasNextId),
+        parts.stream()
+            .filter(it -> !it.getFailure().isEmpty())
+            .findFirst()
+            .map(
+                it ->
+                    "the rows of %s cannot be made: %s"
+                        .formatted(
+                            Printable.of(it.getType() + "|" + it.getFailedId()),
+                            Printable.of(it.getFailure()))));
+  }
+
+  public boolean isReady() {
+    return isListed && done == total;
+  }
+
+  ViewNotReadyException notReady(String view) {
+    String advice =
+        failure
+            .map(why -> ", but " + why + ". Correct the view's function, or the entity")
+            .orElse(
+                isListed
+                    ? ": read again later, or wait with Views.whenReady"
+                    : ", and more may follow: read again later. If this lasts, see that all nodes"
+                        + " start the type with this view");
+    return new ViewNotReadyException(
+        "the view %s is being built. It has %d of %d entities%s"
+            .formatted(view, done, total, advice),
+        done,
+        total);
+  }
+}

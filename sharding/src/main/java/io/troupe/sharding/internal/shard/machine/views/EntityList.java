@@ -1,0 +1,106 @@
+package io.troupe.sharding.internal.shard.machine.views;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Finds the entities of a type in a shard: the ids {@code TYPE|id} that have had an event, or have
+ * a durable state.
+ */
+record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
+
+  /** One call looks at no more keys of each kind than these, and at no more bytes. */
+  private static final int MAX_VISITED = 4_000;
+
+  private static final int MAX_VISITED_BYTES = 8 << 20;
+
+  boolean exists(String persistenceId) {
+    return streams.get(persistenceId).getNumber() != 0
+        || overlay.get(keys.state(persistenceId)).filter(EntityList::hasState).isPresent();
+  }
+
+  private static boolean hasEvents(ByteBuffer stream) {
+    return Overlay.parse(stream, StreamRecord.parser()).getNumber() != 0;
+  }
+
+  private static boolean hasState(ByteBuffer state) {
+    return Overlay.parse(state, StateRecord.parser()).hasState();
+  }
+
+  /** Lists entity ids from one on. */
+  Listing.Builder read(String type, ByteString from, int limit) {
+    ListingBuilder page = new ListingBuilder(limit);
+    Scan scan = new Scan(page.limit());
+    scan.add(keys.stream(type + "|"), from, EntityList::hasEvents);
+    scan.add(keys.state(type + "|"), from, EntityList::hasState);
+    byte[] end = scan.completeTo;
+    for (byte[] id : end == null ? scan.found : scan.found.headSet(end, true)) {
+      if (!page.add(id)) {
+        return page.listing();
+      }
+    }
+    return end == null ? page.listing() : page.listing().setCompleteTo(ByteString.copyFrom(end));
+  }
+
+  /** The ids in the keys of streams and of states. */
+  private final class Scan {
+    private final NavigableSet<byte[]> found = new TreeSet<>(Arrays::compareUnsigned);
+    private final int limit;
+    private byte @Nullable [] completeTo;
+
+    // Of the present kind of keys.
+    private byte[] last = new byte[0];
+    private int taken;
+    private int visited;
+    private long visitedBytes;
+
+    private Scan(int limit) {
+      this.limit = limit;
+    }
+
+    private void add(byte[] prefix, ByteString from, Predicate<ByteBuffer> exists) {
+      taken = 0;
+      visited = 0;
+      visitedBytes = 0;
+      overlay.scan(
+          ByteString.copyFrom(prefix).concat(from).toByteArray(),
+          prefix,
+          (key, value) -> visit(Arrays.copyOfRange(key, prefix.length, key.length), value, exists));
+    }
+
+    private boolean visit(byte[] id, ByteBuffer value, Predicate<ByteBuffer> exists) {
+      if (taken == limit || visited == MAX_VISITED || visitedBytes > MAX_VISITED_BYTES) {
+        if (completeTo == null || Arrays.compareUnsigned(last, completeTo) < 0) {
+          completeTo = last;
+        }
+        return false;
+      }
+      visited++;
+      visitedBytes += id.length + value.remaining();
+      last = id;
+      if (id.length > 0 && exists.test(value)) {
+        found.add(id);
+        taken++;
+      }
+      return true;
+    }
+  }
+
+  /** Returns the entity id in {@code TYPE|id}, as keys have it. */
+  static byte[] idIn(String persistenceId) {
+    return persistenceId.substring(persistenceId.indexOf('|') + 1).getBytes(UTF_8);
+  }
+}

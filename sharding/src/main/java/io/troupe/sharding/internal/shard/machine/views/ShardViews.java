@@ -1,0 +1,294 @@
+package io.troupe.sharding.internal.shard.machine.views;
+
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Refused;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.views.DropView;
+import io.troupe.sharding.internal.proto.views.KeepViews;
+import io.troupe.sharding.internal.proto.views.KeptView;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.proto.views.ReadEntities;
+import io.troupe.sharding.internal.proto.views.ReadOutdated;
+import io.troupe.sharding.internal.proto.views.ReadView;
+import io.troupe.sharding.internal.proto.views.RebuildRows;
+import io.troupe.sharding.internal.proto.views.RowsOfEntity;
+import io.troupe.sharding.internal.proto.views.RowsOfView;
+import io.troupe.sharding.internal.shard.machine.records.Replies;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.KeysOfView;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Carries out the commands and answers the queries of {@code views.proto}. The shard itself keeps
+ * the rule of views: each change of an entity either brings its rows, or marks it as outdated, and
+ * a view with such a mark is not read. So it does not matter who writes, or which views a leader
+ * knows.
+ */
+public final class ShardViews {
+
+  /** One command marks so many entities for each view. */
+  private static final int MARKS_IN_STEP = 1_000;
+
+  /** Views that are no longer declared count too, until they are dropped. */
+  private static final int MAX_KEPT = 2 * ViewLimits.MAX_VIEWS;
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Digest digest;
+  private final EntityList entities;
+  private final List<StoredView> views = new ArrayList<>();
+  private final Overlay.Entry stored;
+  private int lastNumber;
+  private long lastMark;
+  private boolean hasNewWork;
+
+  public ShardViews(ShardKeys keys, Overlay overlay, Digest digest, Streams streams) {
+    this.keys = keys;
+    this.overlay = overlay;
+    this.digest = digest;
+    this.entities = new EntityList(keys, overlay, streams);
+    this.stored =
+        new Overlay.Entry(KeysOfView.keptViews(keys)) {
+          @Override
+          protected byte[] value() {
+            return kept().toByteArray();
+          }
+
+          @Override
+          protected int valueBytes() {
+            return 64 * views.size();
+          }
+        };
+  }
+
+  /** Takes the views that are stored. */
+  public void read() {
+    KeptViews kept =
+        overlay.get(stored.key(), KeptViews.parser()).orElse(KeptViews.getDefaultInstance());
+    views.clear();
+    kept.getViewsList().forEach(view -> views.add(new StoredView(view, keys, overlay, digest)));
+    lastNumber = kept.getLastNumber();
+    lastMark = kept.getLastMark();
+    hasNewWork = !views.isEmpty();
+  }
+
+  private KeptViews kept() {
+    KeptViews.Builder kept = KeptViews.newBuilder().setLastNumber(lastNumber).setLastMark(lastMark);
+    views.forEach(view -> kept.addViews(view.record.build()));
+    return kept.build();
+  }
+
+  /** Returns whether the leader may have got work after the last call. */
+  public boolean takeHasNewWork() {
+    boolean had = hasNewWork;
+    hasNewWork = false;
+    return had;
+  }
+
+  /** Changes each view of an id's type that is not dropped. */
+  private void change(String id, Consumer<StoredView> change) {
+    for (StoredView view : views) {
+      if (!view.record.getIsDropped() && isOfType(id, view)) {
+        change.accept(view);
+        overlay.put(stored);
+      }
+    }
+  }
+
+  private static boolean isOfType(String id, StoredView view) {
+    String type = view.record.getType();
+    return id.length() > type.length() + 1
+        && id.charAt(type.length()) == '|'
+        && id.startsWith(type);
+  }
+
+  /** An entity's events or state were written, with the rows of some views. */
+  public void written(String id, List<RowsOfView> rows) {
+    change(
+        id,
+        view ->
+            rowsFor(view, rows)
+                .ifPresentOrElse(own -> view.replace(id, own.getRowsList()), () -> mark(view, id)));
+  }
+
+  private static Optional<RowsOfView> rowsFor(StoredView view, List<RowsOfView> rows) {
+    for (RowsOfView each : rows) {
+      if (each.getView().equals(view.record.getName())) {
+        return Optional.of(each);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Events were deleted, or snapshots saved or deleted. An actor that does so keeps its state, but
+   * may mislead a recovery that is under way. Anybody else may have changed the state.
+   *
+   * @param run as in Claim; 0 for whoever is no persistent actor
+   */
+  public void historyChanged(String id, long run) {
+    change(
+        id,
+        view -> {
+          if (run == 0 || view.markOf(id) > 0) {
+            mark(view, id);
+          }
+        });
+  }
+
+  private void mark(StoredView view, String id) {
+    view.mark(EntityList.idIn(id), ++lastMark);
+    hasNewWork = true;
+  }
+
+  /** Removes an id from all views, also from those that are being dropped. */
+  public void erase(String id) {
+    for (StoredView view : views) {
+      if (isOfType(id, view)) {
+        view.erase(id);
+        overlay.put(stored);
+      }
+    }
+  }
+
+  /** A restore loads entities without rows, so all entities must be marked again. */
+  public void startOver() {
+    for (StoredView view : views) {
+      view.record.setNextId(ByteString.EMPTY).setMarked(view.record.getOutdated());
+      overlay.put(stored);
+      hasNewWork = true;
+    }
+  }
+
+  public Reply keep(KeepViews keep) {
+    long missing =
+        keep.getViewsList().stream().filter(it -> find(keep.getType(), it).isEmpty()).count();
+    if (views.size() + missing > MAX_KEPT) {
+      return Replies.refused(
+          Refused.Reason.NOT_NEXT, "the shard keeps " + views.size() + " views already");
+    }
+    for (String name : keep.getViewsList()) {
+      StoredView view = find(keep.getType(), name).orElseGet(() -> add(keep.getType(), name));
+      if (view.record.hasNextId()) {
+        markSome(view);
+      }
+      overlay.put(stored);
+    }
+    hasNewWork = true;
+    return Replies.DONE;
+  }
+
+  private StoredView add(String type, String name) {
+    KeptView.Builder record =
+        KeptView.newBuilder().setNumber(++lastNumber).setType(type).setName(name);
+    StoredView view =
+        new StoredView(record.setNextId(ByteString.EMPTY).build(), keys, overlay, digest);
+    views.add(view);
+    return view;
+  }
+
+  private void markSome(StoredView view) {
+    Listing.Builder next =
+        entities.read(view.record.getType(), view.record.getNextId(), MARKS_IN_STEP);
+    for (KeyedValue entity : next.getRowsList()) {
+      view.mark(entity.getKey().toByteArray(), ++lastMark);
+    }
+    if (next.hasCompleteTo()) {
+      view.record.setNextId(ViewKeys.after(next.getCompleteTo()));
+    } else {
+      view.record.clearNextId();
+    }
+  }
+
+  public Reply rebuild(RebuildRows rebuild) {
+    for (RowsOfEntity entity : rebuild.getEntitiesList()) {
+      String id = entity.getPersistenceId();
+      change(
+          id,
+          view -> {
+            long mark = view.markOf(id);
+            if (mark > 0 && mark <= rebuild.getLastMark()) {
+              rowsFor(view, entity.getViewsList()).ifPresent(rows -> rebuild(view, id, rows));
+            }
+          });
+    }
+    return Replies.DONE;
+  }
+
+  private void rebuild(StoredView view, String id, RowsOfView rows) {
+    if (!entities.exists(id)) {
+      view.replace(id, List.of());
+    } else if (rows.getFailure().isEmpty()) {
+      view.replace(id, rows.getRowsList());
+    } else if (id.length() <= RowLimits.MAX_NAME_BYTES) {
+      view.record.setFailedId(id.substring(id.indexOf('|') + 1)).setFailure(rows.getFailure());
+    }
+  }
+
+  public Reply drop(DropView drop) {
+    find(drop.getNumber())
+        .ifPresent(
+            view -> {
+              view.drop();
+              if (view.removeSome()) {
+                views.remove(view);
+              }
+              overlay.put(stored);
+            });
+    return Replies.DONE;
+  }
+
+  private Optional<StoredView> find(int number) {
+    return views.stream().filter(view -> view.record.getNumber() == number).findAny();
+  }
+
+  private Optional<StoredView> find(String type, String name) {
+    return views.stream()
+        .filter(view -> !view.record.getIsDropped())
+        .filter(view -> view.record.getType().equals(type) && view.record.getName().equals(name))
+        .findAny();
+  }
+
+  /** Returns the answer to a query about views; empty for any other query. Writes nothing. */
+  public Optional<Reply> answer(Query query) {
+    Reply.Builder reply =
+        switch (query.getBodyCase()) {
+          case KEPT_VIEWS -> Reply.newBuilder().setKeptViews(kept());
+          case VIEW -> Reply.newBuilder().setListing(read(query.getView()));
+          case ENTITIES -> Reply.newBuilder().setListing(read(query.getEntities()));
+          case OUTDATED -> Reply.newBuilder().setListing(read(query.getOutdated()));
+          default -> null;
+        };
+    return reply == null ? Optional.empty() : Optional.of(reply.build());
+  }
+
+  private Listing.Builder read(ReadView query) {
+    return find(query.getType(), query.getView())
+        .filter(StoredView::isReady)
+        .map(view -> view.read(query))
+        .orElseGet(() -> Listing.newBuilder().setIsNotReady(true));
+  }
+
+  private Listing.Builder read(ReadEntities query) {
+    return entities.read(query.getType(), query.getFrom(), query.getLimit());
+  }
+
+  private Listing.Builder read(ReadOutdated query) {
+    return find(query.getNumber())
+        .map(view -> view.outdated(query.getFrom(), query.getLimit()))
+        .orElseGet(Listing::newBuilder)
+        .setLastMark(lastMark);
+  }
+}

@@ -1,0 +1,234 @@
+package io.troupe.sharding.internal.shard.machine.views;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.views.KeptView;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.proto.views.ReadView;
+import io.troupe.sharding.internal.proto.views.RowKeyList;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.KeysOfView;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * One view of one type in a shard: its rows, and the marks of the entities whose rows may be
+ * outdated. The caller stores the {@link #record} when it has changed.
+ */
+final class StoredView {
+
+  private static final byte[] NO_BYTES = new byte[0];
+
+  /** One command removes about so many keys of a view that is dropped. */
+  private static final int KEYS_IN_STEP = 2_000;
+
+  final KeptView.Builder record;
+  private final KeysOfView keys;
+  private final Overlay overlay;
+  private final Digest digest;
+
+  StoredView(KeptView record, ShardKeys shard, Overlay overlay, Digest digest) {
+    this.record = record.toBuilder();
+    this.keys = new KeysOfView(shard, record.getNumber());
+    this.overlay = overlay;
+    this.digest = digest;
+  }
+
+  boolean isReady() {
+    return !record.hasNextId() && record.getOutdated() == 0;
+  }
+
+  /** Replaces the rows of an entity, and removes its mark. */
+  void replace(String persistenceId, List<KeyedValue> rows) {
+    byte[] id = EntityList.idIn(persistenceId);
+    byte[] listKey = keys.rowsOf(id);
+    RowKeyList before =
+        overlay.get(listKey, RowKeyList.parser()).orElse(RowKeyList.getDefaultInstance());
+    Set<ByteString> gone = new LinkedHashSet<>(before.getKeysList());
+    RowKeyList.Builder after = RowKeyList.newBuilder();
+    for (KeyedValue row : rows) {
+      put(ViewKeys.position(row.getKey(), persistenceId), row, !gone.remove(row.getKey()));
+      after.addKeys(row.getKey());
+    }
+    for (ByteString key : gone) {
+      remove(ViewKeys.position(key, persistenceId));
+    }
+    if (rows.isEmpty() && before.getKeysCount() > 0) {
+      overlay.remove(listKey, before.getSerializedSize());
+    } else if (!after.getKeysList().equals(before.getKeysList())) {
+      overlay.put(listKey, after.build());
+    }
+    record.setRows(record.getRows() + rows.size() - before.getKeysCount());
+    if (markOf(persistenceId) > 0) {
+      unmark(id);
+    }
+  }
+
+  private void put(byte[] position, KeyedValue row, boolean isNew) {
+    byte[] value = row.getValue().toByteArray();
+    digest.add(position);
+    digest.add(value);
+    if (isNew) {
+      overlay.add(keys.row(position), value);
+      overlay.add(keys.reversed(position), NO_BYTES);
+    } else {
+      overlay.put(keys.row(position), value);
+    }
+  }
+
+  private void remove(byte[] position) {
+    digest.add(position);
+    byte[] key = keys.row(position);
+    overlay.remove(
+        key, record.getIsDropped() ? overlay.get(key).map(ByteBuffer::remaining).orElse(0) : 0);
+    overlay.remove(keys.reversed(position), 0);
+  }
+
+  /** Returns the number of an entity's mark; 0 if it has none. */
+  long markOf(String persistenceId) {
+    return markOf(EntityList.idIn(persistenceId));
+  }
+
+  private long markOf(byte[] id) {
+    return record.getOutdated() == 0
+        ? 0
+        : overlay.get(keys.mark(id)).map(ByteBuffer::getLong).orElse(0L);
+  }
+
+  /** Marks an entity as outdated, or gives its mark a new number. */
+  void mark(byte[] id, long number) {
+    if (markOf(id) == 0) {
+      record.setMarked(isReady() ? 1 : record.getMarked() + 1);
+      record.setOutdated(record.getOutdated() + 1);
+    }
+    digest.add(id);
+    overlay.putLongs(keys.mark(id), number);
+  }
+
+  private void unmark(byte[] id) {
+    overlay.remove(keys.mark(id), Long.BYTES);
+    record.setOutdated(record.getOutdated() - 1);
+    if (Arrays.equals(id, record.getFailedId().getBytes(UTF_8))) {
+      record.clearFailedId().clearFailure();
+    }
+  }
+
+  /** Removes all that names an entity. If that is where work goes on, the work begins again. */
+  void erase(String persistenceId) {
+    replace(persistenceId, List.of());
+    ByteString id = ByteString.copyFrom(EntityList.idIn(persistenceId));
+    if (record.getNextId().equals(id) || record.getNextId().equals(ViewKeys.after(id))) {
+      record.setNextId(ByteString.EMPTY);
+    }
+  }
+
+  /** Ends the view. Nothing may be added to it afterwards. */
+  void drop() {
+    if (!record.getIsDropped()) {
+      record.setIsDropped(true).setNextId(ByteString.EMPTY);
+    }
+  }
+
+  /**
+   * Removes some keys of a view that is dropped: first rows, then marks. Returns whether all are
+   * gone.
+   */
+  boolean removeSome() {
+    UnaryOperator<byte[]> keyOf = record.getRows() > 0 ? keys::rowsOf : keys::mark;
+    long least = record.getRows() - KEYS_IN_STEP / 2;
+    Listing.Builder next = ids(keyOf, record.getNextId(), KEYS_IN_STEP / 4);
+    record.setNextId(ByteString.EMPTY); // if nothing follows
+    for (KeyedValue found : next.getRowsList()) {
+      replace(record.getType() + "|" + found.getKey().toStringUtf8(), List.of());
+      record.setNextId(found.getKey());
+      if (record.getRows() < least) {
+        break;
+      }
+    }
+    return record.getRows() == 0 && record.getOutdated() == 0;
+  }
+
+  Listing.Builder outdated(ByteString from, int limit) {
+    return ids(keys::mark, from, limit);
+  }
+
+  private Listing.Builder ids(UnaryOperator<byte[]> keyOf, ByteString from, int limit) {
+    ListingBuilder page = new ListingBuilder(limit);
+    overlay.scan(
+        keyOf.apply(from.toByteArray()),
+        keyOf.apply(NO_BYTES),
+        (key, value) -> page.add(KeysOfView.endOf(key)));
+    return page.listing();
+  }
+
+  Listing.Builder read(ReadView query) {
+    ListingBuilder page = new ListingBuilder(query.getLimit());
+    byte[] from = query.getFrom().toByteArray();
+    byte[] until = query.getUntil().toByteArray();
+    if (Arrays.compareUnsigned(from, until) >= 0) {
+      return page.listing();
+    } else if (query.getIsDescending()) {
+      readDown(until, from, page);
+    } else {
+      overlay.scan(
+          keys.row(from),
+          keys.row(NO_BYTES),
+          (key, value) -> {
+            byte[] position = KeysOfView.endOf(key);
+            return Arrays.compareUnsigned(position, until) < 0 && page.add(row(position, value));
+          });
+    }
+    return page.listing();
+  }
+
+  private void readDown(byte[] until, byte[] from, ListingBuilder page) {
+    List<byte[]> positions = new ArrayList<>();
+    overlay.scan(
+        afterAllWith(keys.reversed(until)),
+        keys.reversed(NO_BYTES),
+        (key, none) -> {
+          byte[] position = KeysOfView.inverted(KeysOfView.endOf(key));
+          return Arrays.compareUnsigned(position, from) >= 0
+              && positions.add(position)
+              && positions.size() <= page.limit();
+        });
+    for (byte[] position : positions) {
+      ByteBuffer value =
+          overlay
+              .get(keys.row(position))
+              .orElseThrow(() -> keys.shard().missing("a row of a view"));
+      if (!page.add(row(position, value))) {
+        return;
+      }
+    }
+  }
+
+  /** Returns the first key after all that begin with a prefix. */
+  private static byte[] afterAllWith(byte[] prefix) {
+    int length = prefix.length;
+    while (prefix[length - 1] == (byte) 0xFF) {
+      length--;
+    }
+    byte[] next = Arrays.copyOf(prefix, length);
+    next[length - 1]++;
+    return next;
+  }
+
+  private static KeyedValue row(byte[] position, ByteBuffer value) {
+    return KeyedValue.newBuilder()
+        .setKey(ByteString.copyFrom(position))
+        .setValue(Overlay.parse(value, Serialized.parser()))
+        .build();
+  }
+}

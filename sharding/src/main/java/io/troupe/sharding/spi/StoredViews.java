@@ -1,0 +1,149 @@
+package io.troupe.sharding.spi;
+
+import io.troupe.sharding.EntityPage;
+import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.entity.views.Cursors;
+import io.troupe.sharding.internal.entity.views.PageRequest;
+import io.troupe.sharding.internal.entity.views.ViewReads;
+import io.troupe.sharding.internal.entity.views.ViewState;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.EntityReader.Stored;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Shows operators the views and the entities that the shards have, also on a node that has started
+ * no type. Stages fail as those of {@code Views} do, and complete on internal threads. Thread-safe.
+ */
+public final class StoredViews {
+
+  /**
+   * One view in all shards.
+   *
+   * @param types that have rows in it
+   * @param done the entities whose rows were made in the present build, of {@code total}
+   * @param failure names an entity whose rows cannot be made, and says why
+   */
+  public record Summary(
+      String name,
+      List<String> types,
+      long rows,
+      boolean isReady,
+      long done,
+      long total,
+      Optional<String> failure) {}
+
+  /** A row, whose value is deserialized only if it is wanted. */
+  public record Row(List<Object> key, String persistenceId, Stored value) {}
+
+  /** Some rows, and the cursor of the next ones. */
+  public record RowPage(List<Row> rows, Optional<String> next) {}
+
+  private final ViewReads reads;
+  private final PayloadCodec codec;
+
+  private StoredViews(ActorSystem<?> system) {
+    this.reads = new ViewReads(system, StoreNode.get(system).shards());
+    this.codec = new PayloadCodec(system.classicSystem());
+  }
+
+  /**
+   * Returns the views of a node; empty while it does not know the shards, and until a restore is
+   * complete.
+   *
+   * @throws IllegalStateException if the store is below compatibility level 3
+   */
+  public static Optional<StoredViews> ofOpenStore(ActorSystem<?> system) {
+    Shards shards = StoreNode.get(system).shards().open().toCompletableFuture().getNow(null);
+    if (shards != null && !shards.all().get(0).storesRows()) {
+      throw new IllegalStateException(
+          "views and lists of entities need compatibility level 3: upgrade all nodes, and do not"
+              + " set troupe.compatibility.max-level below 3");
+    }
+    return shards == null ? Optional.empty() : Optional.of(new StoredViews(system));
+  }
+
+  /** Returns the views that any shard keeps, by name. */
+  public CompletionStage<List<Summary>> list() {
+    return reads.kept().thenApply(StoredViews::summaries);
+  }
+
+  private static List<Summary> summaries(List<KeptViews> shards) {
+    SortedMap<String, SortedSet<String>> types = new TreeMap<>();
+    shards.stream()
+        .flatMap(shard -> shard.getViewsList().stream())
+        .filter(view -> !view.getIsDropped())
+        .forEach(
+            view ->
+                types.computeIfAbsent(view.getName(), name -> new TreeSet<>()).add(view.getType()));
+    List<Summary> all = new ArrayList<>();
+    types.forEach(
+        (name, its) -> {
+          ViewState state = ViewState.of(shards, name, its);
+          all.add(
+              new Summary(
+                  name,
+                  List.copyOf(its),
+                  state.rows(),
+                  state.isReady(),
+                  state.done(),
+                  state.total(),
+                  state.failure()));
+        });
+    return all;
+  }
+
+  /**
+   * Reads the rows whose keys begin with some parts. The result is empty if no shard keeps the
+   * view.
+   *
+   * @throws IllegalArgumentException if the limit or the cursor is invalid
+   */
+  public CompletionStage<Optional<RowPage>> rows(
+      String view, ViewKey prefix, boolean isDescending, int limit, Optional<String> after) {
+    Cursors cursors = Cursors.ofView(view);
+    PageRequest request =
+        new PageRequest(
+            ViewKeys.prefix(prefix.parts()), isDescending, limit, after.map(cursors::decode));
+    return list()
+        .thenApply(all -> all.stream().filter(it -> it.name().equals(view)).findAny())
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? CompletableFuture.completedStage(Optional.<RowPage>empty())
+                    : reads
+                        .rows(view, found.get().types(), request)
+                        .thenApply(
+                            page ->
+                                Optional.of(
+                                    new RowPage(
+                                        page.rows().stream().map(this::row).toList(),
+                                        page.next().map(cursors::encode)))));
+  }
+
+  private Row row(KeyedValue row) {
+    ViewKeys.Position position = ViewKeys.decode(row.getKey());
+    return new Row(
+        position.key(),
+        position.persistenceId(),
+        EntityReader.stored(0, 0, List.of(), row.getValue(), codec));
+  }
+
+  /** Lists the entities of a type, and throws, as {@code Views} does. */
+  public CompletionStage<EntityPage> entities(String type, int limit, Optional<String> after) {
+    return reads.entities(type, limit, after);
+  }
+}
