@@ -14,6 +14,7 @@ import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.DoubleStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -27,12 +28,12 @@ import picocli.CommandLine.Option;
     name = "singleton",
     description = {
       "How long a persistent singleton is silent when its node is killed. Three JVMs with default",
-      "settings, and a client without shards that asks it to store an event every 20 ms."
+      "settings, and a client without shards that asks it every 20 ms."
     })
 public final class SingletonBenchmark extends Benchmark {
   private static final Duration BETWEEN_ASKS = Duration.ofMillis(20);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
-  private static final int EVENTS_BEFORE_KILL = 200;
+  private static final Duration LOAD_BEFORE_KILL = Duration.ofSeconds(5);
 
   @Option(names = "--kills", description = "Each of the node that runs the singleton then.")
   private int kills = 10;
@@ -45,9 +46,7 @@ public final class SingletonBenchmark extends Benchmark {
       CompletableFuture<Answer> first = new CompletableFuture<>();
       long deadline = System.nanoTime() + TallyCluster.UP.toNanos();
       while (!first.isDone() && System.nanoTime() - deadline < 0) {
-        AskPattern.<Count, Answer>ask(
-                singleton, replyTo -> new Count(true, 0, replyTo), ASK_TIMEOUT, system.scheduler())
-            .thenAccept(first::complete);
+        ask(false).thenAccept(first::complete);
         first
             .thenApply(answer -> true)
             .completeOnTimeout(false, BETWEEN_ASKS.toMillis(), TimeUnit.MILLISECONDS)
@@ -59,14 +58,21 @@ public final class SingletonBenchmark extends Benchmark {
       return first.join();
     }
 
+    private CompletionStage<Answer> ask(boolean isMore) {
+      return AskPattern.ask(
+          singleton, replyTo -> new Count(isMore, 0, replyTo), ASK_TIMEOUT, system.scheduler());
+    }
+
     /** Returns the last answer, once every shard has all its replicas and the code is warm. */
     Answer settle() {
       Waiting.until(
           "the store is healthy",
           TallyCluster.UP,
           () -> ShardingAdmin.get(system).health().filter(health -> health.problems().isEmpty()));
-      for (int i = 1; i < EVENTS_BEFORE_KILL; i++) {
-        count();
+      count();
+      long endNanos = System.nanoTime() + LOAD_BEFORE_KILL.toNanos();
+      while (System.nanoTime() - endNanos < 0) {
+        ask(true).handle((answer, timeout) -> true).toCompletableFuture().join();
         Waiting.pause(BETWEEN_ASKS.toNanos());
       }
       return count();
@@ -97,7 +103,7 @@ public final class SingletonBenchmark extends Benchmark {
       victim.kill();
       Answer after = client.count();
       double millis = (System.nanoTime() - killedNanos) / 1e6;
-      isComplete &= after.count() > before.count();
+      isComplete &= after.count() >= before.count();
       all.add(millis);
       table.print(kill, millis);
       victim.start();
