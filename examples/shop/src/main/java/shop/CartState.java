@@ -1,0 +1,91 @@
+package shop;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * All that a {@link Cart} knows. It is also the cart's row in a view, and the answer of the API.
+ *
+ * @param lines by product
+ * @param checkouts how many have begun
+ */
+public record CartState(
+    String id,
+    String customer,
+    Instant created,
+    Map<String, Line> lines,
+    int checkouts,
+    Progress progress)
+    implements CborSerializable {
+
+  public enum Status {
+    NONE,
+    OPEN,
+    RESERVING,
+    RESERVED,
+    ORDERED
+  }
+
+  /**
+   * @param cents the price of one, when the first was put into the cart
+   */
+  public record Line(int quantity, long cents) {}
+
+  /**
+   * @param awaited the items that have not answered the checkout
+   * @param until the end of the last reservation
+   * @param notice why the last checkout has failed, or empty
+   */
+  public record Progress(Status status, Set<String> awaited, Instant until, String notice) {
+    static Progress of(Status status, String notice) {
+      return new Progress(status, Set.of(), Instant.EPOCH, notice);
+    }
+
+    static Progress awaiting(Set<String> items, Instant until) {
+      return new Progress(items.isEmpty() ? Status.RESERVED : Status.RESERVING, items, until, "");
+    }
+  }
+
+  static CartState none(String id) {
+    return new CartState(id, "", Instant.EPOCH, Map.of(), 0, Progress.of(Status.NONE, ""));
+  }
+
+  Status status() {
+    return progress.status();
+  }
+
+  /** Returns the total. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public long cents() {
+    return lines.values().stream().mapToLong(line -> line.quantity() * line.cents()).sum();
+  }
+
+  CartState after(Cart.Event event) {
+    if (event instanceof Cart.Created e) {
+      return new CartState(id, e.customer(), e.at(), lines, 0, Progress.of(Status.OPEN, ""));
+    } else if (event instanceof Cart.LineSet e) {
+      Map<String, Line> changed = new TreeMap<>(lines);
+      changed.put(e.sku(), e.line());
+      changed.values().removeIf(line -> line.quantity() == 0);
+      return new CartState(id, customer, created, changed, checkouts, Progress.of(Status.OPEN, ""));
+    } else if (event instanceof Cart.CheckedOut e) {
+      Progress reserving = Progress.awaiting(new TreeSet<>(lines.keySet()), e.until());
+      return new CartState(id, customer, created, lines, checkouts + 1, reserving);
+    } else if (event instanceof Cart.LineReserved e) {
+      Set<String> awaited = new TreeSet<>(progress.awaited());
+      awaited.remove(e.sku());
+      return with(Progress.awaiting(awaited, progress.until()));
+    } else if (event instanceof Cart.Reopened e) {
+      return with(Progress.of(Status.OPEN, e.why()));
+    }
+    return with(Progress.of(Status.ORDERED, ""));
+  }
+
+  private CartState with(Progress next) {
+    return new CartState(id, customer, created, lines, checkouts, next);
+  }
+}

@@ -1,0 +1,66 @@
+package shop;
+
+import com.typesafe.config.Config;
+import io.troupe.sharding.ReplicatedSharding;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.pattern.Patterns;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One node of the shop, as its configuration describes it. All nodes do the same. */
+public final class Node {
+  static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  private static final Duration OPENING_TIMEOUT = Duration.ofSeconds(5);
+  private static final int OPENING_ATTEMPTS = 100;
+
+  private Node() {}
+
+  /** Exits if the node fails to start, or is downed, so that its supervisor starts it again. */
+  public static void main(String[] args) {
+    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "shop");
+    try (Http api = start(system)) {
+      LOG.info("the API is at {}api/items", api.uri());
+      system.getWhenTerminated().toCompletableFuture().join();
+    } catch (IOException | RuntimeException e) {
+      LOG.error("the node has failed", e);
+    }
+    System.exit(1);
+  }
+
+  /** Starts the entities and the projection. Serves the API once the store has answered. */
+  static Http start(ActorSystem<?> system) throws IOException {
+    Config settings = system.settings().config().getConfig("shop");
+    Duration reservationTime = settings.getDuration("reservation-time");
+
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(Entity.of(Item.TYPE, it -> new Item(it.getEntityId())), Item.effects());
+    sharding.init(
+        Entity.of(Cart.TYPE, it -> new Cart(it.getEntityId(), reservationTime)), Cart.effects());
+    OrderHook.start(system, URI.create(settings.getString("web-hook")));
+
+    Product.ALL.stream()
+        .map(product -> open(system, product).toCompletableFuture())
+        .toList()
+        .forEach(opened -> opened.join());
+    return new Http(settings.getInt("http-port"), new Api(system));
+  }
+
+  private static CompletionStage<Item.Stock> open(ActorSystem<?> system, Product product) {
+    return Patterns.retry(
+        () ->
+            ReplicatedSharding.get(system)
+                .entityRefFor(Item.TYPE, product.sku())
+                .<Item.Stock>ask(
+                    replyTo -> new Item.Open(product.firstStock(), replyTo), OPENING_TIMEOUT),
+        OPENING_ATTEMPTS,
+        Duration.ofMillis(200),
+        system);
+  }
+}

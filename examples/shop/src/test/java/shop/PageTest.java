@@ -1,0 +1,64 @@
+package shop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import shop.local.LocalShop;
+
+/** The page in Chromium, on three JVMs: {@code mvn test -Dbrowser=true -Dtest=PageTest}. */
+@EnabledIfSystemProperty(named = "browser", matches = "true")
+class PageTest {
+  private static final String MARKUP = "<b id=\"bold\">Anna</b> & co";
+
+  @Test
+  void a_customer_shops_while_nodes_are_killed(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    try (LocalShop shop = new LocalShop(directory, 0);
+        Browser page = new Browser(directory)) {
+      page.open(shop.uri());
+      shop.nodes().forEach(node -> page.await("#" + node.name(), "up"));
+      page.await("#item-mask", "40 in stock");
+      page.type("#customer", MARKUP);
+      page.click("#item-mask .primary");
+      page.await("#total", "24.00");
+
+      page.click("#node-1 button");
+      page.await("#node-1", "killed");
+      page.click("#item-mask .primary");
+      page.click("#item-hat .primary");
+      page.await("#total", "107.00");
+      page.click("#checkout");
+      page.await("#cart-status", "reserved for");
+      page.click("#pay");
+      page.await("#carts", "ordered");
+      page.await("#popular", "2 sold");
+      page.await("#orders", MARKUP);
+      assertEquals(0, page.eval("document.querySelectorAll('#bold').length").asInt());
+
+      page.click("#item-drum .primary");
+      page.await("#total", "129.00");
+      page.click("#checkout");
+      page.await("#item-drum", "11 in stock, 1 reserved");
+      assertEquals(360, page.photograph(360, "dark"));
+      assertEquals(1280, page.photograph(1280, "light"));
+
+      // Without a majority the page waits. The click counts once, and the reservation expires.
+      page.click("#node-2 button");
+      page.await("#node-2", "killed");
+      page.click("#item-lantern button:not(.primary)");
+      page.await("#message", "counts once");
+      page.click("#node-1 button");
+      page.await("#item-lantern", "70 in stock");
+      page.await("#notice", "The reservation has expired.");
+      page.await("#item-drum", "12 in stock");
+      assertEquals(70, new Client(shop.uri()).stock("lantern").available());
+      assertEquals(List.of(), page.errors());
+    }
+  }
+}
