@@ -126,6 +126,15 @@
     </dependency>
 
     <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-eventsourced_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-jdbc_${scala.binary.version}</artifactId>
+      <version>${pekko-projection.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>${postgresql.version}</version>

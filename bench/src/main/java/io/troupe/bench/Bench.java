@@ -9,6 +9,7 @@ import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
+import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.FailoverBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.group.GroupsBenchmark;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Command;
       SingletonBenchmark.class,
       EventsBenchmark.class,
       OnceBenchmark.class,
+      ViewsBenchmark.class,
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,

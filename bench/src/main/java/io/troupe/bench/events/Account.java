@@ -64,8 +64,16 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     super(id);
     this.node = node;
     this.hasSnapshots = hasSnapshots;
-    this.hash = new Random(id.id().hashCode()).nextInt(Integer.MAX_VALUE);
-    this.tags = Set.of("accounts-" + hash % TAGS);
+    this.hash = hashOf(id);
+    this.tags = Set.of(tagOf(id));
+  }
+
+  private static int hashOf(PersistenceId id) {
+    return new Random(id.id().hashCode()).nextInt(Integer.MAX_VALUE);
+  }
+
+  static String tagOf(PersistenceId id) {
+    return "accounts-" + hashOf(id) % TAGS;
   }
 
   private static String randomText(int bytes) {

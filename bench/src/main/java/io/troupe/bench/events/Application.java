@@ -7,6 +7,7 @@ import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -87,6 +88,10 @@ final class Application implements AutoCloseable {
 
   Store store() {
     return store;
+  }
+
+  String databaseUrl() {
+    return Objects.requireNonNull(database).url();
   }
 
   int size() {
