@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a view is in all shards together.
+ * The progress of a view in all shards together.
  *
  * @param done the entities whose rows were made in the present build
  * @param total the entities of that build that the shards have listed so far
