@@ -93,9 +93,9 @@ public final class ProjectionWorkers {
    * No event is skipped. None is repeated, unless an old worker fails, or takes more than 5 s to
    * end.
    *
-   * <p>The result fails with an {@link UnsupportedOperationException} if no projection with this name was
-   * started by {@link #initBySlices}. After another failure the change may have begun; the workers
-   * then complete it.
+   * <p>The result fails with an {@link UnsupportedOperationException} if no projection with this
+   * name was started by {@link #initBySlices}. After another failure the change may have begun; the
+   * workers then complete it.
    *
    * @throws IllegalArgumentException if the number is not from 1 to 256
    */

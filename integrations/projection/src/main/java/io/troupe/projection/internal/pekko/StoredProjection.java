@@ -185,7 +185,7 @@ public final class StoredProjection<O, E>
         || (feed != null && (feed.isByTag() || feed.minSlice() != min || feed.maxSlice() != max))) {
       throw new IllegalArgumentException(
           ("the worker of the slices %d to %d has got %s, with another id or other slices: use"
-               + " id(), min() and max() of its SliceRange")
+                  + " id(), min() and max() of its SliceRange")
               .formatted(min, max, id));
     }
     return with(copy -> copy.slot = own);

@@ -117,7 +117,8 @@ public record Layouts(Positions positions) {
   private static void requireDivisible(Positions.Read read) {
     Position position = read.position();
     if (position.getImportStep() != Import.NO_IMPORT) {
-      throw new UnsupportedOperationException("an import holds the " + read.slot() + ": let it end first");
+      throw new UnsupportedOperationException(
+          "an import holds the " + read.slot() + ": let it end first");
     } else if (!position.hasSequence() && StoredOffsets.of(position).isPresent()) {
       throw new UnsupportedOperationException(
           "the %s has an offset that is no Sequence, so its slices cannot be divided anew"
