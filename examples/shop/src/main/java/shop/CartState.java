@@ -3,7 +3,7 @@ package shop;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -36,16 +36,17 @@ public record CartState(
   public record Line(int quantity, long cents) {}
 
   /**
-   * @param awaited the items that have not answered the checkout
+   * @param awaited the items that have not answered the checkout; sorted, so that a stored answer
+   *     has the order of the first
    * @param until the end of the last reservation
    * @param notice why the last checkout has failed, or empty
    */
-  public record Progress(Status status, Set<String> awaited, Instant until, String notice) {
+  public record Progress(Status status, SortedSet<String> awaited, Instant until, String notice) {
     static Progress of(Status status, String notice) {
-      return new Progress(status, Set.of(), Instant.EPOCH, notice);
+      return new Progress(status, new TreeSet<>(), Instant.EPOCH, notice);
     }
 
-    static Progress awaiting(Set<String> items, Instant until) {
+    static Progress awaiting(SortedSet<String> items, Instant until) {
       return new Progress(items.isEmpty() ? Status.RESERVED : Status.RESERVING, items, until, "");
     }
   }
@@ -76,7 +77,7 @@ public record CartState(
       Progress reserving = Progress.awaiting(new TreeSet<>(lines.keySet()), e.until());
       return new CartState(id, customer, created, lines, checkouts + 1, reserving);
     } else if (event instanceof Cart.LineReserved e) {
-      Set<String> awaited = new TreeSet<>(progress.awaited());
+      SortedSet<String> awaited = new TreeSet<>(progress.awaited());
       awaited.remove(e.sku());
       return with(Progress.awaiting(awaited, progress.until()));
     } else if (event instanceof Cart.Reopened e) {
