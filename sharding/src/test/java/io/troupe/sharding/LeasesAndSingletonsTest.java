@@ -29,6 +29,10 @@ import org.apache.pekko.cluster.typed.ClusterSingletonSettings;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -194,6 +198,41 @@ class LeasesAndSingletonsTest {
       untilAsserted(
           () ->
               assertThat(where(last, singleton)).isNotEqualTo(three.address("node-1").toString()));
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void a_persistent_singleton_answers_a_node_without_shards(@TempDir Path directory) {
+    try (TestCluster two = describe(directory, 1).start()) {
+      SingletonActor<Where> counting = SingletonActor.of(new Counting(), "counting");
+      ReplicatedSingleton.get(two.system("node-1")).init(counting);
+      ActorSystem<?> guest = two.start("guest", Clusters.GUEST);
+      ActorRef<Where> singleton = ReplicatedSingleton.get(guest).init(counting);
+
+      assertThat(where(guest, singleton)).isEqualTo("1");
+      assertThat(where(guest, singleton)).isEqualTo("2");
+    }
+  }
+
+  private static final class Counting extends EventSourcedBehavior<Where, String, Integer> {
+    Counting() {
+      super(PersistenceId.of("Counting", "one"));
+    }
+
+    @Override
+    public Integer emptyState() {
+      return 0;
+    }
+
+    @Override
+    public CommandHandler<Where, String, Integer> commandHandler() {
+      return (count, ask) -> Effect().persist("asked").thenReply(ask.replyTo(), String::valueOf);
+    }
+
+    @Override
+    public EventHandler<Integer, String> eventHandler() {
+      return (count, event) -> count + 1;
     }
   }
 
