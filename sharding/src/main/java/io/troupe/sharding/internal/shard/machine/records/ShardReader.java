@@ -97,6 +97,10 @@ public final class ShardReader {
           EXPIRING,
           WAITING_SENDS,
           STUCK,
+          VIEW,
+          ENTITIES,
+          OUTDATED,
+          KEPT_VIEWS,
           BODY_NOT_SET ->
           throw new IllegalArgumentException(
               "a query of a later release of Troupe: upgrade this node");
