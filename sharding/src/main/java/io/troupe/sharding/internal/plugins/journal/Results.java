@@ -16,6 +16,8 @@ public final class Results {
   private Results() {}
 
   /**
+   * Returns that a command was carried out.
+   *
    * @throws JournalException.NotContiguous if the command was refused
    */
   public static Done done(Reply reply) {
