@@ -94,6 +94,16 @@ final class SimulatedStates {
             value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
   }
 
+  /**
+   * Begins to make all changes durable, however few they are. LevelDB does that for a replica that
+   * has waited for some seconds; this database otherwise waits for more changes.
+   */
+  void flushFew() {
+    if (!isFlushing && !young.isEmpty()) {
+      flush();
+    }
+  }
+
   private void flush() {
     isFlushing = true;
     int count = young.size();
