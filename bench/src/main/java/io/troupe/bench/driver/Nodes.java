@@ -48,6 +48,9 @@ public final class Nodes implements AutoCloseable {
         pekko.remote.artery.canonical { hostname = "%s", port = %d }
         """
             .formatted(ClusterSpec.HOST, port);
+    if (ConfigFactory.defaultReference().hasPath("troupe.management")) {
+      common += "troupe.management.server = off\n"; // all nodes would want the same port
+    }
     return ActorSystem.create(
         Behaviors.empty(),
         systemName,

@@ -45,9 +45,10 @@ public final class ViewsBenchmark extends Benchmark {
   private static final int CALLERS = 1_000;
   private static final int ROWS_OF_ENTITY = 100;
   private static final int PAGE = 20;
+  private static final int WARM_UP_TURNS_OF_PAGES = 20;
   private static final Deployment TROUPE = new Deployment(Store.TROUPE, 3, 0);
 
-  /** The parts of the benchmark, in the order in which they run. */
+  /** The parts of the benchmark, in the order in which they run. Each has new clusters. */
   enum Part {
     RATES,
     LAG,
@@ -96,19 +97,16 @@ public final class ViewsBenchmark extends Benchmark {
     ProjectedTable.configure(pollMillis);
     Path directory = scratch();
     directory.toFile().setExecutable(true, false); // PostgreSQL's user must get to its directories
-    try (Application troupe =
-        new Application(TROUPE, Files.createDirectory(directory.resolve("troupe")))) {
-      if (parts.contains(Part.RATES)) {
-        compareRates(troupe);
-      }
-      if (parts.contains(Part.LAG)) {
-        compareLag(troupe, Files.createDirectory(directory.resolve("rival")));
-      }
-      if (parts.contains(Part.PAGES)) {
-        comparePages(troupe, Files.createDirectory(directory.resolve("small")));
-      }
-      if (parts.contains(Part.BUILD)) {
-        measureBuild(troupe);
+    for (Part part : EnumSet.copyOf(parts)) {
+      Path own = Files.createDirectory(directory.resolve(part + "-troupe"));
+      Path other = Files.createDirectory(directory.resolve(part + "-other"));
+      try (Application troupe = new Application(TROUPE, own)) {
+        switch (part) {
+          case RATES -> compareRates(troupe);
+          case LAG -> compareLag(troupe, other);
+          case PAGES -> comparePages(troupe, other);
+          case BUILD -> measureBuild(troupe);
+        }
       }
     }
     return true;
@@ -251,7 +249,10 @@ public final class ViewsBenchmark extends Benchmark {
     try (Application other = new Application(TROUPE, directory)) {
       DoubleSupplier large = pagesAmong(troupe, 10 * rows);
       DoubleSupplier small = pagesAmong(other, rows);
-      List.of(large, small, large, small).forEach(DoubleSupplier::getAsDouble);
+      // LevelDB goes on compacting after the fill, and the code of pages is cold.
+      for (int turn = 0; turn < WARM_UP_TURNS_OF_PAGES; turn++) {
+        List.of(large, small).forEach(DoubleSupplier::getAsDouble);
+      }
       compare(
           "ms for %d rows among %,d".formatted(PAGE, 10 * rows),
           large,

@@ -85,7 +85,6 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
         pekko.persistence.journal.plugin = troupe.sharding.journal
         troupe.data-dir = "%s"
         troupe.sharding.entities.refuse-hopeless-asks = off
-        troupe.management.server = off
         """
             .formatted(Wallet.Cbor.class.getName(), spec.addresses("wallets"), spec.directory());
     return Nodes.start("wallets", spec.ports().get(node), settings);
