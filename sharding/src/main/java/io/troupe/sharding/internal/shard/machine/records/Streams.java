@@ -2,12 +2,15 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.proto.views.RowKeyList;
 import io.troupe.sharding.internal.shard.machine.storage.KeyFilter;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,11 @@ public final class Streams {
 
   /** About how many bytes of memory a cached record takes beyond its texts. */
   private static final int CACHED_BYTES = 300;
+
+  /**
+   * About how many bytes of memory the key of a row, and a list of them, take beyond their bytes.
+   */
+  private static final int ROW_KEY_BYTES = 80;
 
   /** About how many bytes an encoded record has beyond its writer. */
   private static final int RECORD_BYTES = 30;
@@ -40,6 +48,11 @@ public final class Streams {
     /** A generation in which the {@link ChangeIndex} has a change of the id's rows. */
     private long rowsChangedIn;
 
+    /** The keys of the id's rows, by the number of their view, as far as they are known. */
+    private Map<Integer, RowKeyList> rowKeys = Map.of();
+
+    private int rowKeyBytes;
+
     private Cached(byte[] key, StreamRecord record) {
       super(key);
       this.record = record;
@@ -56,7 +69,7 @@ public final class Streams {
     }
 
     private int memoryBytes() {
-      return CACHED_BYTES + 2 * key().length + record.getWriter().length();
+      return CACHED_BYTES + 2 * key().length + record.getWriter().length() + rowKeyBytes;
     }
   }
 
@@ -144,6 +157,30 @@ public final class Streams {
     return isFirst;
   }
 
+  /** Returns the keys of an id's rows in a view, if they are cached. */
+  public Optional<RowKeyList> rowKeys(String persistenceId, int view) {
+    Cached entry = cache.get(persistenceId);
+    return Optional.ofNullable(entry == null ? null : entry.rowKeys.get(view));
+  }
+
+  /** Notes the keys that an id's rows in a view have now. Call it for each change of them. */
+  public void noteRowKeys(String persistenceId, int view, RowKeyList rowKeys) {
+    Cached entry = cache.get(persistenceId);
+    if (entry == null) {
+      return;
+    } else if (entry.rowKeys.isEmpty()) {
+      entry.rowKeys = new TreeMap<>();
+    }
+    int moreBytes = memoryBytes(rowKeys) - memoryBytes(entry.rowKeys.put(view, rowKeys));
+    entry.rowKeyBytes += moreBytes;
+    cachedBytes += moreBytes;
+    evict();
+  }
+
+  private static int memoryBytes(@Nullable RowKeyList list) {
+    return list == null ? 0 : list.getSerializedSize() + ROW_KEY_BYTES * (list.getKeysCount() + 2);
+  }
+
   private Cached cached(String persistenceId) {
     Cached entry = cache.get(persistenceId);
     return entry == null ? load(persistenceId) : entry;
@@ -157,12 +194,16 @@ public final class Streams {
             key,
             stored.mayHave(key) ? overlay.get(key, StreamRecord.parser()).orElse(ABSENT) : ABSENT);
     cachedBytes += entry.memoryBytes();
+    evict();
+    cache.put(persistenceId, entry);
+    return entry;
+  }
+
+  private void evict() {
     Iterator<Cached> oldestFirst = cache.values().iterator();
     while (cachedBytes > maxCachedBytes && oldestFirst.hasNext()) {
       cachedBytes -= oldestFirst.next().memoryBytes();
       oldestFirst.remove();
     }
-    cache.put(persistenceId, entry);
-    return entry;
   }
 }

@@ -47,6 +47,7 @@ public final class ShardViews {
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Digest digest;
+  private final Streams streams;
   private final EntityList entities;
   private final List<StoredView> views = new ArrayList<>();
   private final Overlay.Entry stored;
@@ -58,6 +59,7 @@ public final class ShardViews {
     this.keys = keys;
     this.overlay = overlay;
     this.digest = digest;
+    this.streams = streams;
     this.entities = new EntityList(keys, overlay, streams);
     this.stored =
         new Overlay.Entry(KeysOfView.keptViews(keys)) {
@@ -78,7 +80,8 @@ public final class ShardViews {
     KeptViews kept =
         overlay.get(stored.key(), KeptViews.parser()).orElse(KeptViews.getDefaultInstance());
     views.clear();
-    kept.getViewsList().forEach(view -> views.add(new StoredView(view, keys, overlay, digest)));
+    kept.getViewsList()
+        .forEach(view -> views.add(new StoredView(view, keys, overlay, digest, streams)));
     lastNumber = kept.getLastNumber();
     lastMark = kept.getLastMark();
     hasNewWork = !views.isEmpty();
@@ -194,7 +197,7 @@ public final class ShardViews {
     KeptView.Builder record =
         KeptView.newBuilder().setNumber(++lastNumber).setType(type).setName(name);
     StoredView view =
-        new StoredView(record.setNextId(ByteString.EMPTY).build(), keys, overlay, digest);
+        new StoredView(record.setNextId(ByteString.EMPTY).build(), keys, overlay, digest, streams);
     views.add(view);
     return view;
   }

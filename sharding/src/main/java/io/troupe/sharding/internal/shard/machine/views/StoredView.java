@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadView;
 import io.troupe.sharding.internal.proto.views.RowKeyList;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.KeysOfView;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
@@ -37,12 +38,14 @@ final class StoredView {
   private final KeysOfView keys;
   private final Overlay overlay;
   private final Digest digest;
+  private final Streams streams;
 
-  StoredView(KeptView record, ShardKeys shard, Overlay overlay, Digest digest) {
+  StoredView(KeptView record, ShardKeys shard, Overlay overlay, Digest digest, Streams streams) {
     this.record = record.toBuilder();
     this.keys = new KeysOfView(shard, record.getNumber());
     this.overlay = overlay;
     this.digest = digest;
+    this.streams = streams;
   }
 
   boolean isReady() {
@@ -54,20 +57,26 @@ final class StoredView {
     byte[] id = EntityList.idIn(persistenceId);
     byte[] listKey = keys.rowsOf(id);
     RowKeyList before =
-        overlay.get(listKey, RowKeyList.parser()).orElse(RowKeyList.getDefaultInstance());
+        streams
+            .rowKeys(persistenceId, record.getNumber())
+            .or(() -> overlay.get(listKey, RowKeyList.parser()))
+            .orElse(RowKeyList.getDefaultInstance());
     Set<ByteString> gone = new LinkedHashSet<>(before.getKeysList());
-    RowKeyList.Builder after = RowKeyList.newBuilder();
+    RowKeyList.Builder kept = RowKeyList.newBuilder();
     for (KeyedValue row : rows) {
       put(ViewKeys.position(row.getKey(), persistenceId), row, !gone.remove(row.getKey()));
-      after.addKeys(row.getKey());
+      kept.addKeys(row.getKey());
     }
     for (ByteString key : gone) {
       remove(ViewKeys.position(key, persistenceId));
     }
-    if (rows.isEmpty() && before.getKeysCount() > 0) {
+    RowKeyList after = kept.build();
+    boolean isSame = after.getKeysList().equals(before.getKeysList());
+    streams.noteRowKeys(persistenceId, record.getNumber(), isSame ? before : after);
+    if (rows.isEmpty() && !isSame) {
       overlay.remove(listKey, before.getSerializedSize());
-    } else if (!after.getKeysList().equals(before.getKeysList())) {
-      overlay.put(listKey, after.build());
+    } else if (!isSame) {
+      overlay.put(listKey, after);
     }
     record.setRows(record.getRows() + rows.size() - before.getKeysCount());
     if (markOf(persistenceId) > 0) {
