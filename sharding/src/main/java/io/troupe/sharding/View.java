@@ -140,6 +140,18 @@ public final class View<V> {
         this, new ViewKeys.Range(ViewKeys.encode(from.parts()), ViewKeys.encode(until.parts())));
   }
 
+  /** Asks for the rows from a key on, which is inclusive. */
+  public ViewQuery<V> from(ViewKey from) {
+    return new ViewQuery<>(
+        this,
+        new ViewKeys.Range(ViewKeys.encode(from.parts()), ViewKeys.prefix(List.of()).until()));
+  }
+
+  /** Asks for the rows before a key, which is exclusive. */
+  public ViewQuery<V> until(ViewKey until) {
+    return range(ViewKey.of(), until);
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof View<?> view

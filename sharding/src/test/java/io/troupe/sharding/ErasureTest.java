@@ -5,7 +5,6 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
@@ -19,9 +18,6 @@ import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -122,19 +117,7 @@ class ErasureTest {
   }
 
   private List<Path> filesWithSecret(String node) {
-    try (Stream<Path> files = Files.walk(directory.resolve(node))) {
-      return files.filter(file -> file.toFile().isFile() && hasSecret(file)).toList();
-    } catch (IOException | UncheckedIOException changed) {
-      return filesWithSecret(node);
-    }
-  }
-
-  private static boolean hasSecret(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), ISO_8859_1).contains(SECRET);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return FileSearch.filesWith(SECRET, directory.resolve(node));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.EntityPage;
+import io.troupe.sharding.FileSearch;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
@@ -31,6 +32,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -44,6 +46,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,6 +180,9 @@ class ViewsTest {
     assertThat(all(node, view.all())).containsExactly("annabel:3", "bob:1", "carl:1");
     assertThat(all(node, view.textPrefix(ViewKey.of("an")))).containsExactly("annabel:3");
     assertThat(all(node, view.range(ViewKey.of("b"), ViewKey.of("carl")))).containsExactly("bob:1");
+    assertThat(all(node, view.from(ViewKey.of("bob")).descending()))
+        .containsExactly("carl:1", "bob:1");
+    assertThat(all(node, view.until(ViewKey.of("bob")))).containsExactly("annabel:3");
     assertThat(get(views.entities(states, 10, Optional.empty())).ids()).containsExactly("3");
   }
 
@@ -313,7 +319,7 @@ class ViewsTest {
                   added,
                   (text, rows) -> {
                     if (text.equals("w7") && isBroken.get()) {
-                      throw new ArithmeticException("planted");
+                      throw new NoClassDefFoundError("planted");
                     }
                     words((String) text, rows);
                   }));
@@ -370,5 +376,37 @@ class ViewsTest {
         assertThat(all(on, view.all())).containsExactly("four:a", "state:b");
       }
     }
+  }
+
+  @Test
+  @Tag("ci")
+  void an_entity_that_is_erased_while_its_rows_are_made_gets_into_no_file(@TempDir Path directory) {
+    View<Integer> view = View.of("late", Integer.class);
+    CompletableFuture<Done> isMaking = new CompletableFuture<>();
+    CompletableFuture<Done> isErased = new CompletableFuture<>();
+    String settings = SETTINGS + "troupe.sharding.shards = 2";
+    try (TestCluster own = TestCluster.in(directory).size(1).settings(settings).start()) {
+      ActorSystem<?> first = own.system("node-1");
+      EntityTypeKey<Write> type = start(first, "Late", effects -> effects);
+      get(ask(first, type, "secret-id", "secret-text"));
+      // The view is ready only when the step has stored the rows of the shard's other entities.
+      IntStream.range(0, 10).forEach(i -> get(ask(first, type, "id" + i, "text")));
+      own.stop("node-1");
+
+      ActorSystem<?> second = own.start("node-1");
+      View.RowMaker<Object, Integer> slow =
+          (text, rows) -> {
+            if (text.equals("secret-text") && isMaking.complete(Done.getInstance())) {
+              get(isErased);
+            }
+            words((String) text, rows);
+          };
+      start(second, "Late", effects -> effects.view(view, slow));
+      get(isMaking);
+      done(ShardingAdmin.get(second).erase("Late", "secret-id", UNSEEN));
+      isErased.complete(Done.getInstance());
+      get(Views.get(second).whenReady(view, UNSEEN));
+    }
+    assertThat(FileSearch.filesWith("secret-", directory)).isEmpty();
   }
 }

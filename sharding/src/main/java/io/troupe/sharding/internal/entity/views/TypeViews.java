@@ -53,7 +53,7 @@ public record TypeViews(
   RowsOfView rowsOrFailure(View<?> view, @Nullable Object state) {
     try {
       return encode(view, state);
-    } catch (Exception | StackOverflowError | AssertionError e) {
+    } catch (Throwable e) { // also Scala's ???, and a class that cannot be loaded
       return failure(view, e);
     }
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.View;
@@ -25,11 +26,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,7 @@ final class ViewBuilder {
   private static final int BYTES_IN_COMMAND = 64 << 10;
 
   private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+  private static final Duration LASTING_FAILURE = Duration.ofSeconds(3);
   private static final Duration LAST_RETRY = Duration.ofMinutes(1);
 
   /**
@@ -87,6 +91,7 @@ final class ViewBuilder {
   private final Map<Integer, Pass> passes = new HashMap<>();
   private @Nullable Cancellable alarm;
   private int turn;
+  private Duration afterFailure = FIRST_RETRY;
 
   ViewBuilder(Shard shard, Setup setup) {
     this.shard = shard;
@@ -120,15 +125,30 @@ final class ViewBuilder {
                 .thenCompose(level -> ViewReads.keptBy(shard))
                 .thenComposeAsync(this::step, setup.steps().executor())
             : CompletableFuture.completedStage(false);
-    return step.exceptionallyCompose(
-            failure -> {
-              LOG.debug(
-                  "a step for the views of shard {} has failed, and is repeated",
-                  shard.number(),
-                  failure);
-              return setup.steps().pause(Duration.ofSeconds(1));
+    return step.thenApply(
+            hasWorked -> {
+              afterFailure = FIRST_RETRY;
+              return hasWorked;
             })
+        .exceptionallyCompose(this::pauseAfter)
         .thenApply(hasWorked -> hasWorked || !wakes.compareAndSet(answered, 0));
+  }
+
+  /** A step may fail in any failover, so only a failure that lasts is worth a warning. */
+  private CompletionStage<Boolean> pauseAfter(Throwable failure) {
+    afterFailure = longer(afterFailure);
+    if (afterFailure.compareTo(LASTING_FAILURE) > 0) {
+      LOG.warn(
+          "the views of shard {} cannot be built or dropped, which is tried again in {} s: {}",
+          shard.number(),
+          afterFailure.toSeconds(),
+          Printable.of(Stages.causeOf(failure).toString()));
+    }
+    return setup.steps().pause(afterFailure);
+  }
+
+  private static Duration longer(Duration pause) {
+    return Collections.min(List.of(pause.multipliedBy(2), LAST_RETRY));
   }
 
   /**
@@ -227,9 +247,10 @@ final class ViewBuilder {
             .setNumber(view.getNumber())
             .setFrom(pass.from)
             .setLimit(ENTITIES_IN_STEP);
-    return shard
-        .readRows(Query.newBuilder().setOutdated(next))
-        .thenApply(Reply::getListing)
+    Supplier<CompletionStage<Listing>> marks =
+        () -> shard.readRows(Query.newBuilder().setOutdated(next)).thenApply(Reply::getListing);
+    return marks
+        .get()
         .thenComposeAsync(
             marked -> {
               List<CompletableFuture<RowsOfEntity>> rows =
@@ -240,10 +261,23 @@ final class ViewBuilder {
                   .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())
                   .thenCompose(
                       made ->
-                          store(made, marked.getLastMark())
+                          marks
+                              .get()
+                              .thenCompose(
+                                  now -> store(stillMarked(made, view, now), marked.getLastMark()))
                               .thenRun(() -> advance(pass, view, marked, made)));
             },
             setup.steps().executor());
+  }
+
+  /** An entity may be erased while its rows are made, and must not get into the log again. */
+  private static List<RowsOfEntity> stillMarked(
+      List<RowsOfEntity> made, KeptView view, Listing marks) {
+    Set<String> ids =
+        marks.getRowsList().stream()
+            .map(id -> view.getType() + "|" + id.getKey().toStringUtf8())
+            .collect(Collectors.toSet());
+    return made.stream().filter(entity -> ids.contains(entity.getPersistenceId())).toList();
   }
 
   private CompletionStage<?> store(List<RowsOfEntity> entities, long lastMark) {
@@ -280,10 +314,7 @@ final class ViewBuilder {
     }
     pass.from = marked.hasCompleteTo() ? ViewKeys.after(marked.getCompleteTo()) : ByteString.EMPTY;
     if (!marked.hasCompleteTo()) {
-      pass.retry =
-          pass.hasFailed
-              ? Collections.min(List.of(pass.retry.multipliedBy(2), LAST_RETRY))
-              : FIRST_RETRY;
+      pass.retry = pass.hasFailed ? longer(pass.retry) : FIRST_RETRY;
       pass.notBeforeNanos = setup.steps().nowNanos() + pass.retry.toNanos();
       pass.hasFailed = false;
     }
