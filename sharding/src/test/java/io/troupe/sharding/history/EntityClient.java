@@ -22,11 +22,13 @@ final class EntityClient {
 
   private final Questions questions;
   private final Random random;
+  private final boolean isPatient;
   private long process;
   private int entity;
   private Optional<String> seen = Optional.empty();
 
-  EntityClient(Questions questions, Random random) {
+  EntityClient(Questions questions, Random random, boolean isPatient) {
+    this.isPatient = isPatient;
     this.questions = questions;
     this.random = random;
     this.process = questions.newProcess();
@@ -39,7 +41,7 @@ final class EntityClient {
         entity = random.nextInt(Questions.ENTITIES);
         seen = Optional.empty();
       }
-      Duration timeout = random.nextBoolean() ? SHORT : LONG;
+      Duration timeout = random.nextBoolean() && !isPatient ? SHORT : LONG;
       int dice = random.nextInt(10);
       if (dice < 6) {
         await(questions.get(process, entity, timeout));

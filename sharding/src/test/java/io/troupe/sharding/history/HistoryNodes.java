@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +34,7 @@ final class HistoryNodes implements AutoCloseable {
   private final Path directory;
   private final ProxiedNetwork network;
   private final JvmGroup jvms;
-  private final List<JvmProcess> present = new ArrayList<>();
+  private final List<JvmProcess> present = new CopyOnWriteArrayList<>();
 
   /**
    * Starts nothing yet.
@@ -77,6 +78,7 @@ final class HistoryNodes implements AutoCloseable {
             .collect(Collectors.joining(", "));
     return """
     history { clients = 8, bursts = on, probes-on = nobody, projection = off, keys = off }
+    history.patient = off
     troupe.node-id = %s
     troupe.data-dir = "%s"
     troupe.gateway.contact-points = [%s]
@@ -187,6 +189,17 @@ final class HistoryNodes implements AutoCloseable {
     }
   }
 
+  /** Waits until no shard moves, as the first node sees it, and returns the number of replicas. */
+  int awaitNoMoves() {
+    return Integer.parseInt(
+        Waiting.until(
+            "no shard moves",
+            PATIENCE,
+            () ->
+                Optional.of(read(FOUNDERS.get(0) + NodeMain.REPLICAS))
+                    .filter(it -> !it.isEmpty())));
+  }
+
   /** Waits until the health of no node that runs names a problem. */
   void awaitHealthy() {
     long began = System.nanoTime();
@@ -217,8 +230,12 @@ final class HistoryNodes implements AutoCloseable {
   }
 
   private String holdersAt(String node) {
+    return read(node + NodeMain.HOLDERS);
+  }
+
+  private String read(String name) {
     try {
-      Path file = directory.resolve(node + NodeMain.HOLDERS);
+      Path file = directory.resolve(name);
       return Files.exists(file) ? Files.readString(file) : "";
     } catch (IOException e) {
       throw new UncheckedIOException(e);

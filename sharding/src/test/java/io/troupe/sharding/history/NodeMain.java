@@ -3,6 +3,7 @@ package io.troupe.sharding.history;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
@@ -40,6 +41,9 @@ final class NodeMain {
 
   /** A file that names the nodes which hold shards, or shall, as this node knows it. */
   static final String HOLDERS = ".holders";
+
+  /** A file with the number of replicas of all shards; empty while the table is not as planned. */
+  static final String REPLICAS = ".replicas";
 
   /**
    * A file with the problems that a node's health names, one a line; written when it is missing.
@@ -103,7 +107,9 @@ final class NodeMain {
     int clients = config.getInt("history.clients");
     for (int i = 0; i < clients; i++) {
       int first = i;
-      EntityClient client = new EntityClient(questions, new Random(random.nextLong()));
+      EntityClient client =
+          new EntityClient(
+              questions, new Random(random.nextLong()), config.getBoolean("history.patient"));
       threads.add(
           new Thread(
               () -> {
@@ -130,7 +136,11 @@ final class NodeMain {
       store
           .ring()
           .placement()
-          .ifPresent(now -> write(directory.resolve(node + HOLDERS), "" + holders(now)));
+          .ifPresent(
+              now -> {
+                write(directory.resolve(node + REPLICAS), replicas(now));
+                write(directory.resolve(node + HOLDERS), "" + holders(now));
+              });
       Path problems = directory.resolve(node + PROBLEMS);
       if (!Files.exists(problems)) {
         store
@@ -145,6 +155,15 @@ final class NodeMain {
       }
       Waiting.pause(BETWEEN_LOOKS.toNanos());
     }
+  }
+
+  private static String replicas(Placement now) {
+    List<List<NodeId>> rows = now.table().replicas();
+    ShardPlanner planner = new ShardPlanner(now.table().keys(), HistoryNodes.FOUNDERS.size());
+    return now.moves().isEmpty()
+            && planner.next(now.members(), now.table()).table().replicas().equals(rows)
+        ? "" + rows.stream().mapToInt(List::size).sum()
+        : "";
   }
 
   private static List<NodeId> holders(Placement placement) {

@@ -10,6 +10,7 @@ import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.EntitySettings;
+import io.troupe.sharding.internal.common.LeaveSettings;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class StoreModule implements NodeModule {
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
     StoreSettings.downAfter(config);
+    LeaveSettings.read(config).warning().ifPresent(warnings::add);
     RestoreGate.isEnabledIn(config);
     EntitySettings entities = EntitySettings.read(config);
     WritePlugin.of(

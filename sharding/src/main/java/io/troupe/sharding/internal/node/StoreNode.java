@@ -7,7 +7,6 @@ import io.troupe.sharding.internal.cluster.downing.OutsideNodes;
 import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.internal.cluster.maintenance.Maintenance;
-import io.troupe.sharding.internal.cluster.placement.Departure;
 import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.cluster.placement.PlacementActor;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
@@ -101,6 +100,7 @@ public final class StoreNode implements Extension {
             new HealthMonitor.Setup(
                 run.id(),
                 ring::placement,
+                ring::client,
                 ring::lacksReplica,
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
@@ -113,7 +113,6 @@ public final class StoreNode implements Extension {
     health.problems().add("the sends and timers", () -> overdue(overdueAfter));
     StoreParts.start(system, this);
     health.start(system);
-    Departure.register(system, host, ring::placement);
     if (system.settings().classicSettings().HasCluster()) {
       followCluster();
     }

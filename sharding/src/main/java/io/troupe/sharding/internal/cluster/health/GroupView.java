@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,15 @@ final class GroupView {
   /** Returns the voters after the change of members that is under way, or the present ones. */
   List<NodeId> next() {
     return newest == null ? holders : newest.next();
+  }
+
+  /** Returns the sets of voters that decide now or after the present move, and {@code further}. */
+  List<List<NodeId>> setsOfVoters(List<List<NodeId>> further) {
+    return Stream.of(majorities(), List.of(next(), target), further)
+        .flatMap(List::stream)
+        .filter(voters -> !voters.isEmpty())
+        .distinct()
+        .toList();
   }
 
   boolean isVoter(NodeId node) {

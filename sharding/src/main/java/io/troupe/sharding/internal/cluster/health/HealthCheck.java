@@ -95,6 +95,17 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
             && earlier.group(group.id()).filter(GroupView::isLeaderless).isPresent());
   }
 
+  /** Returns whether a node is another one that runs, and has not said that it stops. */
+  boolean stays(NodeId node) {
+    return !node.equals(self)
+        && isReachable.test(node)
+        && now.report(node).filter(report -> report.phase().isShuttingDown()).isEmpty();
+  }
+
+  boolean staysAny() {
+    return Survey.nodesOf(now.placement()).stream().anyMatch(this::stays);
+  }
+
   private boolean isWell(GroupView group, NodeId node) {
     return isReachable.test(node) && trouble(group, node).isEmpty();
   }
@@ -180,7 +191,11 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
     return new NodeHealth(
         node,
         report
-            .map(known -> NodeHealth.State.valueOf(known.phase().name()))
+            .map(
+                known ->
+                    known.phase().isShuttingDown()
+                        ? NodeHealth.State.STOPPING
+                        : NodeHealth.State.valueOf(known.phase().name()))
             .orElse(isReachable.test(node) ? NodeHealth.State.UNKNOWN : NodeHealth.State.AWAY),
         held.size(),
         (int) held.stream().filter(counts.negate()).count(),

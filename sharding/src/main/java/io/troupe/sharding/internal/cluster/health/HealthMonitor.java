@@ -9,6 +9,7 @@ import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
+import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
@@ -32,8 +33,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,13 +53,10 @@ public final class HealthMonitor {
   /** Without a tick for so long, the node's dispatcher or scheduler is stuck. */
   private static final Duration STUCK = Duration.ofSeconds(60);
 
-  private static final Duration LAST_SURVEY = Duration.ofMillis(500);
-  private static final Duration BETWEEN_LAST_SURVEYS = Duration.ofMillis(100);
-
-  /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
-  private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
-
-  /** From this level on, a report has {@code wholeShards} and {@code lacksRing}. */
+  /**
+   * From this level on, a report has {@code wholeShards} and {@code lacksRing}, and may say {@code
+   * LEAVING}.
+   */
   private static final int LEVEL_OF_FURTHER_FACTS = 3;
 
   private static final int MAX_PROBLEMS = 16;
@@ -70,6 +66,7 @@ public final class HealthMonitor {
    * The facts of this node. They are read on any thread, and must not block.
    *
    * @param run the random id of this run of the node
+   * @param ring is called only when there is a placement
    * @param lacksRing whether it is known to have no replica of the ring group
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
@@ -79,6 +76,7 @@ public final class HealthMonitor {
   public record Setup(
       long run,
       Supplier<Optional<Placement>> placement,
+      Supplier<RingClient> ring,
       BooleanSupplier lacksRing,
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
@@ -95,6 +93,7 @@ public final class HealthMonitor {
   private final Steps steps;
   private final Surveyor surveyor;
   private final SurvivorLists survivors;
+  private final Departure departure;
   private final File directory;
   private final Supplier<List<String>> endedActors;
 
@@ -107,7 +106,6 @@ public final class HealthMonitor {
   private volatile @Nullable View view;
   private volatile long tickNanos;
   private volatile boolean hasNews;
-  private volatile boolean isStopping;
   private volatile boolean isReady;
   private volatile @Nullable String failure;
   private volatile Collection<String> entityTypes = List.of();
@@ -125,6 +123,7 @@ public final class HealthMonitor {
     this.steps = Steps.of(system);
     this.surveyor = new Surveyor(setup.run(), host, steps, this::report, this::onQuestion);
     this.survivors = new SurvivorLists(self, surveyor, clock);
+    this.departure = new Departure(system, setup, surveyor, this::check);
     this.tickNanos = clock.getAsLong();
     this.waitsSinceNanos = tickNanos;
   }
@@ -132,13 +131,8 @@ public final class HealthMonitor {
   /** Begins to answer other nodes, and to ask them. Call it once. */
   public void start(ActorSystem<?> system) {
     surveyor.listen(system);
-    CoordinatedShutdown.get(system)
-        .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "troupe-health", this::onStop);
-    CoordinatedShutdown.get(system)
-        .addTask(
-            CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
-            "troupe-wait-for-entities",
-            () -> awaitEntitiesOfOthers(clock.getAsLong()));
+    departure.register();
+    ownProblems.add("the shutdown", departure::progress);
     tickLater();
   }
 
@@ -293,21 +287,32 @@ public final class HealthMonitor {
   }
 
   private Phase phase() {
-    if (isStopping) {
-      return Phase.STOPPING;
+    if (isStopping()) {
+      return departure
+          .phase()
+          .filter(it -> host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS)
+          .orElse(Phase.STOPPING);
     } else if (!awaited.isEmpty()) {
       return Phase.STARTING;
     }
     return isReady ? Phase.READY : Phase.NOT_READY;
   }
 
+  private boolean isStopping() {
+    return departure.phase().isPresent();
+  }
+
   private HealthCheck check(Placement placement) {
-    Optional<View> known = Optional.ofNullable(view);
-    return new HealthCheck(
-        self,
-        known.map(it -> it.now().with(placement)).orElseGet(() -> Survey.none(placement)),
-        known.flatMap(View::earlier).orElseGet(() -> Survey.none(placement)),
-        host::isReachable);
+    View known = view;
+    return check(known == null ? Survey.none(placement) : known.now().with(placement));
+  }
+
+  private HealthCheck check(Survey now) {
+    Survey earlier =
+        Optional.ofNullable(view)
+            .flatMap(View::earlier)
+            .orElseGet(() -> Survey.none(now.placement()));
+    return new HealthCheck(self, now, earlier, host::isReachable);
   }
 
   /** Returns what is degraded in a placement, by the last reports. */
@@ -340,7 +345,7 @@ public final class HealthMonitor {
   public HealthAnswer readiness() {
     Optional<Placement> placement = setup.placement().get().filter(Placement::isCurrent);
     List<String> broken = whyBroken();
-    if (isStopping) {
+    if (isStopping()) {
       return HealthAnswer.unless(List.of("node " + self + " is stopping"));
     } else if (!broken.isEmpty()) {
       return HealthAnswer.unless(broken);
@@ -354,7 +359,7 @@ public final class HealthMonitor {
   }
 
   private List<String> whyBroken() {
-    return isStopping
+    return isStopping()
         ? List.of()
         : endedActors.get().stream()
             .map(path -> "the actor " + path + " has ended: see the log, and restart the node")
@@ -396,77 +401,5 @@ public final class HealthMonitor {
     return setup.placement().get().isEmpty()
         ? CompletableFuture.completedStage(HealthAnswer.unless(List.of(notPlaced())))
         : new StopQuestion(node, surveyor, steps).ask(self, readPlacement.get());
-  }
-
-  /**
-   * The reservation has the others look at this node at once. The only node of a store has no safe
-   * time to stop, and needs no warning.
-   */
-  private CompletionStage<Done> onStop() {
-    isStopping = true;
-    Question last =
-        new Question(surveyor.newQuestion(), Optional.of(new NodeReport.Stop(self, setup.run())));
-    return setup
-        .placement()
-        .get()
-        .filter(now -> now.nodes().size() > 1)
-        .map(now -> surveyor.survey(now, last, LAST_SURVEY).thenCompose(this::warnOfHarm))
-        .orElse(CompletableFuture.completedStage(null))
-        .handle((done, failed) -> Done.getInstance());
-  }
-
-  /** The entities of other nodes that stop now may need this node's replicas for a last write. */
-  private CompletionStage<Done> awaitEntitiesOfOthers(long sinceNanos) {
-    Optional<Placement> placement = setup.placement().get().filter(now -> now.nodes().size() > 1);
-    if (placement.isEmpty() || clock.getAsLong() - sinceNanos > ENTITIES_STOP.toNanos()) {
-      return CompletableFuture.completedStage(Done.getInstance());
-    }
-    return surveyor
-        .survey(placement.get(), LAST_SURVEY)
-        .thenCompose(
-            now ->
-                now.reports().stream().anyMatch(this::isStoppingEntities)
-                    ? steps
-                        .pause(BETWEEN_LAST_SURVEYS)
-                        .thenCompose(later -> awaitEntitiesOfOthers(sinceNanos))
-                    : CompletableFuture.completedStage(Done.getInstance()))
-        .exceptionally(failed -> Done.getInstance());
-  }
-
-  private boolean isStoppingEntities(NodeReport report) {
-    return !report.node().equals(self)
-        && report.phase() == Phase.STOPPING
-        && !report.entityTypes().isEmpty();
-  }
-
-  /** Nodes that all stop do no harm. They do not begin at the same instant, so this looks twice. */
-  private CompletionStage<Void> warnOfHarm(Survey now) {
-    List<String> harm = StopCheck.harm(self, now, host::isReachable);
-    if (harm.isEmpty() || goingOn(now).isEmpty()) {
-      return CompletableFuture.completedStage(null);
-    }
-    return steps
-        .pause(LAST_SURVEY)
-        .thenCompose(later -> surveyor.survey(now.placement(), LAST_SURVEY))
-        .thenAccept(later -> warnUnlessAllStop(harm, now, later));
-  }
-
-  /** Returns the other nodes that run, and have not said that they stop. */
-  private List<NodeId> goingOn(Survey survey) {
-    return Survey.nodesOf(survey.placement()).stream()
-        .filter(node -> !node.equals(self) && host.isReachable(node))
-        .filter(node -> survey.report(node).filter(it -> it.phase() == Phase.STOPPING).isEmpty())
-        .toList();
-  }
-
-  private void warnUnlessAllStop(List<String> harm, Survey first, Survey second) {
-    if (goingOn(first).stream().anyMatch(goingOn(second)::contains)) {
-      LOG.warn(
-          "node {} stops although that is not safe: {}. Unless all nodes are to stop, start it"
-              + " again, and next time wait for `troupe can-stop {} --wait`",
-          self,
-          String.join("; ", harm),
-          self);
-    }
   }
 }

@@ -58,7 +58,7 @@ record NodeReport(
   }
 
   boolean isUnfitToLead() {
-    return phase == Phase.STOPPING || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
+    return phase.isShuttingDown() || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
   }
 
   enum Phase {
@@ -66,7 +66,14 @@ record NodeReport(
     STARTING,
     READY,
     NOT_READY,
-    STOPPING
+    /** Its shutdown has begun, and it may end at any moment. */
+    STOPPING,
+    /** Its shutdown has begun, and waits until no group needs the node. */
+    LEAVING;
+
+    boolean isShuttingDown() {
+      return this == STOPPING || this == LEAVING;
+    }
   }
 
   /** The file system of the data directory; both sizes are 0 if they are not known. */

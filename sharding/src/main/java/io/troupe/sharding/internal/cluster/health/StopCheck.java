@@ -2,20 +2,13 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.ring.ShardPlanner;
-import io.troupe.protocols.ring.ShardTable;
 import io.troupe.sharding.internal.common.Majority;
-import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides whether every group keeps a majority if a node stops. A replica counts only if its node
@@ -34,25 +27,13 @@ final class StopCheck {
     this.node = node;
     this.now = now;
     this.atCall = atCall;
-    this.planned = planned(now.placement());
-  }
-
-  /** Moves begin a few at a time, so one that is still to come may begin before the node stops. */
-  private static Map<GroupId, List<NodeId>> planned(Placement placement) {
-    ShardTable table = placement.table();
-    List<List<NodeId>> rows = new ArrayList<>(table.replicas());
-    placement.moves().forEach(rows::set);
-    int replicas = rows.stream().mapToInt(List::size).max().orElseThrow();
-    List<List<NodeId>> next =
-        new ShardPlanner(table.keys(), replicas)
-            .next(placement.members(), new ShardTable(table.epoch(), table.keys(), rows))
-            .table()
-            .replicas();
-    Map<GroupId, List<NodeId>> planned = new HashMap<>();
-    for (int shard = 0; shard < next.size(); shard++) {
-      planned.put(Survey.shard(shard), next.get(shard));
-    }
-    return planned;
+    int replicas =
+        now.groups().stream()
+            .filter(group -> !group.id().equals(Survey.RING))
+            .mapToInt(group -> group.target().size())
+            .max()
+            .orElseThrow();
+    this.planned = now.planned(now.placement().members(), replicas);
   }
 
   /** Returns why the node must not stop, and what to do; nothing if it may. */
@@ -61,7 +42,8 @@ final class StopCheck {
     List<GroupId> leaderless = new ArrayList<>();
     Set<String> causes = new LinkedHashSet<>();
     for (GroupView group : now.groups()) {
-      List<List<NodeId>> sets = setsOf(group);
+      List<List<NodeId>> sets =
+          group.setsOfVoters(List.of(planned.getOrDefault(group.id(), List.of())));
       if (sets.stream().noneMatch(voters -> voters.contains(node))) {
         continue;
       } else if (group.leader().isEmpty()) {
@@ -86,16 +68,6 @@ final class StopCheck {
       obstacles.add("no leader has answered for " + Trouble.some(leaderless) + ": ask again");
     }
     return obstacles;
-  }
-
-  /** Returns the sets of voters that decide now, or will when the moves go on. */
-  private List<List<NodeId>> setsOf(GroupView group) {
-    return Stream.concat(
-            group.majorities().stream(),
-            Stream.of(group.next(), group.target(), planned.getOrDefault(group.id(), List.of())))
-        .filter(voters -> !voters.isEmpty())
-        .distinct()
-        .toList();
   }
 
   private boolean keepsMajority(GroupView group, List<NodeId> voters) {
@@ -139,7 +111,7 @@ final class StopCheck {
 
   private Optional<String> doubt(NodeReport other) {
     String name = "node " + other.node();
-    if (other.phase() == NodeReport.Phase.STOPPING) {
+    if (other.phase().isShuttingDown()) {
       return Optional.of(name + " is stopping: wait until it is back and ready");
     } else if (isReserved(other)) {
       return Optional.of(
@@ -189,47 +161,5 @@ final class StopCheck {
         .filter(other -> !other.node().equals(node) && other.disk().isShort())
         .map(other -> HealthCheck.shortOfDisk(other.node()))
         .toList();
-  }
-
-  /**
-   * Returns the damage that the stop of a node does for certain, for its log. It asks nothing of
-   * leaders, as the node is handing its groups over.
-   */
-  static List<String> harm(NodeId node, Survey now, Predicate<NodeId> isReachable) {
-    List<GroupId> lost = new ArrayList<>();
-    Set<String> causes = new LinkedHashSet<>();
-    for (GroupView group : now.groups()) {
-      Function<NodeId, Optional<String>> lack = other -> lack(now, group, other, isReachable);
-      Predicate<NodeId> votes = other -> !other.equals(node) && lack.apply(other).isEmpty();
-      if (group.isVoter(node)
-          && !group.majorities().stream().allMatch(voters -> Majority.of(voters, votes))) {
-        lost.add(group.id());
-        group.majorities().stream()
-            .flatMap(List::stream)
-            .filter(other -> !other.equals(node))
-            .forEach(other -> lack.apply(other).ifPresent(causes::add));
-      }
-    }
-    return lost.isEmpty()
-        ? List.of()
-        : Stream.concat(
-                Stream.of("without it there is no majority in " + Trouble.some(lost)),
-                causes.stream())
-            .toList();
-  }
-
-  private static Optional<String> lack(
-      Survey now, GroupView group, NodeId other, Predicate<NodeId> isReachable) {
-    if (!isReachable.test(other)) {
-      return Optional.of("node " + other + " is away");
-    }
-    return now.report(other)
-        .filter(report -> report.phase() == NodeReport.Phase.STOPPING)
-        .map(report -> "node " + other + " is stopping, too")
-        .or(
-            () ->
-                now.trouble(group, other)
-                    .filter(Trouble::costsVote)
-                    .map(it -> it.ofNewReplica().of(other)));
   }
 }

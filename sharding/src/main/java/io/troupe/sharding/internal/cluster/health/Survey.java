@@ -3,8 +3,13 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.RingMember;
+import io.troupe.protocols.ring.ShardPlanner;
+import io.troupe.protocols.ring.ShardTable;
 import io.troupe.sharding.ring.Placement;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +100,26 @@ final class Survey {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns the nodes that each shard will have among these members. Moves begin a few at a time,
+   * so the placement does not show all that are to come.
+   */
+  Map<GroupId, List<NodeId>> planned(List<RingMember> members, int replicas) {
+    ShardTable table = placement.table();
+    List<List<NodeId>> rows = new ArrayList<>(table.replicas());
+    placement.moves().forEach(rows::set);
+    List<List<NodeId>> next =
+        new ShardPlanner(table.keys(), replicas)
+            .next(members, new ShardTable(table.epoch(), table.keys(), rows))
+            .table()
+            .replicas();
+    Map<GroupId, List<NodeId>> planned = new HashMap<>();
+    for (int shard = 0; shard < next.size(); shard++) {
+      planned.put(shard(shard), next.get(shard));
+    }
+    return planned;
   }
 
   /** Returns the same reports with a newer placement. */

@@ -125,7 +125,7 @@ final class Planning {
     return voters.stream().allMatch(voter -> inRackOf(voter, voters) <= voters.size() / 2);
   }
 
-  /** Shards with a replica on a node that is no member any more go first. */
+  /** The shards with the most replicas on nodes that are no members any more go first. */
   private Optional<RingCommand> moves(int movesAtOnce) {
     List<List<NodeId>> rows =
         new ArrayList<>(RingRecords.placement(state, true).table().replicas());
@@ -148,7 +148,10 @@ final class Planning {
             .filter(shard -> !planned.get(shard).equals(rows.get(shard)))
             .filter(shard -> moving.contains(shard) || !waitsForNode(shard, planned.get(shard)))
             .boxed()
-            .sorted(Comparator.comparing(shard -> names.containsAll(rows.get(shard))))
+            .sorted(
+                Comparator.comparingLong(
+                    shard ->
+                        -rows.get(shard).stream().filter(node -> !names.contains(node)).count()))
             .toList();
     Moves.Builder next = Moves.newBuilder().setEpoch(state.getTable().getEpoch());
     for (int shard : changed) {

@@ -162,6 +162,11 @@ public final class RingClient {
     return write(RingCommand.newBuilder().setDrain(node.value()).build());
   }
 
+  /** Has other nodes take a node's shards until it joins again; returns as {@link #drain} does. */
+  public CompletionStage<Placement> replace(NodeId node) {
+    return write(RingCommand.newBuilder().setReplace(node.value()).build());
+  }
+
   /** Lets a drained node join again; returns as {@link #drain} does. */
   public CompletionStage<Placement> admit(NodeId node) {
     return write(RingCommand.newBuilder().setAdmit(node.value()).build());

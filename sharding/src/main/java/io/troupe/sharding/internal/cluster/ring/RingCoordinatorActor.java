@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -242,8 +243,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     return this;
   }
 
+  /** A node that shuts down may have given its shards away, and must not ask for them again. */
   private void join() {
-    if (isCurrent) {
+    if (isCurrent
+        && CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isEmpty()) {
       membership.join(state).ifPresent(this::write);
     }
   }

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,7 +68,11 @@ class HealthCheckTest {
             health(starting, started).ofNodes(),
             health(unelected.survey(), unelected).ofNodes(),
             new StopCheck(id("a"), unelected.survey(), unelected.survey()).obstacles(),
-            StopCheck.harm(id("a"), started.survey(), node -> true))) {
+            new Leaving(3, 0, false)
+                .next(
+                    new HealthCheck(id("a"), started.survey(), started.survey(), node -> true),
+                    Duration.ZERO)
+                .causes())) {
       assertThat(lines)
           .anyMatch(it -> it.contains("empty"))
           .noneMatch(it -> it.contains("replace"));

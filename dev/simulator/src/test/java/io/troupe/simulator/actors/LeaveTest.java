@@ -1,0 +1,313 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Placement;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.SimulatedNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Nodes that end by their coordinated shutdown, without asking first (L12). */
+class LeaveTest {
+
+  private static final int SHARDS = 7;
+  private static final String PATIENT = "leave-waits-for-absent-nodes = on";
+
+  /** More than a hand-over takes, and the wait for the entities of other nodes. */
+  private static final Duration NO_WAIT = Duration.ofSeconds(8);
+
+  @Test
+  void five_nodes_become_three_but_a_plain_restart_moves_nothing() {
+    run(
+        5,
+        "",
+        world -> {
+          Placement before = placement(world);
+          for (int node : List.of(3, 4)) {
+            leave(world, node);
+            awaitEnd(world, node);
+            world.all().get(node).restart();
+          }
+          world.pass(Duration.ofSeconds(10));
+          assertThat(placement(world)).isEqualTo(before);
+
+          leave(world, 4);
+          world.pass(NO_WAIT);
+          leave(world, 3);
+          world.pass(Duration.ofMillis(1_900));
+          assertThat(admin(world, 3).health().orElseThrow().problems().toString())
+              .contains(
+                  "node n4 waits for shards to move before it stops; 0 of", "node n5 is away");
+          awaitEnd(world, 3);
+          requireWrites(world);
+          awaitHolders(world, 3);
+
+          world.all().forEach(ActorNode::restart);
+          awaitHolders(world, 5);
+        });
+  }
+
+  @Test
+  void nodes_that_all_stop_neither_wait_nor_move_a_shard() {
+    run(
+        5,
+        PATIENT,
+        world -> {
+          Placement before = placement(world);
+          for (int node = 0; node < 5; node++) {
+            leave(world, node);
+            world.pass(Duration.ofMillis(300));
+          }
+          world.pass(NO_WAIT);
+          assertThat(running(world)).isEmpty();
+
+          world.all().forEach(ActorNode::restart);
+          awaitHolders(world, 5);
+          assertThat(placement(world)).isEqualTo(before);
+        });
+  }
+
+  @Test
+  void three_nodes_stop_one_after_the_other_without_a_wait() {
+    run(
+        3,
+        "",
+        world -> {
+          for (int node = 2; node >= 0; node--) {
+            leave(world, node);
+            world.pass(NO_WAIT);
+            assertThat(running(world)).hasSize(node);
+          }
+        });
+  }
+
+  @Test
+  void nodes_that_wait_for_absent_ones_take_turns_and_stop_when_their_time_is_up() {
+    run(
+        3,
+        PATIENT + ", leave-timeout = 40s",
+        world -> {
+          leave(world, 1);
+          leave(world, 2);
+          world.pass(Duration.ofSeconds(20));
+          assertThat(running(world)).containsExactly(0, 2);
+          requireWrites(world);
+
+          world.all().get(1).restart();
+          world.pass(Duration.ofSeconds(12));
+          assertThat(running(world)).containsExactly(0, 1);
+
+          leave(world, 1);
+          world.pass(Duration.ofSeconds(38));
+          assertThat(running(world)).containsExactly(0, 1);
+          world.pass(NO_WAIT);
+          assertThat(running(world)).containsExactly(0);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void all_voters_of_the_ring_group_can_leave_together() {
+    run(
+        8,
+        "",
+        world -> {
+          List<Integer> voters =
+              placement(world).ringVoters().stream().map(world.nodes()::indexOf).toList();
+          voters.forEach(node -> leave(world, node));
+          voters.forEach(node -> awaitEnd(world, node));
+          requireWrites(world);
+          awaitHolders(world, 3);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_shard_with_one_replica_moves_before_its_node_stops() {
+    run(
+        3,
+        "replicas = 1",
+        world -> {
+          leave(world, 2);
+          awaitEnd(world, 2);
+          requireWrites(world);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void no_orderly_leave_takes_a_majority() {
+    IntStream.rangeClosed(1, 3).forEach(LeaveTest::leaveAtRandom);
+  }
+
+  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
+  @Test
+  @Tag("soak")
+  void no_orderly_leave_takes_a_majority_for_many_seeds() {
+    int from = Integer.getInteger("simulation.from", 1);
+    IntStream.range(from, from + Integer.getInteger("simulation.seeds", 200))
+        .forEach(LeaveTest::leaveAtRandom);
+  }
+
+  /** Three nodes stay, of which one has a short fault. The others leave, and one may be dead. */
+  private static void leaveAtRandom(int seed) {
+    System.out.println("nodes leave with -Dsimulation.from=" + seed);
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    int size = random.nextInt(4, 8);
+    List<Integer> nodes = new ArrayList<>(IntStream.range(0, size).boxed().toList());
+    Collections.shuffle(nodes, random);
+    List<Integer> leaving = nodes.subList(3, size);
+    String settings =
+        "moves-at-once = " + random.nextInt(1, 5) + "\n" + (random.nextBoolean() ? PATIENT : "");
+    run(
+        size,
+        settings,
+        world -> {
+          requireWrites(world);
+          world
+              .time()
+              .after(upTo(12_000, random).toNanos(), () -> strike(world, nodes.get(0), random));
+          for (int node : leaving) {
+            if (node == leaving.get(0) && random.nextInt(4) == 0) {
+              world.all().get(node).crash(Loss.EVERYTHING);
+            } else {
+              leave(world, node);
+            }
+            world.pass(upTo(List.of(10, 3_000, 9_000).get(random.nextInt(3)), random));
+          }
+          world.pass(Duration.ofSeconds(20));
+          leaving.forEach(node -> awaitEnd(world, node));
+          requireWrites(world);
+        });
+  }
+
+  private static void strike(StoreWorld world, int node, Random random) {
+    ActorNode<?> victim = world.all().get(node);
+    SimulatedNetwork.Block block =
+        new SimulatedNetwork.Block(
+            (from, to) -> from.equals(victim.id()) || to.equals(victim.id()));
+    long nanos = upTo(7_000, random).plusMillis(100).toNanos();
+    switch (random.nextInt(3)) {
+      case 0 -> victim.pause();
+      case 1 -> victim.crash(Loss.EVERYTHING);
+      default -> {
+        world.network().cut(block);
+        world.time().after(nanos, () -> world.network().mend(block));
+      }
+    }
+    world.time().after(nanos, victim::heal);
+  }
+
+  private static Duration upTo(int millis, Random random) {
+    return Duration.ofMillis(random.nextInt(millis));
+  }
+
+  private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
+    new StoreWorld(
+            nodes,
+            "ring",
+            "troupe.sharding { shards = " + SHARDS + "\n" + settings + "\n}",
+            entity -> Behaviors.empty(),
+            world -> {
+              awaitHolders(world, nodes);
+              test.accept(world);
+            })
+        .run();
+  }
+
+  /** Begins a node's shutdown, at whose end the process is gone. */
+  private static void leave(StoreWorld world, int node) {
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(world.life(node).system());
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+        "end",
+        () -> {
+          world.all().get(node).crash(Loss.NOTHING);
+          return new CompletableFuture<Done>();
+        });
+    shutdown.runAll(CoordinatedShutdown.jvmExitReason());
+    world.runAll();
+  }
+
+  private static void awaitEnd(StoreWorld world, int node) {
+    world.await(
+        () -> world.all().get(node).life() == null,
+        () ->
+            "a node does not stop: "
+                + admin(world, node).health().orElseThrow().problems()
+                + placement(world));
+  }
+
+  /** Waits until so many nodes are members and hold all replicas, and nothing is wrong. */
+  private static void awaitHolders(StoreWorld world, int count) {
+    for (int second = 0, calm = 0; calm < 2; second++) {
+      world.pass(Duration.ofSeconds(1));
+      Placement now = placement(world);
+      assertThat(second).as("seconds until %d nodes hold %s", count, now).isLessThan(90);
+      boolean isCalm =
+          now.moves().isEmpty()
+              && now.members().size() == count
+              && now.nodes().size() == count
+              && running(world).stream()
+                  .map(node -> admin(world, node))
+                  .allMatch(
+                      it ->
+                          it.readiness().isYes() && it.health().orElseThrow().problems().isEmpty());
+      calm = isCalm ? calm + 1 : 0;
+    }
+  }
+
+  /** L12: the ring group and each shard take a write. */
+  private static void requireWrites(StoreWorld world) {
+    NodeProcess client = NodeProcess.of(world.all().get(running(world).get(0)));
+    StoreNode store = StoreNode.get(client.system());
+    Set<String> waiting = new TreeSet<>(Set.of("ring"));
+    store.ring().client().admit(new NodeId("nobody")).thenRun(() -> waiting.remove("ring"));
+    for (long id = world.time().nowNanos(); waiting.size() <= SHARDS; id++) {
+      String shard = "shard-" + store.shards().placedNow().orElseThrow().numberOf("id-" + id);
+      if (waiting.add(shard)) {
+        StateWriter.storeAt(client)
+            .upsertObject("id-" + id, 1, "", "")
+            .thenRun(() -> waiting.remove(shard));
+      }
+    }
+    world.runAll();
+    world.await(
+        waiting::isEmpty, () -> "L12: " + waiting + " take no write in " + placement(world));
+  }
+
+  private static List<Integer> running(StoreWorld world) {
+    return IntStream.range(0, world.all().size())
+        .filter(node -> world.all().get(node).life() != null)
+        .boxed()
+        .toList();
+  }
+
+  private static Placement placement(StoreWorld world) {
+    ActorSystem<?> system = world.life(running(world).get(0)).system();
+    return StoreNode.get(system).ring().placement().orElseThrow();
+  }
+
+  private static ShardingAdmin admin(StoreWorld world, int node) {
+    return ShardingAdmin.get(world.life(node).system());
+  }
+}

@@ -1,0 +1,80 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.RingMember;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A plan to give the shards of the nodes that stop, or are away, to the nodes that stay. Pure.
+ *
+ * @param removed the members that are to take no shards any more. Each joins again when it is back
+ * @param voters the nodes of each shard after the moves; for the ring group, the remaining members
+ */
+record Evacuation(List<NodeId> removed, Map<GroupId, List<NodeId>> voters) {
+
+  /** A received replica needs room for itself, and as much again while LevelDB compacts it. */
+  private static final int ROOM_FOR_REPLICA = 2;
+
+  /**
+   * Returns the plan. At least {@code replicas} members remain, even if some of them stop. Members
+   * that are away are removed first, as no shard can move to them.
+   */
+  static Evacuation of(HealthCheck health, int replicas) {
+    Survey now = health.now();
+    List<RingMember> members = now.placement().members();
+    List<NodeId> nodes =
+        members.stream().map(RingMember::node).sorted(Comparator.reverseOrder()).toList();
+    List<NodeId> stopping =
+        nodes.stream().filter(health.isReachable()).filter(it -> !health.stays(it)).toList();
+    Optional<NodeId> kept = lastRingVoter(health, nodes, stopping);
+    List<NodeId> removed =
+        Stream.concat(nodes.stream().filter(node -> isAway(health, node)), stopping.stream())
+            .filter(node -> !kept.equals(Optional.of(node)))
+            .limit(Math.max(0, members.size() - replicas))
+            .toList();
+    List<RingMember> rest = members.stream().filter(it -> !removed.contains(it.node())).toList();
+    Map<GroupId, List<NodeId>> voters = new HashMap<>(now.planned(rest, replicas));
+    voters.put(Survey.RING, rest.stream().map(RingMember::node).toList());
+    return new Evacuation(removed, voters);
+  }
+
+  /** A node that only this node does not hear would join again at once. */
+  private static boolean isAway(HealthCheck health, NodeId node) {
+    return !health.isReachable().test(node)
+        && health.now().reports().stream().allMatch(report -> report.unreachable().contains(node));
+  }
+
+  /** The ring group gets new voters only while one of its voters is a member. */
+  private static Optional<NodeId> lastRingVoter(
+      HealthCheck health, List<NodeId> members, List<NodeId> stopping) {
+    GroupView ring = health.now().group(Survey.RING).orElseThrow();
+    return members.stream().filter(health::stays).anyMatch(ring::isVoter)
+        ? Optional.empty()
+        : stopping.stream().filter(ring::isVoter).min(Comparator.naturalOrder());
+  }
+
+  /** Returns the nodes whose disks have no room for the replicas that this plan gives them. */
+  List<NodeId> withoutRoom(Survey now, long replicaBytes) {
+    return now.reports().stream()
+        .filter(report -> report.disk().totalBytes() > 0)
+        .filter(
+            report ->
+                ROOM_FOR_REPLICA * replicaBytes * newShards(now, report.node())
+                    > report.disk().freeBytes())
+        .map(NodeReport::node)
+        .toList();
+  }
+
+  private long newShards(Survey now, NodeId node) {
+    return now.groups().stream()
+        .filter(group -> !group.id().equals(Survey.RING) && !group.holders().contains(node))
+        .filter(group -> voters.getOrDefault(group.id(), List.of()).contains(node))
+        .count();
+  }
+}

@@ -1,0 +1,161 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Placement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides, survey after survey, whether a node whose shutdown has begun stops or waits. The node
+ * stops when no group needs it, or when waiting cannot help. Not thread-safe.
+ */
+final class Leaving {
+
+  /** Nodes that all stop do not begin at the same instant. No shard moves for so long. */
+  private static final Duration BEFORE_MOVES = Duration.ofSeconds(2);
+
+  /** For the same reason, a stop is not called unsafe before this time. */
+  private static final Duration BEFORE_WARNING = Duration.ofMillis(500);
+
+  /** For so long, any trouble of a running node may be a passing one. */
+  private static final Duration EARLY = Duration.ofSeconds(10);
+
+  /** The next thing that a node does. */
+  enum Action {
+    STOP,
+    STOP_UNSAFELY,
+    WAIT_FOR_MOVES,
+    WAIT_FOR_NODES
+  }
+
+  /**
+   * The result of one survey.
+   *
+   * @param groups those that have no majority without this node
+   * @param causes what is wrong with their other nodes
+   * @param remove the members that the ring group is to remove now
+   */
+  record Step(Action action, List<GroupId> groups, List<String> causes, List<NodeId> remove) {
+    static final Step STOP = new Step(Action.STOP, List.of(), List.of(), List.of());
+
+    String harm() {
+      return Stream.concat(
+              Stream.of("without it there is no majority in " + Trouble.some(groups)),
+              causes.stream())
+          .collect(Collectors.joining("; "));
+    }
+  }
+
+  private final int replicas;
+  private final long replicaBytes;
+  private final boolean waitsForAbsentNodes;
+
+  /**
+   * The nodes that were seen to stay. A node that falls silent remains here, as it may be paused.
+   */
+  private final Set<NodeId> staying = new HashSet<>();
+
+  private boolean hasPlannedMoves;
+  private List<NodeId> toRemove = List.of();
+  private Duration toRemoveFrom = Duration.ZERO;
+
+  /**
+   * @param replicas how many a shard shall have
+   * @param replicaBytes the mean size of a replica on disk
+   */
+  Leaving(int replicas, long replicaBytes, boolean waitsForAbsentNodes) {
+    this.replicas = replicas;
+    this.replicaBytes = replicaBytes;
+    this.waitsForAbsentNodes = waitsForAbsentNodes;
+  }
+
+  /** Returns what follows from a survey, {@code elapsed} after the shutdown began. */
+  Step next(HealthCheck health, Duration elapsed) {
+    noteWhoStays(health);
+    LeaveCheck check =
+        new LeaveCheck(health, replicas, elapsed.compareTo(EARLY) < 0, waitsForAbsentNodes);
+    List<GroupView> endangered = check.endangered();
+    if (endangered.isEmpty() || (staying.isEmpty() && !health.staysAny())) {
+      return Step.STOP;
+    }
+    List<String> causes = new ArrayList<>(check.causes(endangered));
+    List<GroupId> groups = endangered.stream().map(GroupView::id).toList();
+    Evacuation plan = Evacuation.of(health, replicas);
+    if (helps(plan, health.now(), check, endangered)) {
+      List<NodeId> full = plan.withoutRoom(health.now(), replicaBytes);
+      if (full.isEmpty() || plan.removed().isEmpty()) {
+        hasPlannedMoves = true;
+        return new Step(Action.WAIT_FOR_MOVES, groups, causes, due(plan.removed(), elapsed));
+      }
+      causes.add("the disks of " + full + " have no room for further shards");
+    }
+    toRemove = List.of();
+    return new Step(
+        withoutMoves(check, endangered, elapsed, health.now().placement()),
+        groups,
+        causes,
+        List.of());
+  }
+
+  /**
+   * A node reserves its stop when its shutdown begins, so a quick stop is not taken for a pause.
+   */
+  private void noteWhoStays(HealthCheck health) {
+    for (NodeReport report : health.now().reports()) {
+      if (report.phase().isShuttingDown()) {
+        staying.remove(report.node());
+      } else {
+        staying.add(report.node());
+      }
+      report.reserved().stream()
+          .map(NodeReport.Stop::node)
+          .filter(health.isReachable().negate())
+          .forEach(staying::remove);
+    }
+  }
+
+  /** Returns whether the plan saves a group that waiting alone would not save. */
+  private static boolean helps(
+      Evacuation plan, Survey now, LeaveCheck check, List<GroupView> endangered) {
+    return now.placement().isCurrent()
+        && check.hasMajority(now.group(Survey.RING).orElseThrow())
+        && endangered.stream()
+            .filter(group -> check.hasMajority(group) && !check.becomesSafe(group))
+            .anyMatch(
+                group ->
+                    check.wouldBeSafeOn(group, plan.voters().getOrDefault(group.id(), List.of())));
+  }
+
+  /** Returns the members once each plan has named them for a while, which a short pause is not. */
+  private List<NodeId> due(List<NodeId> members, Duration elapsed) {
+    if (!toRemove.containsAll(members)) {
+      toRemoveFrom = elapsed.plus(BEFORE_MOVES);
+    }
+    toRemove = members;
+    return elapsed.compareTo(toRemoveFrom) >= 0 ? members : List.of();
+  }
+
+  /** No shard can move now. A short fault of a node that stays may be the reason. */
+  private Action withoutMoves(
+      LeaveCheck check, List<GroupView> endangered, Duration elapsed, Placement placement) {
+    boolean mayMoveLater =
+        (hasPlannedMoves || (elapsed.compareTo(EARLY) < 0 && placement.nodes().size() > replicas))
+            && staying.size() > replicas / 2
+            && endangered.stream().anyMatch(group -> !group.holders().isEmpty());
+    if (mayMoveLater
+        || endangered.stream().filter(check::hasMajority).anyMatch(check::becomesSafe)) {
+      return Action.WAIT_FOR_NODES;
+    } else if (waitsForAbsentNodes && endangered.stream().anyMatch(check::canBeSafe)) {
+      return endangered.stream().filter(check::canBeSafe).allMatch(check::isSafeIfFirst)
+          ? Action.STOP
+          : Action.WAIT_FOR_NODES;
+    }
+    return elapsed.compareTo(BEFORE_WARNING) < 0 ? Action.WAIT_FOR_NODES : Action.STOP_UNSAFELY;
+  }
+}
