@@ -90,6 +90,20 @@
 
     <dependency>
       <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-management-cluster-bootstrap_${scala.binary.version}</artifactId>
+      <version>${pekko-management.version}</version>
+      <!-- Only TroupeJoinDecider needs it, and only Cluster Bootstrap loads that class. -->
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-projection-eventsourced_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
@@ -148,6 +162,16 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The store must work without it. The bank's pods run with it. -->
+          <classpathDependencyExcludes>
+            <exclude>org.apache.pekko:pekko-management-cluster-bootstrap_${scala.binary.version}</exclude>
+          </classpathDependencyExcludes>
+        </configuration>
       </plugin>
     </plugins>
   </build>

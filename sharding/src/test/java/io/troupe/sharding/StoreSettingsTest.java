@@ -136,16 +136,21 @@ class StoreSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, on, 1", "2, off, 1", "2, on, 0"})
-  void cluster_bootstrap_is_warned_of_if_a_minority_may_form_a_cluster(
-      int required, String all, int warnings) {
-    String discovery =
-        "pekko.management.cluster.bootstrap.contact-point-discovery { required-contact-point-nr ="
-            + " %d, contact-with-all-contact-points = %s }";
+  @CsvSource({"LowestAddressJoinDecider, 1", "io.troupe.sharding.spi.TroupeJoinDecider, 0"})
+  void cluster_bootstrap_is_warned_of_unless_the_store_decides(String decider, int warnings) {
+    Config config = config("pekko.management.cluster.bootstrap.join-decider.class = " + decider);
 
-    assertThat(new StoreModule().check(config(discovery.formatted(required, all))))
+    assertThat(new StoreModule().check(config))
         .hasSize(warnings)
-        .allMatch(warning -> warning.contains("required-contact-point-nr = 2"));
+        .allMatch(warning -> warning.contains("TroupeJoinDecider"));
+  }
+
+  /** An empty text is what a failed command leaves in a variable. */
+  @ParameterizedTest
+  @CsvSource({"''", "tomorrow", "2030-01-31", "2030-01-31T12:00:00"})
+  void the_end_of_founding_must_be_a_time_with_a_zone(String time) {
+    assertRefused(
+        "troupe.sharding.may-found-until = \"" + time + "\"", "may-found-until", "T12:00:00Z");
   }
 
   private static void assertRefused(String line, String... parts) {

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Scheduler;
 
@@ -92,6 +93,9 @@ public interface ReplicaHost {
 
   /** Returns whether {@code peer} and this node hear each other, or it is this node. */
   boolean isReachable(NodeId peer);
+
+  /** Greets an address, as if it were a contact point, until a node answers there. */
+  void lookFor(Address address);
 
   /** Returns the Pekko address at which a node was last met, if it is known. */
   Optional<String> addressOf(NodeId peer);

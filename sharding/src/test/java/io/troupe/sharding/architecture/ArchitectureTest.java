@@ -114,6 +114,8 @@ class ArchitectureTest {
     assertThat(
             BOTH.stream()
                 .filter(type -> !type.getPackageName().endsWith(".internal.pekko"))
+                // It cannot be loaded without Cluster Bootstrap.
+                .filter(type -> !type.getSimpleName().equals("TroupeJoinDecider"))
                 .flatMap(
                     type ->
                         internals.usedBy(type).stream().map(it -> type.getName() + " uses " + it))

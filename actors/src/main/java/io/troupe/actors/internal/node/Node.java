@@ -181,6 +181,11 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
+  public void lookFor(Address address) {
+    running().actor().tell(new NodeCommand.Found(address.toString()));
+  }
+
+  @Override
   public Map<NodeId, String> reachablePeers() {
     return met.entrySet().stream()
         .filter(peer -> peer.getValue().isReachable().getAsBoolean())

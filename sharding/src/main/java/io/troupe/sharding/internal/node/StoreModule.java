@@ -85,7 +85,7 @@ public final class StoreModule implements NodeModule {
 
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
-    LocalStore.get(Adapter.toClassic(system)).setHost(host);
+    LocalStore.get(Adapter.toClassic(system)).setHost(host, () -> StoreNode.get(system));
   }
 
   /** Pekko would notice a wrong plugin id only when the first persistent actor starts. */

@@ -189,6 +189,8 @@ public final class StoreNode implements Extension {
   private void startRing(LocalNode.Joined joined) {
     RingClient client = new RingClient(system, joined);
     health.watch(client.replica().group());
+    LocalStore local = LocalStore.get(Adapter.toClassic(system));
+    client.replica().group().watchLeader(now -> local.setLeadsRing(now.isOf(joined.node())));
     ring.follow(client);
   }
 

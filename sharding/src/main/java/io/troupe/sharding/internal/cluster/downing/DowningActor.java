@@ -34,11 +34,14 @@ public final class DowningActor extends AbstractActorWithTimers {
   private static final List<MemberStatus> GONE =
       List.of(MemberStatus.down(), MemberStatus.exiting(), MemberStatus.removed());
 
+  private static final int LEVEL_OF_LOWEST_MEMBER = 3;
+
   private record Round() {}
 
   private final Cluster cluster = Cluster.get(getContext().getSystem());
   private final LocalStore store = LocalStore.get(getContext().getSystem());
   private final Downing downing;
+  private final OtherCluster otherCluster;
   private boolean hasDownedItself;
 
   private DowningActor(Duration downAfter) {
@@ -48,6 +51,7 @@ public final class DowningActor extends AbstractActorWithTimers {
             () -> Singletons.mayRunOn(cluster),
             store::notCounting,
             store::level);
+    this.otherCluster = new OtherCluster((int) downAfter.dividedBy(ROUND), store::notCounting);
   }
 
   public static Props props(Duration downAfter) {
@@ -92,6 +96,21 @@ public final class DowningActor extends AbstractActorWithTimers {
               cluster.down(AddressFromURIString.parse(member.address()));
             });
     decision.downSelf().ifPresent(this::downSelf);
+    if (view.isPresent() && otherCluster.hasQuorum(view.get(), uids()) && !isOnlySeed()) {
+      downSelf("the majority of the store is in another Pekko Cluster");
+    }
+  }
+
+  /** Such a node would form a cluster of its own again after each restart. */
+  private boolean isOnlySeed() {
+    return cluster.settings().SeedNodes().size() == 1
+        && cluster.settings().SeedNodes().contains(cluster.selfAddress());
+  }
+
+  private Set<Long> uids() {
+    return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        .map(member -> member.uniqueAddress().longUid())
+        .collect(Collectors.toSet());
   }
 
   private List<Downing.Member> otherMembers() {
@@ -126,18 +145,21 @@ public final class DowningActor extends AbstractActorWithTimers {
     if (view.placement().ringVoters().contains(view.self())) {
       members.forEach(member -> addresses.add(member.address()));
     }
-    byte[] bytes = encode(view.self(), report);
+    long lowestMember =
+        store.level() < LEVEL_OF_LOWEST_MEMBER ? 0 : uids().stream().min(Long::compare).orElse(0L);
+    byte[] bytes = encode(view.self(), report, lowestMember);
     String path = getSelf().path().toStringWithoutAddress();
     addresses.forEach(
         to -> RemoteActors.tell(getContext().getSystem(), to + path, bytes, getSelf()));
   }
 
-  static byte[] encode(NodeId from, Report report) {
+  static byte[] encode(NodeId from, Report report, long lowestMember) {
     return SilenceReport.newBuilder()
         .setNode(from.value())
         .addAllSilent(names(report.silent()))
         .addAllQuarantinedBy(names(report.quarantinedBy()))
         .setToEnd(report.toEnd().map(NodeId::value).orElse(""))
+        .setLowestMember(lowestMember)
         .build()
         .toByteArray();
   }
@@ -153,6 +175,7 @@ public final class DowningActor extends AbstractActorWithTimers {
   private void onReport(byte[] bytes) {
     try {
       SilenceReport report = SilenceReport.parseFrom(bytes);
+      otherCluster.onReport(new NodeId(report.getNode()), report.getLowestMember());
       downing.onReport(
           new NodeId(report.getNode()),
           new Report(

@@ -3,41 +3,143 @@ package io.troupe.sharding.internal.cluster.downing;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.common.Majority;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Decides whether a first seed node that knows a store, and has found no member, forms a cluster.
+ * Decides whether a node that has found no member forms a Pekko Cluster. Deterministic: it has no
+ * clock, and counts rounds. Not thread-safe.
+ *
+ * <p>If all nodes answer that they are outside any cluster, the first node forms one. If some are
+ * silent, the leader of the ring group does, after a wait. Raft elects one leader among the true
+ * voters, whichever links fail, and however old the placement is that a node has stored.
  */
 final class Forming {
-  private Forming() {}
+  /** The number of rounds for which an answer counts. */
+  static final int ANSWER_ROUNDS = 12;
+
+  /** The number of rounds in which a node that has decided to form a cluster becomes a member. */
+  private static final int FORMING_ROUNDS = 2;
 
   /**
-   * Returns whether no peer can be a member of a Pekko Cluster that the store should be in.
+   * The nodes whose answers matter.
    *
-   * @param outside the addresses that have just answered that they are no members
-   * @param isGatewayRunning if not, this node cannot find nodes that are no seed nodes
-   * @param hasWaited whether a node that runs has had ample time to answer
+   * @param nodes those of the store; or the founding nodes, if this node knows no store
+   * @param voters of the ring group; none if this node knows no store
+   * @param peers the addresses of the nodes that the gateway hears
    */
-  static boolean isSafe(
-      StoreView store,
-      List<String> otherSeeds,
-      Set<String> outside,
-      boolean isGatewayRunning,
-      boolean hasWaited) {
-    Predicate<NodeId> isOutside =
-        node ->
-            store.hears(node)
-                || outside.stream().anyMatch(address -> LocalNode.isNamedAfter(node, address));
-    boolean areSeedsOutside = outside.containsAll(otherSeeds);
-    if (!outside.containsAll(store.peers().values())) {
-      return false;
-    } else if (areSeedsOutside && store.nodes().stream().allMatch(isOutside)) {
-      return true;
+  record Nodes(
+      NodeId self,
+      Collection<NodeId> nodes,
+      List<NodeId> voters,
+      Map<NodeId, String> peers,
+      Listed listed) {}
+
+  /**
+   * The other seed nodes, or the contact points of Cluster Bootstrap.
+   *
+   * @param isComplete false if a contact point has not told its address
+   */
+  record Listed(Set<String> addresses, boolean isComplete) {}
+
+  private record Answer(boolean isMember, long asked, long received) {}
+
+  private final long roundsToWait;
+  private final Map<String, Answer> answers = new HashMap<>();
+  private long round;
+  private long lastNewcomer;
+  private long lastNotFirstOfAll;
+  private long lastNotLeadingMajority;
+
+  /**
+   * @param roundsToWait for silent nodes
+   */
+  Forming(long roundsToWait) {
+    this.roundsToWait = roundsToWait;
+  }
+
+  /** Begins a round, and returns its number. */
+  long nextRound() {
+    round++;
+    answers.values().removeIf(answer -> round - answer.received() > ANSWER_ROUNDS);
+    return round;
+  }
+
+  /**
+   * @param asked the round of the question
+   */
+  void onAnswer(String address, long asked, boolean isMember) {
+    if (answers.put(address, new Answer(isMember, asked, round)) == null) {
+      lastNewcomer = round;
     }
-    return hasWaited
-        && (Majority.of(store.placement().ringVoters(), isOutside)
-            || (areSeedsOutside && !isGatewayRunning));
+  }
+
+  /** Returns the addresses that have just answered as members, sorted. */
+  List<String> members() {
+    return answers.entrySet().stream()
+        .filter(answer -> answer.getValue().isMember())
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Returns whether this node forms a cluster now. Call it in each round.
+   *
+   * @param isFirst whether this is the node that forms a cluster if all nodes answer
+   * @param leads whether this is the node that forms a cluster if only a majority answers
+   */
+  boolean decide(Nodes known, boolean isFirst, boolean leads) {
+    boolean hasMembers = !members().isEmpty();
+    if (hasMembers || !isFirst || !areAllOutside(known)) {
+      lastNotFirstOfAll = round;
+    }
+    if (hasMembers || !leads || !isMajority(known, outsideAfter(0))) {
+      lastNotLeadingMajority = round;
+    }
+    // Only later questions count, as another node may have been the first or the leader before.
+    long firstFrom = lastNotFirstOfAll + FORMING_ROUNDS;
+    long leaderFrom = lastNotLeadingMajority + roundsToWait;
+    Set<String> afterWait = outsideAfter(leaderFrom);
+    // A newcomer may be the last node that the first node has waited for.
+    boolean isSettled = round - lastNewcomer > ANSWER_ROUNDS;
+    return (round > firstFrom && areAll(known, outsideAfter(firstFrom)))
+        || (round > leaderFrom
+            && isSettled
+            && isMajority(known, afterWait)
+            && afterWait.containsAll(known.peers().values()));
+  }
+
+  /** Returns whether all nodes have just answered that they are no members. */
+  boolean areAllOutside(Nodes known) {
+    return areAll(known, outsideAfter(0));
+  }
+
+  private Set<String> outsideAfter(long earlierRound) {
+    return answers.entrySet().stream()
+        .filter(answer -> !answer.getValue().isMember() && answer.getValue().asked() > earlierRound)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean areAll(Nodes known, Set<String> addresses) {
+    return known.listed().isComplete()
+        && addresses.containsAll(known.listed().addresses())
+        && addresses.containsAll(known.peers().values())
+        && known.nodes().stream().allMatch(node -> isAmong(node, addresses, known));
+  }
+
+  private static boolean isMajority(Nodes known, Set<String> addresses) {
+    return Majority.of(known.voters(), node -> isAmong(node, addresses, known));
+  }
+
+  private static boolean isAmong(NodeId node, Set<String> addresses, Nodes known) {
+    return node.equals(known.self())
+        || addresses.stream()
+            .anyMatch(it -> it.equals(known.peers().get(node)) || LocalNode.isNamedAfter(node, it));
   }
 }

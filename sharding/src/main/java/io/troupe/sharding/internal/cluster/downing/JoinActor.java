@@ -1,18 +1,25 @@
 package io.troupe.sharding.internal.cluster.downing;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
 import io.troupe.sharding.internal.common.RemoteActors;
+import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.pekko.MemberProbe;
+import io.troupe.sharding.internal.proto.downing.Introduction;
 import io.troupe.sharding.ring.Placement;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorIdentity;
@@ -28,38 +35,41 @@ import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Has a restarted node join the Pekko Cluster of its peers, whether they are seed nodes or not.
- * Pekko's first seed node forms a cluster of its own after a timeout; this actor takes that
- * decision over, and leaves it to {@link Forming}. It does nothing on a node that knows no store.
+ * Has a node join the Pekko Cluster of its peers, whether they are seed nodes or not. It takes the
+ * decision to form a cluster over from Pekko's first seed node and from Cluster Bootstrap, and
+ * leaves it to {@link Forming}. With seed nodes, the first start of a store is left to Pekko.
  */
 final class JoinActor extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(JoinActor.class);
   private static final Duration ROUND = Duration.ofMillis(250);
-
-  /** The number of rounds for which an answer counts. */
-  private static final int ANSWER_ROUNDS = 12;
+  private static final String MAY_FORM = "pekko.management.cluster.bootstrap.new-cluster-enabled";
 
   /** The number of times Pekko's {@code seed-node-timeout} that a silent node is waited for. */
   private static final int TIMEOUTS = 3;
 
+  /** Below this level, the first seed node may form a cluster without regard to the leader. */
+  private static final int LEVEL_OF_LEADERS = 3;
+
+  private static final int LEVEL_OF_INTRODUCTIONS = 3;
+
   private record Round() {}
 
-  private record Answer(boolean isMember, long round) {}
-
   private final LocalStore store;
+  private final Config config = getContext().getSystem().settings().config();
   private final Cluster cluster = Cluster.get(getContext().getSystem());
-  private final List<Address> seeds = CollectionConverters.asJava(cluster.settings().SeedNodes());
-  private final List<String> otherSeeds =
-      seeds.stream()
-          .filter(seed -> !seed.equals(cluster.selfAddress()))
+  private final String ownAddress = cluster.selfAddress().toString();
+  private final List<String> seeds =
+      CollectionConverters.asJava(cluster.settings().SeedNodes()).stream()
           .map(Address::toString)
+          .distinct()
           .toList();
-  private final boolean isFirstSeed = seeds.indexOf(cluster.selfAddress()) == 0;
-  private final long roundsToWait =
-      TIMEOUTS * cluster.settings().SeedNodeTimeout().toMillis() / ROUND.toMillis();
-  private final Map<String, Answer> answers = new HashMap<>();
+  private final List<String> otherSeeds =
+      seeds.stream().filter(seed -> !seed.equals(ownAddress)).toList();
+  private final boolean isFirstSeed = seeds.indexOf(ownAddress) == 0;
+  private final long roundsToWait = millisToWait() / ROUND.toMillis();
+  private final Forming forming = new Forming(roundsToWait);
   private List<String> joining = List.of();
-  private long round;
+  private boolean hasStartedStore;
 
   private JoinActor(LocalStore store) {
     this.store = store;
@@ -68,6 +78,14 @@ final class JoinActor extends AbstractActorWithTimers {
   static Props props(LocalStore store) {
     return Props.create(JoinActor.class, () -> new JoinActor(store))
         .withDispatcher("troupe.io-dispatcher");
+  }
+
+  /** A silent node may be a member that is cut off. It ends its singletons after down-after. */
+  private long millisToWait() {
+    long downAfter =
+        ProviderRisk.of(config).isEmpty() ? StoreSettings.downAfter(config).toMillis() : 0;
+    return Math.max(
+        TIMEOUTS * cluster.settings().SeedNodeTimeout().toMillis(), downAfter + downAfter / 2);
   }
 
   @Override
@@ -82,41 +100,29 @@ final class JoinActor extends AbstractActorWithTimers {
         .match(CurrentClusterState.class, state -> begin())
         .match(Round.class, next -> onRound())
         .match(ActorIdentity.class, this::onAnswer)
+        .match(byte[].class, this::onIntroduction)
         .build();
   }
 
   private void begin() {
-    Optional<Placement> known = storedPlacement();
-    if (known.isEmpty()) {
-      getContext().stop(getSelf());
-    } else if (isFirstSeed && otherSeeds.isEmpty()) {
-      if (known.get().nodes().size() > 1) {
+    if (isFirstSeed && otherSeeds.isEmpty()) {
+      if (knownNodes().filter(known -> known.voters().size() > 1).isPresent()) {
         LOG.warn(
             "pekko.cluster.seed-nodes names only this node, so it forms a new Pekko Cluster at each"
                 + " start, also while other nodes of its store run. List these, too");
       }
-      getContext().stop(getSelf());
+      finish();
     } else {
-      if (isFirstSeed) {
-        join(otherSeeds);
-      }
-      getTimers().startTimerWithFixedDelay("round", new Round(), Duration.ZERO, ROUND);
-    }
-  }
-
-  private void onAnswer(ActorIdentity identity) {
-    if (identity.correlationId() instanceof String address) {
-      answers.put(address, new Answer(identity.getActorRef().isPresent(), round));
+      getTimers().startTimerWithFixedDelay("round", new Round(), ROUND);
+      onRound();
     }
   }
 
   private void onRound() {
-    round++;
-    answers.values().removeIf(answer -> round - answer.round() > ANSWER_ROUNDS);
     if (cluster.isTerminated() || !cluster.selfMember().status().equals(MemberStatus.removed())) {
       finish();
     } else {
-      storedPlacement().ifPresent(this::lookForMembers);
+      knownNodes().ifPresent(this::joinOrForm);
     }
   }
 
@@ -126,46 +132,117 @@ final class JoinActor extends AbstractActorWithTimers {
     getContext().become(receiveBuilder().matchAny(late -> {}).build());
   }
 
-  private void lookForMembers(Placement known) {
-    Optional<StoreView> running = store.viewOf(known);
-    StoreView view = running.orElseGet(() -> new StoreView(ownName(), known, Map.of()));
-    Stream.concat(otherSeeds.stream(), view.peers().values().stream())
-        .distinct()
-        .forEach(this::ask);
-    List<String> members =
-        answers.entrySet().stream()
-            .filter(answer -> answer.getValue().isMember())
-            .map(Map.Entry::getKey)
-            .sorted()
-            .toList();
-    if (!members.isEmpty()) {
-      if (!members.equals(joining)) {
-        joining = members;
-        join(Stream.concat(members.stream(), otherSeeds.stream()).distinct().toList());
-      }
-    } else if (isFirstSeed) {
-      formIfSafe(view, running.isPresent());
+  private void joinOrForm(Forming.Nodes known) {
+    long round = forming.nextRound();
+    if (round == 1 && isFirstSeed) {
+      join(otherSeeds);
     }
-  }
-
-  private void formIfSafe(StoreView view, boolean isGatewayRunning) {
-    if (Forming.isSafe(
-        view, otherSeeds, answers.keySet(), isGatewayRunning, round > roundsToWait)) {
-      LOG.info(
-          "No node of the store is in a Pekko Cluster: this one, the first seed node, forms it");
+    Stream.concat(known.listed().addresses().stream(), known.peers().values().stream())
+        .distinct()
+        .forEach(address -> tell(address + MemberProbe.PATH, new Identify(round + " " + address)));
+    introduce(known);
+    boolean leads = leads(known);
+    List<String> members = forming.members();
+    if (forming.decide(known, seeds.isEmpty() ? leads : isFirstSeed, leads)) {
+      LOG.info("No node that answers is in a Pekko Cluster: node {} forms it", known.self());
       cluster.join(cluster.selfAddress());
       finish();
-    } else if (round == roundsToWait + 1) {
-      LOG.warn(
-          "This node forms no Pekko Cluster yet, as other nodes of its store may be in one. Start"
-              + " a majority of {}",
-          view.placement().ringVoters());
+    } else if (members.isEmpty()) {
+      keepWaiting(known, round);
+    } else if (!members.equals(joining)) {
+      joining = members;
+      join(Stream.concat(members.stream(), otherSeeds.stream()).distinct().toList());
     }
   }
 
-  private void ask(String address) {
-    RemoteActors.tell(
-        getContext().getSystem(), address + MemberProbe.PATH, new Identify(address), getSelf());
+  private void onAnswer(ActorIdentity identity) {
+    if (identity.correlationId() instanceof String question) {
+      int space = question.indexOf(' ');
+      forming.onAnswer(
+          question.substring(space + 1),
+          Long.parseLong(question.substring(0, space)),
+          identity.getActorRef().isPresent());
+    }
+  }
+
+  /**
+   * Returns whether it is for this node to form a cluster while nodes are silent. A seed node must
+   * be in that cluster, so that nodes which know only the seed nodes find it.
+   */
+  private boolean leads(Forming.Nodes known) {
+    if (!mayAnyNodeForm()) {
+      return false;
+    } else if (seeds.isEmpty()) {
+      return store.leadsRing();
+    } else if (store.level() < LEVEL_OF_LEADERS) {
+      return isFirstSeed && store.level() > 0;
+    }
+    return store.leadsRing()
+        && (seeds.contains(ownAddress) || heardNodes(known).stream().anyMatch(seeds::contains));
+  }
+
+  /** A single seed node forms a cluster whenever it starts, as may whoever joins by a call. */
+  private boolean mayAnyNodeForm() {
+    return seeds.isEmpty()
+        ? store.contactPoints().isPresent()
+            && (!config.hasPath(MAY_FORM) || config.getBoolean(MAY_FORM))
+        : seeds.size() > 1;
+  }
+
+  /** An application may start the store only when it is a member, but forming needs a leader. */
+  private void keepWaiting(Forming.Nodes known, long round) {
+    if (!mayAnyNodeForm() || !known.nodes().contains(known.self())) {
+      return;
+    }
+    boolean needsLeader = round > roundsToWait || (seeds.isEmpty() && forming.areAllOutside(known));
+    if (needsLeader && !hasStartedStore) {
+      hasStartedStore = true;
+      store.start();
+    }
+    if (round == 3 * roundsToWait) {
+      LOG.warn(
+          "This node is in no Pekko Cluster yet, as nodes that do not answer may be in one. It"
+              + " hears {}. {}",
+          known.peers().keySet(),
+          known.voters().isEmpty()
+              ? "It knows no store: start the store's nodes, or for a new store all of %s and all other seed nodes or contact points"
+                  .formatted(known.nodes())
+              : "Start a majority of %s with their data, and check the seed nodes or the discovery"
+                  .formatted(known.voters()));
+    }
+  }
+
+  /** Nodes that are no seed nodes do not know each other, and may need to for an election. */
+  private void introduce(Forming.Nodes known) {
+    List<String> heard = heardNodes(known);
+    if (seeds.contains(ownAddress) && store.level() >= LEVEL_OF_INTRODUCTIONS) {
+      byte[] bytes = introduction(heard);
+      heard.stream()
+          .filter(address -> !seeds.contains(address))
+          .forEach(address -> tell(address + getSelf().path().toStringWithoutAddress(), bytes));
+    }
+  }
+
+  static byte[] introduction(Collection<String> addresses) {
+    return Introduction.newBuilder().addAllAddresses(addresses).build().toByteArray();
+  }
+
+  private void onIntroduction(byte[] bytes) {
+    try {
+      Introduction.parseFrom(bytes).getAddressesList().stream()
+          .filter(address -> AddressFromURIString.unapply(address).isDefined())
+          .forEach(address -> store.lookFor(AddressFromURIString.parse(address)));
+    } catch (IOException malformed) {
+      LOG.debug("Ignoring a malformed introduction from {}", getSender(), malformed);
+    }
+  }
+
+  private static List<String> heardNodes(Forming.Nodes known) {
+    return known.nodes().stream().map(known.peers()::get).filter(Objects::nonNull).toList();
+  }
+
+  private void tell(String path, Object message) {
+    RemoteActors.tell(getContext().getSystem(), path, message, getSelf());
   }
 
   /** A list that does not begin with this node never has it form a cluster. */
@@ -173,17 +250,28 @@ final class JoinActor extends AbstractActorWithTimers {
     cluster.joinSeedNodes(addresses.stream().map(AddressFromURIString::parse).toList());
   }
 
-  private NodeId ownName() {
-    return LocalNode.name(getContext().getSystem().settings().config(), cluster.selfAddress());
-  }
-
-  /** Read each time, as the voters change when an operator recovers the store. */
-  private Optional<Placement> storedPlacement() {
+  /**
+   * Returns empty while joining is left to Pekko. Reads the file each time, as a node may learn of
+   * the store, or of other voters, before it is a member.
+   */
+  private Optional<Forming.Nodes> knownNodes() {
+    Map<NodeId, String> peers = store.peers();
+    Optional<Forming.Listed> contactPoints = store.contactPoints();
+    Forming.Listed listed = contactPoints.orElse(new Forming.Listed(Set.copyOf(otherSeeds), true));
     try {
-      return RingFile.in(
-              LocalNode.directory(
-                  getContext().getSystem().settings().config(), cluster.selfAddress()))
-          .placement();
+      NodeId self = LocalNode.name(config, cluster.selfAddress());
+      Optional<Placement> stored =
+          RingFile.in(LocalNode.directory(config, cluster.selfAddress())).placement();
+      if (stored.isPresent()) {
+        Set<NodeId> nodes = new StoreView(self, stored.get(), peers).nodes();
+        return Optional.of(
+            new Forming.Nodes(self, nodes, stored.get().ringVoters(), peers, listed));
+      }
+      List<NodeId> founders = LocalNode.namedFounders(config);
+      boolean hasLostDisk = founders.contains(self) && !LocalNode.mayFound(config, Instant.now());
+      return contactPoints.isPresent() || hasLostDisk
+          ? Optional.of(new Forming.Nodes(self, founders, List.of(), peers, listed))
+          : Optional.empty();
     } catch (TroupeConfigurationException
         | IllegalArgumentException
         | ConfigException reportedByTheStart) {

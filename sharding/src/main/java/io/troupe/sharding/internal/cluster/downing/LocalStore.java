@@ -3,15 +3,19 @@ package io.troupe.sharding.internal.cluster.downing;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ring.Placement;
-import java.util.Objects;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shows this node's store to the actors that start with Pekko Cluster, and so before Troupe. The
@@ -33,6 +37,9 @@ public final class LocalStore implements Extension {
   private volatile @Nullable ReplicaHost host;
   private volatile Supplier<Optional<Placement>> placement = Optional::empty;
   private volatile Supplier<Set<NodeId>> notCounting = Set::of;
+  private volatile Runnable start = () -> {};
+  private volatile boolean leadsRing;
+  private volatile Forming.@Nullable Listed contactPoints;
 
   private LocalStore() {}
 
@@ -40,8 +47,13 @@ public final class LocalStore implements Extension {
     return ID.get(system);
   }
 
-  /** Called when Troupe starts. */
-  public void setHost(ReplicaHost host) {
+  /**
+   * Called when Troupe starts.
+   *
+   * @param start starts the store, unless it runs; may block
+   */
+  public void setHost(ReplicaHost host, Runnable start) {
+    this.start = start;
     this.host = host;
   }
 
@@ -59,20 +71,70 @@ public final class LocalStore implements Extension {
     return notCounting.get();
   }
 
+  /** Called when the ring group has another leader. */
+  public void setLeadsRing(boolean leadsRing) {
+    this.leadsRing = leadsRing;
+  }
+
+  boolean leadsRing() {
+    return leadsRing;
+  }
+
+  /**
+   * Called again and again while Cluster Bootstrap runs.
+   *
+   * @param others the addresses of the other contact points that answer
+   * @param isComplete whether all contact points answer
+   */
+  public void setContactPoints(Collection<Address> others, boolean isComplete) {
+    contactPoints =
+        new Forming.Listed(
+            others.stream().map(Address::toString).collect(Collectors.toSet()), isComplete);
+    others.forEach(this::lookFor);
+  }
+
+  /** Returns empty unless Cluster Bootstrap leaves joining to Troupe. */
+  Optional<Forming.Listed> contactPoints() {
+    return Optional.ofNullable(contactPoints);
+  }
+
+  /** Returns whether the store has nodes that this node does not hear. */
+  public boolean missesNodes() {
+    return view().filter(store -> !store.nodes().stream().allMatch(store::hears)).isPresent();
+  }
+
   /** Returns the store; empty until it has started and knows where the shards are. */
   Optional<StoreView> view() {
-    return placement.get().flatMap(this::viewOf);
+    return running()
+        .flatMap(ReplicaHost::self)
+        .flatMap(self -> placement.get().map(known -> new StoreView(self, known, peers())));
   }
 
-  /** Returns the store with a given placement; empty until the node runs. */
-  Optional<StoreView> viewOf(Placement known) {
-    return Optional.ofNullable(host)
-        .flatMap(
-            node -> node.self().map(self -> new StoreView(self, known, node.reachablePeers())));
+  /** Starts the store, unless it runs. May block. */
+  void start() {
+    try {
+      start.run();
+    } catch (RuntimeException failed) {
+      LoggerFactory.getLogger(LocalStore.class)
+          .error(
+              "The store does not start, so this node cannot help to form a Pekko Cluster", failed);
+    }
   }
 
-  /** Call it only while there is a {@link #view}. */
+  void lookFor(Address address) {
+    running().ifPresent(node -> node.lookFor(address));
+  }
+
+  Map<NodeId, String> peers() {
+    return running().map(ReplicaHost::reachablePeers).orElse(Map.of());
+  }
+
+  /** Returns the level of compatibility; 0 until the node runs. */
   int level() {
-    return Objects.requireNonNull(host).compatibility().level();
+    return running().map(node -> node.compatibility().level()).orElse(0);
+  }
+
+  private Optional<ReplicaHost> running() {
+    return Optional.ofNullable(host).filter(node -> node.self().isPresent());
   }
 }

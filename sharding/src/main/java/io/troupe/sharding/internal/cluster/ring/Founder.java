@@ -1,10 +1,12 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Proposal;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +28,7 @@ final class Founder {
 
   private final ActorSystem<?> system;
   private final NodeId self;
-  private final boolean mayFound;
+  private final Instant mayFoundUntil;
 
   /** The cluster that this node's configuration describes. */
   private final Founding wanted;
@@ -37,19 +39,25 @@ final class Founder {
   Founder(ActorSystem<?> system, NodeId self, RingSettings settings) {
     this.system = system;
     this.self = self;
-    this.mayFound = settings.mayFound();
+    this.mayFoundUntil = settings.mayFoundUntil();
     this.wanted = RingRecords.founding(settings.members(), settings.keys(), settings.replicas());
   }
 
   /** Returns why this node must not found the cluster now, or empty if it may. */
   CompletionStage<Optional<String>> objection() {
-    return mayFound
-        ? OtherStores.objection(system, RingRecords.nodes(wanted))
-        : CompletableFuture.completedStage(
-            Optional.of(
-                "this node has found no store, and troupe.sharding.may-found is off. Check"
-                    + " troupe.data-dir and the seed nodes. Switch it on only to begin with an"
-                    + " empty store"));
+    Instant now = Instant.ofEpochMilli(ReplicaHost.get(system).surroundings().currentTimeMillis());
+    if (now.isBefore(mayFoundUntil)) {
+      return OtherStores.objection(system, RingRecords.nodes(wanted));
+    }
+    boolean isOff = mayFoundUntil.equals(Instant.MIN);
+    return CompletableFuture.completedStage(
+        Optional.of(
+            "this node has found no store, and troupe.sharding.%s. Check troupe.data-dir and the seed nodes. %s only to begin with an empty store"
+                .formatted(
+                    isOff
+                        ? "may-found is off"
+                        : "may-found-until = " + mayFoundUntil + " has passed",
+                    isOff ? "Switch it on" : "Set a later time")));
   }
 
   /**

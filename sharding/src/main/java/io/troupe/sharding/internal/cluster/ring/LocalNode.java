@@ -4,10 +4,12 @@ import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.StoreSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +98,16 @@ public final class LocalNode {
   public static NodeId name(Config config, Address address) {
     String configured = config.getString("troupe.node-id");
     return configured.isEmpty() ? RingSettings.nameOf(address) : new NodeId(configured);
+  }
+
+  /** Returns the founding nodes that a configuration lists. */
+  public static List<NodeId> namedFounders(Config config) {
+    return RingSettings.namedFounders(config);
+  }
+
+  /** Returns whether a configuration allows a node to found a store. */
+  public static boolean mayFound(Config config, Instant now) {
+    return now.isBefore(RingSettings.mayFoundUntil(StoreSettings.section(config)));
   }
 
   /** Returns the data directory of a node with a network, if it holds shards. */

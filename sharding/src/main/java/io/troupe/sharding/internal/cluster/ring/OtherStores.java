@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -24,9 +26,9 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Keeps a node from founding a second store in a Pekko Cluster. A node that knows a store has an
- * actor of a certain name, and a founder asks all other members for that actor. Pekko itself
- * answers, so members without Troupe do, too. Nodes of another Pekko Cluster are not asked, and one
- * that has not started its store yet denies it.
+ * actor of a certain name, and a founder asks all other members and peers for that actor. Pekko
+ * itself answers, so members without Troupe do, too. A node that has not started its store yet
+ * denies it.
  */
 final class OtherStores {
   private static final String MARK = "troupe-founded";
@@ -64,7 +66,11 @@ final class OtherStores {
       return CompletableFuture.completedStage(
           Optional.of("this node has not joined a Pekko Cluster. See pekko.cluster.seed-nodes"));
     }
-    for (Address stranger : members.stream().filter(isStranger).toList()) {
+    // A peer may be about to join.
+    Stream<Address> peers =
+        ReplicaHost.get(system).reachablePeers().values().stream().map(AddressFromURIString::parse);
+    for (Address stranger :
+        Stream.concat(members.stream(), peers).distinct().filter(isStranger).toList()) {
       found = found.thenCombine(ask(system, stranger), (first, next) -> first.or(() -> next));
     }
     return found;

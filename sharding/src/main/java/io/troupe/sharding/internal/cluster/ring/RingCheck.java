@@ -12,7 +12,8 @@ import java.util.Set;
 /** Checks the {@link RingSettings} before the store starts. */
 public final class RingCheck {
   private static final Set<String> KEYS_OF_FOUNDER = Set.of("node", "weight", "rack");
-  private static final String BOOTSTRAP = "pekko.management.cluster.bootstrap.";
+  private static final String DECIDER = "pekko.management.cluster.bootstrap.join-decider.class";
+  private static final String DECIDER_OF_TROUPE = "io.troupe.sharding.spi.TroupeJoinDecider";
 
   private RingCheck() {}
 
@@ -62,23 +63,15 @@ public final class RingCheck {
     return warnings;
   }
 
-  /** Troupe cannot keep Cluster Bootstrap from forming a cluster; only its settings can. */
+  /** Pekko's own decider counts contact points, and knows nothing of the store's majority. */
   private static Optional<String> ofBootstrap(Config config, int founders) {
-    String required = BOOTSTRAP + "contact-point-discovery.required-contact-point-nr";
-    String all = BOOTSTRAP + "contact-point-discovery.contact-with-all-contact-points";
-    int majority = founders / 2 + 1;
-    boolean mayForm =
-        config.hasPath(required)
+    return founders > 1
+            && config.hasPath(DECIDER)
             && config.getList(RingSettings.SEED_NODES).isEmpty()
-            && !isOff(config, BOOTSTRAP + "new-cluster-enabled");
-    return mayForm && founders > 1 && (config.getInt(required) < majority || isOff(config, all))
+            && !config.getString(DECIDER).equals(DECIDER_OF_TROUPE)
         ? Optional.of(
-            "Cluster Bootstrap may form a second Pekko Cluster while nodes of the store run. Set %s = %d, and keep %s on"
-                .formatted(required, majority, all))
+            "After a restart, Cluster Bootstrap may wait for nodes that the store can do without, or form a second Pekko Cluster. Set %s = %s on all nodes"
+                .formatted(DECIDER, DECIDER_OF_TROUPE))
         : Optional.empty();
-  }
-
-  private static boolean isOff(Config config, String key) {
-    return config.hasPath(key) && !config.getBoolean(key);
   }
 }

@@ -14,6 +14,8 @@ import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +27,8 @@ import scala.jdk.javaapi.OptionConverters;
  * The cluster that a node wants to found, from {@code troupe.sharding}.
  *
  * @param members the founding nodes
- * @param mayFound whether this node may found the cluster
+ * @param mayFoundUntil from when this node must not found the cluster; {@link Instant#MIN} if
+ *     {@code may-found} is off
  * @param weight of this node, if it is none of them
  * @param rack of this node, unless the list of founding nodes gives it one
  * @param movesAtOnce how many shards may be moving
@@ -33,7 +36,7 @@ import scala.jdk.javaapi.OptionConverters;
  */
 record RingSettings(
     List<RingMember> members,
-    boolean mayFound,
+    Instant mayFoundUntil,
     KeySpace keys,
     int replicas,
     int weight,
@@ -103,7 +106,7 @@ record RingSettings(
       KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(store);
       return new RingSettings(
           members,
-          store.flag("may-found"),
+          mayFoundUntil(store),
           keys,
           isTemporary ? 1 : store.number("replicas", 1, 7),
           store.number("weight", 1),
@@ -123,6 +126,17 @@ record RingSettings(
             .sorted()
             .toList()
         : List.of();
+  }
+
+  static Instant mayFoundUntil(Section store) {
+    String text = store.text("may-found-until");
+    try {
+      Instant until = text.equals("unlimited") ? Instant.MAX : Instant.parse(text);
+      return store.flag("may-found") ? until : Instant.MIN;
+    } catch (DateTimeParseException wrong) {
+      throw store.invalid(
+          "may-found-until", "use a time such as \"2030-01-31T12:00:00Z\", or unlimited");
+    }
   }
 
   private static KeySpace keys(Section store) {

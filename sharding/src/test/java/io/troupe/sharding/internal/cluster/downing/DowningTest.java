@@ -70,7 +70,7 @@ class DowningTest {
 
   @Test
   void a_report_keeps_its_bytes() {
-    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, silent(C, B))))
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, silent(C, B), 0)))
         .isEqualTo("0a0161120162120163");
   }
 
@@ -78,8 +78,16 @@ class DowningTest {
   void a_report_of_quarantines_keeps_its_bytes() {
     Report report = new Report(Set.of(), Set.of(C, B), Optional.of(C));
 
-    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report)))
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report, 0)))
         .isEqualTo("0a01611a01621a0163220163");
+  }
+
+  @Test
+  void the_lowest_member_and_an_introduction_keep_their_bytes() {
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, silent(), -2)))
+        .isEqualTo("0a016129feffffffffffffff");
+    assertThat(HexFormat.of().formatHex(JoinActor.introduction(List.of("a", "b"))))
+        .isEqualTo("0a01610a0162");
   }
 
   @Test

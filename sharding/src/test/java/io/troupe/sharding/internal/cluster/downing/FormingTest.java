@@ -4,55 +4,113 @@ import static io.troupe.sharding.internal.cluster.downing.Stores.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first seed node is a. */
+/** The node a, of a store on a, b and c. A contact point that does not tell its address is "?". */
 class FormingTest {
+  private static final int WAIT = 60;
+  private static final int SOON = 6;
+
+  private final Forming forming = new Forming(WAIT);
+
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          # case                                  | store | seeds | heard | outside | waited | forms
-          all nodes have started again            | abc   | bc | bc | bc | false | true
-          one has not answered yet                | abc   | bc | b  | b  | false | false
-          one stays away                          | abc   | bc | b  | b  | true  | true
-          one runs, and is slow to answer         | abc   | bc | bc | b  | true  | false
-          nobody answers                          | abc   | bc | '' | '' | true  | false
-          the seed nodes are a minority           | abcde | b  | b  | b  | true  | false
-          a seed node without replicas is silent  | abc   | bx | bc | bc | false | false
+          # case                                 | voters | listed | heard | outside | role | forms
+          all nodes have started again           | abc | bc  | bc | bc | first  | soon
+          the first node does not form one       | abc | bc  | bc | bc | leader | late
+          it is for others to form one           | abc | bc  | bc | bc | none   | never
+          one stays away                         | abc | bc  | b  | b  | leader | late
+          one stays away, and is not listed      | abc | b   | b  | b  | both   | late
+          one stays away, and another leads      | abc | bc  | b  | b  | first  | never
+          one runs, and is slow to answer        | abc | bc  | bc | b  | both   | never
+          nobody answers                         | abc | bc  | '' | '' | both   | never
+          only nodes without replicas answer     | abc | xy  | xy | xy | both   | never
+          a seed node without replicas is silent | abc | bx  | bc | bc | both   | late
+          a contact point is silent              | abc | bc? | bc | bc | both   | late
+          a first start                          | ''  | bc  | bc | bc | both   | soon
+          a first start without a founder        | ''  | b   | b  | b  | both   | never
+          a silent node may have a store         | ''  | bc? | bc | bc | both   | never
           """)
-  void a_cluster_is_formed_only_if_no_peer_may_be_in_one(
+  void a_cluster_is_formed_only_if_no_majority_may_be_in_one(
       String name,
-      String store,
-      String seeds,
+      String voters,
+      String listed,
       String heard,
       String outside,
-      boolean hasWaited,
-      boolean forms) {
-    StoreView view =
-        Stores.view(new NodeId("a"), Stores.placement(store, store, store), nodes(heard));
+      String role,
+      String forms) {
+    Forming.Nodes known = known(voters, listed, heard);
 
-    assertThat(
-            Forming.isSafe(view, addresses(seeds), Set.copyOf(addresses(outside)), true, hasWaited))
-        .as(name)
-        .isEqualTo(forms);
+    assertThat(formsWithin(SOON, known, outside, role)).as(name).isEqualTo(forms.equals("soon"));
+    assertThat(formsWithin(WAIT - SOON, known, outside, role)).isEqualTo(forms.equals("soon"));
+    assertThat(formsWithin(WAIT, known, outside, role)).isEqualTo(!forms.equals("never"));
   }
 
   @Test
-  void a_node_whose_store_waits_for_the_cluster_goes_by_the_seed_nodes() {
-    StoreView view = Stores.view(new NodeId("a"), Stores.THREE, List.of());
+  void a_new_leader_waits_for_the_whole_time() {
+    Forming.Nodes known = known("abc", "bc", "b");
+    assertThat(formsWithin(2 * WAIT, known, "b", "none")).isFalse();
 
-    assertThat(Forming.isSafe(view, addresses("b"), Set.copyOf(addresses("b")), false, true))
-        .isTrue();
-    assertThat(Forming.isSafe(view, addresses("b"), Set.of(), false, true)).isFalse();
+    assertThat(formsWithin(WAIT, known, "b", "leader")).isFalse();
+    assertThat(formsWithin(SOON, known, "b", "leader")).isTrue();
   }
 
-  private static List<String> addresses(String letters) {
-    return nodes(letters).stream().map(Stores::address).toList();
+  @Test
+  void answers_from_before_a_node_was_the_first_do_not_count() {
+    Forming.Nodes known = known("abc", "bc", "bc");
+    assertThat(formsWithin(SOON, known, "bc", "none")).isFalse();
+
+    assertThat(formsWithin(2 * WAIT, known, "b", "both")).isFalse();
+  }
+
+  @Test
+  void the_leader_gives_way_to_a_first_node_that_returns_at_the_last_moment() {
+    assertThat(formsWithin(WAIT, known("abc", "bc", "b"), "b", "leader")).isFalse();
+
+    assertThat(formsWithin(2 * SOON, known("abc", "bc", "bc"), "bc", "leader")).isFalse();
+  }
+
+  @Test
+  void the_wait_begins_again_after_a_member_has_answered() {
+    Forming.Nodes known = known("abc", "bc", "b");
+    assertThat(formsWithin(WAIT, known, "b", "both")).isFalse();
+
+    forming.onAnswer("member", WAIT, true);
+
+    assertThat(forming.members()).containsExactly("member");
+    assertThat(formsWithin(WAIT, known, "b", "both")).isFalse();
+    assertThat(formsWithin(WAIT, known, "b", "both")).isTrue();
+  }
+
+  private boolean formsWithin(int rounds, Forming.Nodes known, String outside, String role) {
+    for (int i = 0; i < rounds; i++) {
+      long round = forming.nextRound();
+      if (forming.decide(known, role.matches("first|both"), role.matches("leader|both"))) {
+        return true;
+      }
+      addresses(outside).forEach(address -> forming.onAnswer(address, round, false));
+    }
+    return false;
+  }
+
+  private static Forming.Nodes known(String voters, String listed, String heard) {
+    StoreView view = Stores.view(new NodeId("a"), Stores.THREE, nodes(heard));
+    return new Forming.Nodes(
+        view.self(),
+        view.nodes(),
+        nodes(voters),
+        view.peers(),
+        new Forming.Listed(addresses(listed.replace("?", "")), !listed.contains("?")));
+  }
+
+  private static Set<String> addresses(String letters) {
+    return nodes(letters).stream().map(Stores::address).collect(Collectors.toSet());
   }
 }

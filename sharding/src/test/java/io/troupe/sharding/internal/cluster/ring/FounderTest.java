@@ -67,6 +67,28 @@ class FounderTest {
     }
   }
 
+  @Test
+  void a_founder_proposes_only_until_its_time_has_passed() {
+    String until = "troupe.sharding.may-found-until = \"%d-01-01T00:00:00Z\"";
+    try (TestCluster cluster = TestCluster.in(directory).size(1).build()) {
+      assertObjects(founder(cluster.start("node-1", until.formatted(2000))), "has passed");
+      cluster.kill("node-1");
+
+      assertThat(get(founder(cluster.start("node-1", until.formatted(3000))).objection()))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void a_founder_proposes_nothing_beside_a_peer_that_has_a_store_and_has_not_joined() {
+    try (TestCluster cluster = TestCluster.in(directory).size(1).start()) {
+      OtherStores.mark(cluster.start("stranger", "pekko.cluster.seed-nodes = []"));
+      Founder founder = founder(cluster.system("node-1"));
+
+      untilAsserted(() -> assertObjects(founder, "has a store already"));
+    }
+  }
+
   private static Founder founder(ActorSystem<?> system) {
     RingSettings settings =
         RingSettings.read(system.settings().config(), LocalNode.join(system), true);
