@@ -60,7 +60,7 @@
 
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
-    <typesafe-config.version>1.4.9</typesafe-config.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
     <pekko.version>1.7.0</pekko.version>
     <pekko-projection.version>1.0.0</pekko-projection.version>
     <pekko-http.version>1.3.0</pekko-http.version>
@@ -72,19 +72,19 @@
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
     <protobuf.version>4.36.2</protobuf.version>
     <netty.version>4.1.141.Final</netty.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
-    <logback.version>1.5.18</logback.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <guava.version>33.0.0-jre</guava.version>
+    <logback.version>1.6.8</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.9.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

@@ -57,8 +57,8 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <!-- That of pekko-serialization-jackson, whose Scala module refuses another minor version. -->
-      <version>2.21.6</version>
+      <!-- The minor version of pekko-serialization-jackson, whose Scala module refuses any other. -->
+      <version>2.21.9</version>
     </dependency>
 
     <dependency>

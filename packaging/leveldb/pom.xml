@@ -73,6 +73,7 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/proguard/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
