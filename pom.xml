@@ -703,9 +703,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- What is published: with sources, Javadoc and complete POMs; see CONTRIBUTING.md. -->
+    <!-- What is published: with sources, Javadoc, complete POMs and a bill of materials; see CONTRIBUTING.md. -->
     <profile>
       <id>release</id>
+      <modules>
+        <module>packaging/sbom</module>
+      </modules>
       <build>
         <plugins>
           <plugin>

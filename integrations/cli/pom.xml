@@ -115,7 +115,10 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
+                    <!-- Each pom.properties stays for scanners, unless its library is left out. -->
+                    <exclude>META-INF/maven/**/pom.xml</exclude>
+                    <exclude>META-INF/maven/io.netty/**</exclude>
+                    <exclude>META-INF/maven/org.jctools/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>reference.conf</exclude>

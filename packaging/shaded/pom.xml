@@ -30,6 +30,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <!-- The jar is made right after compiling, so that "mvn test" finds it in the reactor. -->
       <plugin>
@@ -73,6 +82,8 @@
                   <artifact>io.netty:*</artifact>
                   <includes>
                     <include>io/**</include>
+                    <!-- Scanners recognise a library and its version by this file. -->
+                    <include>META-INF/maven/**/pom.properties</include>
                   </includes>
                   <!-- Not used, and under further licences than META-INF/NOTICE names. -->
                   <excludes>
