@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "status",
     mixinStandardHelpOptions = true,
     description = {
-      "Show each node's role in the key-value store; with --at or --watch, the shards and"
+      "Show each node's role in the key-value store; with --at, --check or --watch, the shards and"
           + " problems.",
     },
     footerHeading = "%nExamples:%n",
@@ -54,6 +54,9 @@ final class KvStatusCommand extends StatusCommand {
   public Integer call() throws CommandFailure {
     if (namesManagement() && !spec.commandLine().getParseResult().hasMatchedOption("--url")) {
       return super.call();
+    } else if (isChecked()) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--check is about the shards: name the node with --at in place of --url");
     }
     PrintWriter out = spec.commandLine().getOut();
     if (!isJson()) {

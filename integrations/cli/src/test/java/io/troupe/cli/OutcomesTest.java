@@ -58,6 +58,29 @@ class OutcomesTest {
   }
 
   @Test
+  void a_status_with_a_problem_ends_with_1_only_if_it_is_checked() {
+    node.on("/status", 200, "{'shards':7,'problems':['shards are not served']}");
+
+    assertThat(run("status").exitCode()).isZero();
+    for (Ran checked : List.of(run("status --check"), run("status --check --json"))) {
+      assertThat(checked.failed(1)).contains("the store has 1 problem");
+      assertThat(checked.out()).contains("shards are not served");
+    }
+    assertThat(run("status --check --watch").failed(2)).contains("leave one of them out");
+  }
+
+  @Test
+  void a_check_passes_only_when_the_node_knows_the_present_status() {
+    node.on("/status", 503, "{'detail':'not founded'}")
+        .on("/status", 200, "{'shards':7,'current':false}")
+        .on("/status", 200, "{'shards':7,'current':true}");
+
+    assertThat(run("status --check").failed(3)).contains("not founded");
+    assertThat(run("status --check").failed(3)).contains("may be old");
+    assertThat(run("status --check").done()).contains("no problems");
+  }
+
+  @Test
   void a_node_that_is_starting_is_passed_over() {
     node.on("/status", 503, "{'detail':'starting'}");
     try (ScriptedServer other = new ScriptedServer().on("/status", 200, "{'shards':7}")) {

@@ -49,6 +49,11 @@ public record StatusView(JsonNode json) {
     return json.path("moving").asInt();
   }
 
+  /** Returns whether the ring group has answered the node since its start. */
+  public boolean isCurrent() {
+    return json.path("current").asBoolean(true);
+  }
+
   public List<String> problems() {
     return Json.texts(json.path("problems"));
   }

@@ -37,28 +37,56 @@ public class StatusCommand implements Callable<Integer> {
   @Option(names = "--watch", description = "Show each change, until Ctrl-C.")
   private boolean isWatched;
 
+  @Option(names = "--check", description = "Exit with 1 if the store has a problem.")
+  private boolean isChecked;
+
+  protected final boolean isChecked() {
+    return isChecked;
+  }
+
   protected final boolean isJson() {
     return isJson;
   }
 
   /** Returns whether the command line asks for the status of a management port. */
   protected final boolean namesManagement() {
-    return isWatched || connection.hasAddress();
+    return isWatched || isChecked || connection.hasAddress();
   }
 
   @Override
   public Integer call() throws CommandFailure {
+    if (isChecked && isWatched) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--check asks once, and --watch does not end: leave one of them out");
+    }
     NodeClient client = connection.client();
     try (Printer out = new Printer(spec)) {
       if (isWatched) {
         watch(client, out);
-      } else if (isJson) {
-        out.json(client.status().json());
       } else {
-        StatusTable.print(client.status(), client.address(), out);
+        show(client, out);
       }
     }
     return ExitCode.OK;
+  }
+
+  private void show(NodeClient client, Printer out) throws CommandFailure {
+    StatusView status = client.status();
+    if (isJson) {
+      out.json(status.json());
+    } else {
+      StatusTable.print(status, client.address(), out);
+    }
+    int problems = status.problems().size();
+    if (isChecked && problems > 0) {
+      throw new CommandFailure(
+          ExitCode.NO, "the store has " + problems + (problems == 1 ? " problem" : " problems"));
+    } else if (isChecked && !status.isCurrent()) {
+      throw new CommandFailure(
+          ExitCode.UNAVAILABLE,
+          "the node has not heard from the group ring since its start, so its status may be old:"
+              + " ask again, or ask another node");
+    }
   }
 
   /** Ends if the first request fails, or when nobody reads the output any more. */
