@@ -58,7 +58,7 @@ public final class ShardingAdmin implements Extension {
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
-    JobRunner runner = new JobRunner(system, self(), store.shards().placed());
+    JobRunner runner = new JobRunner(system, store.run(), store.shards().placed());
     this.members = new MemberJobs(system, runner);
     this.data = new DataJobs(system, runner);
   }

@@ -120,6 +120,14 @@ public final class EntityReader {
     return shard.leader();
   }
 
+  /** Asks the shard for its leader, which a node without a replica may not know. */
+  public CompletionStage<NodeId> findLeader() {
+    return shard
+        .findLeader()
+        .thenApply(
+            reply -> leader().orElseThrow(() -> new IllegalStateException("it has no leader")));
+  }
+
   /** Returns the number of the newest event, deleted or not; 0 if there never was one. */
   public CompletionStage<Long> lastSequenceNr() {
     return shard.newest(id, 0).thenApply(reply -> reply.getDone().getNewest());

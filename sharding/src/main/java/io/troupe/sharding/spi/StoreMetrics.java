@@ -1,11 +1,14 @@
 package io.troupe.sharding.spi;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
+import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -39,6 +44,7 @@ public final class StoreMetrics implements Extension {
         }
       };
 
+  private final ActorSystem<?> system;
   private final NodeRun run;
   private final ShardAccess access;
   private final RingView ring;
@@ -54,6 +60,7 @@ public final class StoreMetrics implements Extension {
 
   private StoreMetrics(ActorSystem<?> system) {
     StoreNode store = StoreNode.get(system);
+    this.system = system;
     this.run = store.run();
     this.access = store.shards();
     this.ring = store.ring();
@@ -133,6 +140,26 @@ public final class StoreMetrics implements Extension {
         backups.ageOfLastGood(),
         new DeliveryLevels(
             led.sends(), led.timers(), led.failing(), led.oldestAge(run.currentMillis())));
+  }
+
+  /** Returns this node's latest five jobs, the oldest first. A scheduled backup is none of them. */
+  public List<JobSummary> jobs() {
+    return run.jobs().all();
+  }
+
+  /** Reads the views that this node's types declare, counting only the shards that it leads. */
+  public CompletionStage<List<StoredViews.Summary>> ledViews() {
+    Map<String, List<String>> declared =
+        Regions.ifStarted(system).map(it -> it.views().typesByView()).orElse(Map.of());
+    if (declared.isEmpty() || !access.open().toCompletableFuture().isDone()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    return Stages.all(
+            shards().stream()
+                .filter(
+                    shard -> shard.storesRows() && shard.leader().equals(Optional.of(run.self())))
+                .map(ViewReads::keptBy))
+        .thenApply(kept -> StoredViews.summaries(kept, declared));
   }
 
   private Map<NodeId, Long> lagOf(Shard shard) {

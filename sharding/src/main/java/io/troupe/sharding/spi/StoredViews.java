@@ -14,7 +14,9 @@ import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -89,6 +91,12 @@ public final class StoredViews {
         .forEach(
             view ->
                 types.computeIfAbsent(view.getName(), name -> new TreeSet<>()).add(view.getType()));
+    return summaries(shards, types);
+  }
+
+  /** Adds up what some shards keep of views, whose types are given by their names. */
+  static List<Summary> summaries(
+      List<KeptViews> shards, Map<String, ? extends Collection<String>> types) {
     List<Summary> all = new ArrayList<>();
     types.forEach(
         (name, its) -> {

@@ -21,6 +21,7 @@ public final class NodeRun {
   private final LongSupplier clock;
   private final Scheduler scheduler;
   private final Measurements measurements = new Measurements();
+  private final RecentJobs jobs = new RecentJobs();
 
   public NodeRun(NodeId self, ReplicaHost host) {
     this.self = self;
@@ -70,5 +71,9 @@ public final class NodeRun {
   /** Returns the listeners that take this node's measurements. */
   public Measurements measurements() {
     return measurements;
+  }
+
+  public RecentJobs jobs() {
+    return jobs;
   }
 }

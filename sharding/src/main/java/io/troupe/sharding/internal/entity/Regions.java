@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -134,6 +135,28 @@ public final class Regions implements Extension {
   /** Returns the regions of {@code system}, and starts this node's shards if need be. */
   public static Regions get(ActorSystem<?> system) {
     return Id.INSTANCE.apply(system);
+  }
+
+  /** Returns the regions of {@code system}, if the application has asked for them. */
+  public static Optional<Regions> ifStarted(ActorSystem<?> system) {
+    return system.hasExtension(Id.INSTANCE) ? Optional.of(get(system)) : Optional.empty();
+  }
+
+  /** Returns the path of the actor of an entity, if the entity runs on this node. */
+  public Optional<ActorPath> pathOf(String type, String entityId) {
+    Region region = regions.get(type);
+    return region == null
+        ? Optional.empty()
+        : access
+            .hosted()
+            .termOf(type + "|" + entityId)
+            .map(
+                term ->
+                    region
+                        .actor()
+                        .path()
+                        .child(term.hostName())
+                        .child(URLEncoder.encode(entityId, UTF_8)));
   }
 
   static String actorName(String type) {

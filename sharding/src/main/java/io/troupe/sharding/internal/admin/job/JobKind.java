@@ -53,4 +53,12 @@ public enum JobKind {
   String ifUnknown() {
     return ifUnknown;
   }
+
+  /** Returns the part of an action that anybody may see. A file may be named after a user. */
+  String withoutLocation(String action) {
+    return switch (this) {
+      case EXPORT, COPY, EVENT_COPY, RESTORE -> action.split(" ", 2)[0];
+      case MEMBERS, BACKUP, REHEARSAL, ERASURE, DROP -> action;
+    };
+  }
 }

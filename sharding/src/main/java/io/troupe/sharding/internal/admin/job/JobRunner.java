@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.admin.job;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.shard.client.Shards;
@@ -37,6 +38,7 @@ public final class JobRunner {
     T run(Job job, Shards shards) throws IOException, InterruptedException;
   }
 
+  private final NodeRun run;
   private final NodeId self;
   private final CompletableFuture<Shards> placed;
   private final Steps steps;
@@ -50,8 +52,9 @@ public final class JobRunner {
   /**
    * @param placed completes when this node knows where the shards are
    */
-  public JobRunner(ActorSystem<?> system, NodeId self, CompletionStage<Shards> placed) {
-    this.self = self;
+  public JobRunner(ActorSystem<?> system, NodeRun run, CompletionStage<Shards> placed) {
+    this.run = run;
+    this.self = run.self();
     this.placed = placed.toCompletableFuture();
     this.steps = Steps.of(system);
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
@@ -75,15 +78,20 @@ public final class JobRunner {
    */
   public <T> CompletionStage<AdminResult<T>> run(
       JobKind kind, String action, Consumer<Progress> progress, Work<T> work) {
-    Job job = new Job(kind, action, new GuardedProgress(progress), usersCode);
+    Object key = new Object();
+    Consumer<Progress> noted = now -> run.jobs().advance(key, now.step(), now.done(), now.total());
+    Job job = new Job(kind, action, noted.andThen(new GuardedProgress(progress)), usersCode);
     Optional<String> obstacle = enter(job);
     if (obstacle.isPresent()) {
       return CompletableFuture.completedStage(job.refused(obstacle.get()));
     }
+    run.jobs().begin(key, kind.withoutLocation(action), run.currentMillis());
     CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
     Consumer<AdminResult<T>> end =
         outcome -> {
           leave(job); // first, so that the caller can start the next job on seeing this result
+          run.jobs()
+              .end(key, outcome.match(done -> "done", refused -> "refused", unknown -> "unknown"));
           result.complete(outcome);
         };
     job.whenStopped().thenAccept(why -> end.accept(job.interrupted(why)));

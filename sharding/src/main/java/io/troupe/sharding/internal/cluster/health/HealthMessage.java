@@ -21,4 +21,7 @@ sealed interface HealthMessage extends DeadLetterSuppression {
 
   /** Ends the reservation that a question has made. */
   record Release(Origin origin) implements HealthMessage {}
+
+  /** A text for whoever listens to its topic on the other node. From compatibility level 3. */
+  record Note(NodeId sender, String topic, String text) implements HealthMessage {}
 }

@@ -156,6 +156,10 @@ public final class HealthMonitor {
     return setup.placement().get().map(this::of);
   }
 
+  public Notes notes() {
+    return surveyor.notes();
+  }
+
   public SurvivorLists survivorLists() {
     return survivors;
   }

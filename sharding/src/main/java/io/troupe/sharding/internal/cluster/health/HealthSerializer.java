@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Answer;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
@@ -36,6 +37,8 @@ public final class HealthSerializer extends SerializerWithStringManifest {
   public String manifest(Object message) {
     if (message instanceof Question) {
       return "Q";
+    } else if (message instanceof Note) {
+      return "N";
     }
     return message instanceof Answer ? "A" : "R";
   }
@@ -52,6 +55,9 @@ public final class HealthSerializer extends SerializerWithStringManifest {
           envelope(new Origin(report.node(), report.run(), answer.number()))
               .setReport(record(report))
               .setOtherReplicas(answer.otherReplicas());
+    } else if (message instanceof Note note) {
+      envelope =
+          envelope(new Origin(note.sender(), 0, 0)).setTopic(note.topic()).setText(note.text());
     } else {
       envelope = envelope(((Release) message).origin());
     }
@@ -125,6 +131,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
                 read.hasReserve() ? Optional.of(stop(read.getReserve())) : Optional.empty());
         case "A" ->
             new Answer(origin.number(), report(origin, read.getReport()), read.getOtherReplicas());
+        case "N" -> new Note(origin.node(), read.getTopic(), read.getText());
         case "R" -> new Release(origin);
         default ->
             throw new IllegalArgumentException(

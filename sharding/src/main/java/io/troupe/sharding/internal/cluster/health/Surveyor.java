@@ -5,6 +5,7 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Answer;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
@@ -53,6 +54,7 @@ final class Surveyor {
   private final NodeId self;
   private final long run;
   private final ReplicaHost host;
+  private final Notes notes;
   private final Steps steps;
   private final Reporter reporter;
   private final Consumer<Question> onQuestion;
@@ -69,6 +71,7 @@ final class Surveyor {
     this.self = host.self().orElseThrow();
     this.run = run;
     this.host = host;
+    this.notes = new Notes(host, this::send);
     this.steps = steps;
     this.reporter = reporter;
     this.onQuestion = onQuestion;
@@ -92,6 +95,10 @@ final class Surveyor {
   /** Returns whether the other nodes understand questions. */
   boolean asksOthers() {
     return host.compatibility().level() >= 2;
+  }
+
+  Notes notes() {
+    return notes;
   }
 
   Origin newQuestion() {
@@ -155,6 +162,8 @@ final class Surveyor {
   private void receive(HealthMessage message) {
     if (message instanceof Question question) {
       answer(question);
+    } else if (message instanceof Note note) {
+      notes.receive(note);
     } else if (message instanceof Answer answer) {
       Optional.ofNullable(open.get(answer.number()))
           .map(answers -> answers.get(answer.report().node()))

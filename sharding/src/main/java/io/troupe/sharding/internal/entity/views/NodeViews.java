@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,15 @@ public final class NodeViews {
         .filter(type -> type.views().stream().anyMatch(it -> it.name().equals(view)))
         .map(TypeViews::type)
         .toList();
+  }
+
+  /** Returns for the name of each declared view the names of its types. */
+  public Map<String, List<String>> typesByView() {
+    return types.values().stream()
+        .flatMap(type -> type.views().views().stream())
+        .map(View::name)
+        .distinct()
+        .collect(Collectors.toMap(name -> name, name -> typesOf(name)));
   }
 
   public ViewReads reads() {

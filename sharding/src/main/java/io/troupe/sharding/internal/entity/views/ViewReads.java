@@ -168,7 +168,7 @@ public final class ViewReads {
             });
   }
 
-  static CompletionStage<KeptViews> keptBy(Shard shard) {
+  public static CompletionStage<KeptViews> keptBy(Shard shard) {
     return shard
         .readRows(Query.newBuilder().setKeptViews(ReadKeptViews.getDefaultInstance()))
         .thenApply(Reply::getKeptViews);
