@@ -19,6 +19,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -105,6 +106,22 @@ final class ManagedNode implements AutoCloseable {
         "the job ends",
         () -> get(location).json(),
         job -> !job.get("state").asText().equals("running"));
+  }
+
+  /** Returns what a dashboard that is opened now gets first. */
+  JsonNode dashboard() {
+    URI url = URI.create("http://127.0.0.1:" + port() + "/troupe/dashboard/events");
+    HttpResponse<Stream<String>> response =
+        CLIENT.sendAsync(HttpRequest.newBuilder(url).build(), BodyHandlers.ofLines()).join();
+    try (Stream<String> lines = response.body()) {
+      String json =
+          lines
+              .findFirst()
+              .filter(it -> it.startsWith("data: "))
+              .map(it -> it.substring("data: ".length()))
+              .orElse("{}");
+      return new Answer(response.statusCode(), json, response.headers()).json();
+    }
   }
 
   void awaitReady() {

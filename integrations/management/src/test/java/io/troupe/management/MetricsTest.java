@@ -8,8 +8,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.troupe.management.ManagedNode.Answer;
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.spi.StoreListener;
 import io.troupe.sharding.spi.StoreMetrics;
 import java.io.IOException;
@@ -25,8 +28,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -232,6 +237,82 @@ class MetricsTest {
         age -> age >= 0 && age < 600);
   }
 
+  @Test
+  void the_state_of_a_running_entity_is_shown_and_one_that_does_not_run_is_not_started() {
+    EntityTypeKey<Notes.Add> type = EntityTypeKey.create(Notes.Add.class, "Present");
+    AtomicInteger starts = new AtomicInteger();
+    ClusterSharding sharding = ReplicatedSharding.get(node.system());
+    sharding.init(
+        Entity.of(
+            type,
+            context -> {
+              starts.incrementAndGet();
+              return Behaviors.supervise(new Notes("Present|a/ü"))
+                  .onFailure(SupervisorStrategy.restart());
+            }));
+    Notes.add(node, "Present|a/ü", "one");
+    String route = "/troupe/entity/present?type=Present&id=a%2F%C3%BC";
+
+    node.get(route).assertRefused(404, "does not run");
+    assertThat(starts).hasValue(0);
+
+    // It is looked into while it recovers, writes and takes snapshots. Its state counts its events.
+    for (int note = 0; note < 99; note++) {
+      sharding.entityRefFor(type, "a/ü").tell(new Notes.Add("snap", node.system().ignoreRef()));
+    }
+    until(
+        "all events are in the state",
+        () -> {
+          Answer answer = node.get(route);
+          assertThat(answer.body()).doesNotContain("Pekko");
+          assertThat(answer.json().path("text").asInt())
+              .isEqualTo(answer.json().path("sequenceNr").asInt());
+          return answer.json().path("text").asInt();
+        },
+        count -> count == 100);
+    assertThat(starts).hasValue(1);
+    node.get("/troupe/entity/present?persistence-id=a").assertRefused(400, "type=TYPE");
+  }
+
+  @Test
+  void an_entity_that_is_not_event_sourced_does_not_notice_a_look_at_its_state() {
+    EntityTypeKey<Object> type = EntityTypeKey.create(Object.class, "Plain");
+    TestProbe<Object> got = node.kit.createTestProbe();
+    ClusterSharding sharding = ReplicatedSharding.get(node.system());
+    sharding.init(
+        Entity.of(type, it -> Behaviors.monitor(Object.class, got.getRef(), Behaviors.ignore())));
+    sharding.entityRefFor(type, "a").tell("first");
+    got.expectMessage(ManagedNode.TIMEOUT, "first");
+
+    node.get("/troupe/entity/present?type=Plain&id=a")
+        .assertRefused(404, "no EventSourcedBehavior");
+
+    sharding.entityRefFor(type, "a").tell("second");
+    got.expectMessage(ManagedNode.TIMEOUT, "second");
+  }
+
+  @Test
+  void a_view_whose_rows_cannot_be_made_is_not_ready_and_has_entities_left() {
+    EntityTypeKey<Notes.Add> type = EntityTypeKey.create(Notes.Add.class, "Viewed");
+    Notes.add(node, "Viewed|a", "one");
+    Notes.add(node, "Viewed|b", "one", "two");
+
+    ReplicatedSharding.get(node.system())
+        .init(
+            Entity.of(type, it -> new Notes("Viewed|" + it.getEntityId())),
+            DurableEffects.ofEvents(type, Notes.Note.class, Integer.class)
+                .view(
+                    View.of("good", String.class), (count, rows) -> rows.put(ViewKey.of(count), ""))
+                .view(
+                    View.of("bad", String.class),
+                    (count, rows) -> rows.put(ViewKey.of(1 / (count - 2)), "")));
+
+    awaitValue("troupe_view_failing", "bad", 1);
+    awaitValue("troupe_view_entities_left", "bad", 1);
+    awaitValue("troupe_view_ready", "bad", 0);
+    awaitValue("troupe_view_ready", "good", 1);
+  }
+
   /** Only a node with peers has their lag; MonitoringTest compares that row, too. */
   @Test
   void the_table_of_the_manual_is_that_of_the_route() throws IOException {
@@ -242,7 +323,8 @@ class MetricsTest {
 
     assertThat(documented)
         .filteredOn(row -> !row.equals("troupe_replica_lag_entries gauge"))
-        .containsExactlyInAnyOrderElementsOf(served);
+        .containsExactlyInAnyOrderElementsOf(
+            served.stream().filter(row -> !row.startsWith("troupe_view_")).toList());
   }
 
   private static List<String> pairs(String pattern, String text) {
@@ -321,13 +403,13 @@ class MetricsTest {
         value -> value == expected);
   }
 
-  /** Returns NaN if there is no such series. */
+  /** Returns NaN if there is no such series of a type or view. */
   private static double value(String metric, String type) {
     return node.get("/metrics")
         .body()
         .lines()
         .filter(line -> line.startsWith(metric + "{"))
-        .filter(line -> type.isEmpty() || line.contains("type=\"" + type + "\""))
+        .filter(line -> type.isEmpty() || line.contains("=\"" + type + "\""))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .findAny()
         .orElse(Double.NaN);

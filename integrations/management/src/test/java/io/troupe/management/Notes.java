@@ -31,7 +31,7 @@ public final class Notes extends EventSourcedBehavior<Notes.Add, Notes.Note, Int
     }
   }
 
-  private Notes(String persistenceId) {
+  Notes(String persistenceId) {
     super(PersistenceId.ofUniqueId(persistenceId));
   }
 

@@ -99,12 +99,22 @@ class ProjectionsTest {
         .isEqualTo(401);
   }
 
+  @Test
+  void the_list_of_projections_and_the_state_of_an_entity_need_the_token() {
+    assertThat(node.get("/troupe/projections").status()).isEqualTo(401);
+    assertThat(node.get("/troupe/entity/present?type=Notes&id=anna").status()).isEqualTo(401);
+  }
+
   private static List<String> all(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).toList();
   }
 
   private JsonNode worker(String name) {
-    return node.get("/troupe/projections").json().findParents("name").stream()
+    return node
+        .get("/troupe/projections", "Authorization", "Bearer " + TOKEN)
+        .json()
+        .findParents("name")
+        .stream()
         .filter(it -> it.get("name").asText().equals(name))
         .findAny()
         .orElseThrow();

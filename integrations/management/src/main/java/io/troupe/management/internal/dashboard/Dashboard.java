@@ -8,6 +8,8 @@ import io.troupe.management.internal.routes.Store;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
+import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.NodeNotes;
 import io.troupe.sharding.spi.StoreMetrics;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -25,8 +27,8 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the last minutes of a node, and sends them and all that follows to the page, as server-sent
- * events. They hold no data of users. Thread-safe.
+ * Keeps the last minutes of the cluster, and sends them and all that follows to the page, as
+ * server-sent events. They hold no data of users. Thread-safe.
  */
 public final class Dashboard {
   /** One a second. */
@@ -43,21 +45,26 @@ public final class Dashboard {
    */
   private record Message(
       @Nullable ClusterView cluster,
-      Figures.@Nullable Now now,
-      List<Figures.Point> points,
+      ClusterFigures.@Nullable Now now,
+      NodeFigures.@Nullable Own own,
+      List<GoneNodes.Gone> gone,
+      List<ClusterFigures.Point> points,
       List<Change> changes) {}
 
   private final ActorSystem<?> system;
-  private final Figures figures;
+  private final NodeFigures ownFigures;
+  private final ClusterFigures figures = new ClusterFigures();
+  private final GoneNodes goneNodes = new GoneNodes();
   private final DashboardFiles files = new DashboardFiles();
   private final Viewers viewers = new Viewers();
-  private Message all = new Message(null, null, List.of(), List.of());
+  private Message all = new Message(null, null, null, List.of(), List.of(), List.of());
+  private @Nullable ReportExchange exchange;
   private long samples;
 
   /** Creates the dashboard of the meters in a registry. */
   public Dashboard(ActorSystem<?> system, PrometheusMeterRegistry registry) {
     this.system = system;
-    this.figures = new Figures(registry);
+    this.ownFigures = new NodeFigures(registry);
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceUnbind(),
@@ -98,22 +105,40 @@ public final class Dashboard {
   public void onSample(Sample sample) {
     long time = System.currentTimeMillis();
     ClusterView cluster = ClusterView.of(system.name(), sample);
-    Figures.Now now = figures.next(sample, time, System.nanoTime());
+    long nanos = System.nanoTime();
+    List<GoneNodes.Gone> gone =
+        goneNodes.next(
+            sample.placement().filter(Placement::isCurrent).isPresent()
+                ? cluster.nodes()
+                : List.of(),
+            figures.fresh(nanos).values().stream().flatMap(it -> it.gone().stream()).toList(),
+            time);
+    if (exchange == null) {
+      exchange = new ReportExchange(new NodeNotes(system), figures);
+    }
+    exchange.send(
+        sample, ownFigures.next(sample, StoreMetrics.get(system).jobs(), gone, nanos), nanos);
+    ClusterFigures.Now now = figures.next(cluster.nodes(), ownFigures.typeNames(), time, nanos);
+    NodeFigures.Own own = ownFigures.own();
     synchronized (viewers) { // a viewer that joins gets each message once: in its first, or later
       ClusterView before = all.cluster();
       List<Change> changes = before == null ? List.of() : Change.between(before, cluster, time);
-      List<Figures.Point> point = List.of(now.point());
+      List<ClusterFigures.Point> point = List.of(now.point());
       all =
           new Message(
               cluster,
               now,
+              own,
+              gone,
               newest(all.points(), point, MAX_POINTS),
               newest(all.changes(), changes, MAX_CHANGES));
       if (viewers.isEmpty()) {
         return;
       }
       viewers.publish(
-          encode(new Message(cluster.equals(before) ? null : cluster, now, point, changes)));
+          encode(
+              new Message(
+                  cluster.equals(before) ? null : cluster, now, own, gone, point, changes)));
     }
     if (samples++ % SAMPLES_BETWEEN_LEADER_SEARCHES == 0) {
       StoreMetrics.get(system).findLeaders();

@@ -26,6 +26,8 @@ final class DashboardFiles {
           "cluster.js",
           "dom.js",
           "entity.js",
+          "health.js",
+          "jobs.js",
           "projections.js",
           "requests.js",
           "ring.js",

@@ -6,20 +6,25 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.distribution.CountAtBucket;
 import io.micrometer.core.instrument.distribution.HistogramSnapshot;
 import io.troupe.management.internal.metrics.Metric;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The counters and timers of a Prometheus registry at one moment. Two of them give rates. */
 final class Totals {
   private static final List<Metric> COUNTERS =
-      List.of(Metric.PERSISTED, Metric.DELIVERED, Metric.DROPPED, Metric.REFUSED_ASKS);
-  private static final List<Metric> TIMERS = List.of(Metric.PERSIST, Metric.SYNC);
+      List.of(
+          Metric.PERSISTED,
+          Metric.DELIVERED,
+          Metric.DROPPED,
+          Metric.REFUSED_ASKS,
+          Metric.ASK_TIMEOUTS);
+  private static final List<Metric> TIMERS = List.of(Metric.ASK, Metric.PERSIST, Metric.SYNC);
 
   private final long nanos;
   private final Map<Metric, Map<String, Double>> counts = new EnumMap<>(Metric.class);
@@ -56,7 +61,7 @@ final class Totals {
 
   /** Returns a counter's growth per second since earlier totals, by type. */
   Map<String, Double> rates(Metric metric, Totals earlier) {
-    double seconds = Math.max(1, nanos - earlier.nanos) / 1e9;
+    double seconds = secondsSince(earlier);
     Map<String, Double> rates = new TreeMap<>();
     counts(metric)
         .forEach(
@@ -66,26 +71,29 @@ final class Totals {
     return rates;
   }
 
-  /**
-   * Estimates a quantile of the times since earlier totals in milliseconds, within its bucket, as
-   * Prometheus does. Empty if nothing was timed.
-   */
-  Optional<Double> quantile(Metric metric, double quantile, Totals earlier) {
-    double rank = quantile * growth(metric, Double.MAX_VALUE, earlier);
-    if (rank <= 0) {
-      return Optional.empty();
-    }
-    double lowerBound = 0;
-    double below = 0;
-    for (double bound : bucketsOf(metric).headMap(Double.MAX_VALUE).keySet()) {
-      double upTo = growth(metric, bound, earlier);
-      if (upTo >= rank) {
-        return Optional.of(lowerBound + (bound - lowerBound) * (rank - below) / (upTo - below));
+  /** Returns how often per second a timer has timed since earlier totals. */
+  double rateOfTimer(Metric metric, Totals earlier) {
+    return growth(metric, Double.MAX_VALUE, earlier) / secondsSince(earlier);
+  }
+
+  private double secondsSince(Totals earlier) {
+    return Math.max(1, nanos - earlier.nanos) / 1e9;
+  }
+
+  /** Returns the times of all types since earlier totals. */
+  Times times(Metric metric, Totals earlier) {
+    List<Times.Bucket> filled = new ArrayList<>();
+    double from = 0;
+    long below = 0;
+    for (double bound : bucketsOf(metric).keySet()) {
+      long upTo = Math.round(growth(metric, bound, earlier));
+      if (upTo > below) {
+        filled.add(new Times.Bucket(from, bound == Double.MAX_VALUE ? from : bound, upTo - below));
+        below = upTo;
       }
-      lowerBound = bound;
-      below = upTo;
+      from = bound;
     }
-    return Optional.of(lowerBound);
+    return new Times(filled);
   }
 
   private double growth(Metric metric, double bound, Totals earlier) {

@@ -25,7 +25,7 @@ public final class NodeMeters {
 
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration DISK_INTERVAL = Duration.ofSeconds(15);
-  private static final Duration PROJECTIONS_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration READS_INTERVAL = Duration.ofSeconds(5);
 
   /** Not one of the application's, which it may block. */
   private static final DispatcherSelector DISPATCHER =
@@ -91,10 +91,13 @@ public final class NodeMeters {
       meters = new Meters(registry, admin.self());
       every(DISK_INTERVAL, new DiskMeters(meters, store.dataDirectory())::update);
       every(
-          PROJECTIONS_INTERVAL,
+          READS_INTERVAL,
           new ProjectionMeters(
                   meters, new StoredProjections(system), system.dispatchers().lookup(DISPATCHER))
               ::update);
+      every(
+          READS_INTERVAL,
+          new ViewMeters(meters, store, system.dispatchers().lookup(DISPATCHER))::update);
     }
     if (events == null) {
       events = new EventMeters(meters);

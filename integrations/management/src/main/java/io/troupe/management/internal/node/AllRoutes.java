@@ -14,6 +14,7 @@ import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
 import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
+import io.troupe.management.internal.routes.PresentStates;
 import io.troupe.management.internal.routes.ProjectionRoutes;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.routes.ViewRoutes;
@@ -37,13 +38,20 @@ final class AllRoutes {
     new CopyRoutes(store, jobs, new PluginRules(system.settings().config(), locations))
         .addTo(router);
     DataReads reads = new DataReads(system);
-    new EntityRoutes(system, store, reads).addTo(router);
+    PresentStates states = new PresentStates(system);
+    new EntityRoutes(system, store, reads, states).addTo(router);
     new DeliveryRoutes(system, store, reads).addTo(router);
     new ProjectionRoutes(system, store).addTo(router);
     new ViewRoutes(system, store, reads).addTo(router);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     Dashboard dashboard = new Dashboard(system, registry);
-    NodeMeters.start(system, registry, dashboard::onSample);
+    NodeMeters.start(
+        system,
+        registry,
+        sample -> {
+          states.listen();
+          dashboard.onSample(sample);
+        });
     MetricsRoute.addTo(router, registry);
     dashboard.addTo(router, store);
     return router;

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** One entity's place, events, snapshots, durable state, sends and timers. */
+/** One entity's place, events, snapshots, present or durable state, sends and timers. */
 public final class EntityRoutes {
   private static final int MAX_LIMIT = 1000;
 
@@ -30,6 +30,7 @@ public final class EntityRoutes {
   private final ActorSystem<?> system;
   private final Store store;
   private final DataReads reads;
+  private final PresentStates states;
 
   record PlaceView(
       String persistenceId,
@@ -49,10 +50,11 @@ public final class EntityRoutes {
 
   record DeliveriesView(List<DeliveryView> deliveries, @Nullable String next) {}
 
-  public EntityRoutes(ActorSystem<?> system, Store store, DataReads reads) {
+  public EntityRoutes(ActorSystem<?> system, Store store, DataReads reads, PresentStates states) {
     this.system = system;
     this.store = store;
     this.reads = reads;
+    this.states = states;
   }
 
   public void addTo(Router router) {
@@ -60,6 +62,7 @@ public final class EntityRoutes {
     router.get("/troupe/entity/events", Access.DATA, this::events);
     router.get("/troupe/entity/snapshots", Access.DATA, this::snapshots);
     router.get("/troupe/entity/state", Access.DATA, this::state);
+    router.get("/troupe/entity/present", Access.DATA, this::present);
     router.get("/troupe/entity/deliveries", Access.DATA, this::deliveries);
   }
 
@@ -109,6 +112,34 @@ public final class EntityRoutes {
                         Json.ok(
                             new StateView(it.number(), time(it), it.tags(), PayloadView.of(it))))
                 .orElseGet(none::toResponse));
+  }
+
+  private CompletionStage<HttpResponse> present(Call call) {
+    if (call.parameter("persistence-id").isPresent()) {
+      throw Problem.badRequest("A running entity is found by ?type=TYPE&id=ID: give these.")
+          .raised();
+    }
+    return read(
+        call, reader -> reader.findLeader().thenCompose(leader -> present(call, leader)), Json::ok);
+  }
+
+  private CompletionStage<PresentStates.State> present(Call call, NodeId leader) {
+    return states
+        .ask(leader, call.parameter("type").orElseThrow(), call.parameter("id").orElseThrow())
+        .thenApply(
+            answer -> {
+              if (answer.failure() != null) {
+                String detail =
+                    "The state on %s could not be read: %s.".formatted(leader, answer.failure());
+                throw new Problem(503, "Not read", detail).raised();
+              } else if (answer.state() == null) {
+                String detail =
+                    "%s does not run, is recovering, or is no EventSourcedBehavior."
+                        .formatted(persistenceId(call));
+                throw new Problem(404, "No state in memory", detail).raised();
+              }
+              return answer.state();
+            });
   }
 
   private CompletionStage<HttpResponse> deliveries(Call call) {

@@ -11,6 +11,7 @@ import io.troupe.sharding.spi.EntityReader.Stored;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,20 +45,24 @@ record PayloadView(
 
   /** Runs the application's code. Whatever that throws is shown, and spoils no other value. */
   static PayloadView of(Stored stored) {
+    return of(stored.serializerId(), stored.manifest(), stored.bytes(), stored.value());
+  }
+
+  static PayloadView of(int serializerId, String manifest, int bytes, Supplier<Object> source) {
     String type = null;
     String text = null;
     String problem = null;
     try {
-      Object value = stored.value().get();
+      Object value = source.get();
       type = value.getClass().getName();
       text = textOf(value);
     } catch (Exception | LinkageError | StackOverflowError e) {
       problem = shortened(e.toString());
     }
     return new PayloadView(
-        stored.serializerId(),
-        stored.manifest(),
-        stored.bytes(),
+        serializerId,
+        manifest,
+        bytes,
         type,
         text == null ? null : shortened(text),
         text != null && text.length() > MAX_CHARACTERS,

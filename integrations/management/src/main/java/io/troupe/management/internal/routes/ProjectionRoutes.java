@@ -24,7 +24,7 @@ public final class ProjectionRoutes {
   private final ActorSystem<?> system;
   private final Store store;
 
-  /** Not shared with other routes, as this list needs no credentials. */
+  /** Not shared with other routes, as each open dashboard keeps reading this list. */
   private final DataReads reads;
 
   record ListView(List<ProjectionView> projections) {}
@@ -38,7 +38,7 @@ public final class ProjectionRoutes {
   }
 
   public void addTo(Router router) {
-    router.get("/troupe/projections", Access.OPEN, call -> list());
+    router.get("/troupe/projections", Access.DATA, call -> list());
     router.post(
         "/troupe/projections/pause",
         call -> each(Body.of(call, "name", "key"), ProjectionSlot::pause));

@@ -37,7 +37,7 @@ record ProjectionView(
             .orElse(null));
   }
 
-  /** An offset that is a text may be users' data, which needs credentials. */
+  /** An offset that is a text may be long, and is the application's own. */
   private static String shown(Object offset) {
     if (offset instanceof Sequence sequence) {
       return Long.toString(sequence.value());

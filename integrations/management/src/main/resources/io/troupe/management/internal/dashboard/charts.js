@@ -1,4 +1,4 @@
-// Draws rates, latencies and lag over the last minutes.
+// Draws the whole cluster's rates, latencies and lag over the last minutes.
 
 import {byId, clock, colorOf, count, el, millis, short, svg} from './dom.js';
 
@@ -12,6 +12,10 @@ const GAP_MILLIS = 4000;
 const line = (label, color, value) => ({label, color, value});
 
 const CHARTS = [
+  {id: 'asks', title: 'Asks per second', format: count, axis: short, least: 10, lines: () => [
+    line('answered', 'first', point => point.asks), line('failed', 'failure', point => point.failed.timedOut + point.failed.refused)]},
+  {id: 'answer', title: 'Time to answer', format: millis, axis: millis, least: 1, lines: () => [
+    line('median', 'first', point => point.ask50), line('99 %', 'second', point => point.ask99)]},
   {id: 'rate', title: 'Per second', format: count, axis: short, least: 10, lines: () => [
     line('events', 'first', point => point.events), line('messages', 'second', point => point.messages)]},
   {id: 'persist', title: 'Time to persist', format: millis, axis: millis, least: 1, lines: () => [
@@ -39,7 +43,7 @@ for (const chart of CHARTS) {
   chart.plot.addEventListener('pointerleave', () => { pointedShare = null; draw(); });
   const card = el('section', 'card chart', el('h2', '', chart.title, chart.when), chart.values, el('div', 'plot', chart.top, chart.plot));
   card.id = chart.id;
-  byId('charts').append(card);
+  byId('work').before(card);
 }
 
 function roundUp(value) {

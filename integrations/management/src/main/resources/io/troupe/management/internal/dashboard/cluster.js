@@ -1,6 +1,6 @@
-// Shows the nodes, the problems, what has changed, the entity types, and the counts of sends and timers.
+// Shows the nodes, what has changed, the entity types, and the counts of sends and timers.
 
-import {age, byId, bytes, clock, colorOf, count, el, plural} from './dom.js';
+import {age, byId, bytes, clock, colorOf, count, dayAndClock, el, setChildren} from './dom.js';
 import {pointAt} from './ring.js';
 
 const rows = new Map();
@@ -51,15 +51,11 @@ export function showNodes(cluster) {
   cluster.nodes.forEach(node => fillRow(node, cluster));
 }
 
-/** A problem names commands between backticks. */
-const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
-
-export function showProblems(cluster) {
-  const notReady = cluster.notReady.filter(reason => !cluster.problems.includes(reason));
-  const lines = [...cluster.problems, ...notReady.map(reason => `not ready: ${reason}`)];
-  byId('problems').replaceChildren(...(lines.length > 0
-    ? lines.map(line => el('li', 'problem', ...words(line)))
-    : [el('li', 'fine', `No problems. ${plural(cluster.shards.length, 'shard')} on ${plural(cluster.nodes.length, 'node')}, all served.`)]));
+export function showGone(gone) {
+  byId('gone').hidden = gone.length === 0;
+  setChildren(byId('gone'), ...gone.map(node => el('li', 'node is-away', el('i', 'dot'), el('div', 'facts', el('p', '',
+    el('strong', 'name', node.name), el('span', node.replaced ? 'tag bad' : 'tag', 'gone'),
+    el('span', 'note', `${node.replaced ? 'replaced' : 'left'} at ${dayAndClock(node.time)}`))))));
 }
 
 export function showChanges(changes) {
@@ -68,17 +64,26 @@ export function showChanges(changes) {
     : [el('li', 'note', 'Nothing has changed since this node started.')]));
 }
 
-export function showTypes(now) {
+const KINDS = [['sharded-daemon-process-', 'daemon'], ['troupe-singleton-', 'singleton']];
+
+/** The type of a daemon process or a singleton has its own name after a long prefix. */
+function nameOf(type) {
+  const [prefix, kind] = KINDS.find(([prefix]) => type.startsWith(prefix)) ?? [''];
+  return Object.assign(el('th', '', type.slice(prefix.length), ...(kind ? [' ', el('span', 'tag', kind)] : [])), {title: type});
+}
+
+export function showTypes(now, own) {
   const types = now.types.filter(type => type.name !== '(other)' || Object.values(type).some(value => value > 0));
   const cell = (label, value, isBad) => {
     const element = el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', count(value));
     element.dataset.label = label; // a phone has no room for the table's head
     return element;
   };
-  byId('types').replaceChildren(...types.map(type => el('tr', '', el('th', '', type.name),
+  byId('types').replaceChildren(...types.map(type => el('tr', '', nameOf(type.name),
     cell('Active', type.entities), cell('Messages/s', type.messages), cell('Events/s', type.events),
-    cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true))));
-  byId('disk').textContent = now.dataBytes === null ? '' : `${bytes(now.dataBytes)} on disk, ${bytes(now.freeBytes)} free`;
+    cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true),
+    cell('Timed out', type.timedOut, true))));
+  byId('disk').textContent = own.dataBytes === null ? '' : `this node has ${bytes(own.dataBytes)} on disk, and ${bytes(own.freeBytes)} free`;
 
   const names = now.types.map(type => type.name).filter(name => name !== '(other)');
   if (JSON.stringify(names) !== typeNames) {

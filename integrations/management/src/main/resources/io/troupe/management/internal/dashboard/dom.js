@@ -21,6 +21,11 @@ export function setText(element, text) {
   if (element.textContent !== text) element.textContent = text;
 }
 
+/** Replaces an element's children only if their text differs, so that a selection stays. */
+export function setChildren(element, ...children) {
+  if (element.textContent !== children.map(child => child.textContent).join('')) element.replaceChildren(...children);
+}
+
 const COLORS = 8;
 const colors = new Map();
 
@@ -53,3 +58,7 @@ export function bytes(n) {
 }
 
 export const clock = time => new Date(time).toLocaleTimeString('en-GB');
+
+/** Names the day too, unless it is today. */
+export const dayAndClock = time =>
+  new Date(time).toDateString() === new Date().toDateString() ? clock(time) : new Date(time).toLocaleString('sv');

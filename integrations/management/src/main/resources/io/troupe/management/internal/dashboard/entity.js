@@ -1,4 +1,4 @@
-// Looks up one entity: where it is, its newest events, its newest snapshot, its durable state, and its sends
+// Looks up one entity: where it is, its present or durable state, its newest events and snapshot, and its sends
 // and timers. Also lists the stuck sends and timers of all entities, and the views with their rows.
 
 import {byId, count, el, plural} from './dom.js';
@@ -65,11 +65,20 @@ async function addEvents(list, which, last) {
   }
 }
 
+/** Never fails, so that the events of a busy entity are still shown. */
+function presentState(which, place) {
+  return ask('entity/present', which, {mayLack: true}).then(
+    state => state !== null ? [record(`Present state, after event ${count(state.sequenceNr)}`, null, state)]
+      : place.lastSequenceNr > 0 ? [el('li', 'note', 'No present state: it does not run now, or is no EventSourcedBehavior. Looking does not start it.')] : [],
+    failure => [el('li', 'bad', failure.message)]);
+}
+
 async function describe(which) {
   const place = await ask('entity', which);
-  const [{snapshots}, state, waiting] = await Promise.all([
+  const [present, {snapshots}, state, waiting] = await Promise.all([presentState(which, place),
     ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, {mayLack: true}), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
   const list = el('ol', 'records',
+    ...present,
     ...waiting.deliveries.map(it => delivery(it, false)),
     ...(waiting.next === null ? [] : [el('li', 'note', 'More sends or timers wait: ', el('code', '', 'troupe entity'), ' lists them.')]),
     ...(state ? [record(`State, revision ${count(state.revision)}`, null, state.payload)] : []),

@@ -1,9 +1,11 @@
 // Keeps what the node has told, and hands it to the parts of the page.
 
 import {showCharts} from './charts.js';
-import {showChanges, showDeliveries, showNodes, showProblems, showTypes} from './cluster.js';
+import {showChanges, showDeliveries, showGone, showNodes, showTypes} from './cluster.js';
 import {byId, clock, colorOf, plural, setText} from './dom.js';
 import './entity.js';
+import {showHealth, showVerdict} from './health.js';
+import {showJobs} from './jobs.js';
 import {refreshProjections} from './projections.js';
 import {showRing} from './ring.js';
 import {follow} from './stream.js';
@@ -19,23 +21,10 @@ let heard = null;
 /** Keeps what is older than the news. So the charts go on over a restart of the node, with a gap. */
 const merged = (kept, news) => [...kept.filter(it => news.length === 0 || it.time < news[0].time), ...news];
 
-function showVerdict(kind, text) {
-  byId('verdict').className = `pill ${kind}`;
-  setText(byId('verdict'), text);
-  document.title = `${text} · ${cluster?.node ?? 'Troupe'}`;
-}
-
 function showCluster() {
   cluster.nodes.forEach(node => colorOf(node.name));
-  byId('where').textContent = `${cluster.system}, as ${cluster.node} sees it`;
   showRing(cluster);
   showNodes(cluster);
-  showProblems(cluster);
-  const down = cluster.shards.filter(shard => !shard.served).length;
-  if (down > 0) showVerdict('bad', `${plural(down, 'shard')} not served`);
-  else if (cluster.problems.length > 0) showVerdict('warn', plural(cluster.problems.length, 'problem'));
-  else if (cluster.notReady.length > 0) showVerdict('warn', 'Not ready');
-  else showVerdict('good', 'Healthy');
 }
 
 function onMessage(message, isFirst) {
@@ -52,10 +41,14 @@ function onMessage(message, isFirst) {
     showChanges(changes);
   }
   points = merged(points, message.points).filter(point => point.time > message.now.point.time - KEPT_MILLIS);
+  setText(byId('where'), `${cluster.system}, as ${cluster.node} sees it, with the figures of ${plural(message.now.counted.length, 'node')}`);
+  showHealth(cluster, message.now, message.gone);
+  showGone(message.gone);
+  showJobs(message.now, message.own);
   showCharts(points);
-  showTypes(message.now);
+  showTypes(message.now, message.own);
   showDeliveries(message.now.deliveries);
-  if (cluster?.notReady.length === 0) refreshProjections();
+  if (cluster?.notReady.length === 0) refreshProjections(message.now.projections);
 }
 
 function onLost(reason) {
@@ -64,7 +57,7 @@ function onLost(reason) {
   setText(byId('lost'), `${what}${shown} The page keeps trying.`);
   byId('lost').hidden = false;
   document.body.classList.add('is-lost');
-  showVerdict('bad', 'No connection');
+  showVerdict('bad', 'No connection', cluster?.node);
 }
 
 follow('dashboard/events', onMessage, onLost);

@@ -1,7 +1,7 @@
 // Lists the workers of all projections, and pauses, resumes or resets one.
 
-import {age, byId, count, el, millis, setText} from './dom.js';
-import {ask, failed} from './requests.js';
+import {age, byId, count, el, millis, plural, setText} from './dom.js';
+import {NeedsToken, ask, failed} from './requests.js';
 
 const INTERVAL_MILLIS = 3000;
 
@@ -9,6 +9,10 @@ const outcome = byId('projection-outcome');
 /** The rows are kept, so that a button does not lose the focus. */
 const rows = new Map();
 let lastLook = 0;
+let counted = {all: 0, failing: 0};
+let isOld = false;
+/** Only a click tries this token again. */
+let refusedToken = null;
 
 async function change(action, {name, key}) {
   if (action === 'reset' && !confirm(`The handler of ${name} (${key}) gets all events again, from the beginning. Go on?`)) return;
@@ -47,22 +51,44 @@ function show(workers) {
     byId('workers').replaceChildren(...[...rows.values()].map(row => row.element));
   }
   workers.forEach((it, index) => fill(rows.get(ids[index]), it));
-  byId('projections').hidden = workers.length === 0;
 }
 
+/** Returns the failure, if there is one. */
 async function look() {
   const own = ++lastLook;
-  const answer = await ask('projections', {}).catch(() => null);
-  if (own !== lastLook) return;
-  setText(byId('projections-note'), answer === null ? 'as last read: not all shards answer now' : 'of the whole store');
-  if (answer !== null) show(answer.projections);
+  const token = byId('token').value;
+  const answer = await ask('projections', {}).catch(failure => failure);
+  if (own !== lastLook) return null;
+  const hasFailed = answer instanceof Error;
+  refusedToken = answer instanceof NeedsToken ? token : null;
+  isOld = hasFailed;
+  if (!hasFailed || refusedToken !== null) show(answer.projections ?? []);
+  showCard();
+  return hasFailed ? answer : null;
 }
+
+/** Without the token, the page knows only the number of workers. */
+function showCard() {
+  byId('projections').hidden = rows.size === 0 && counted.all === 0;
+  byId('worker-table').hidden = rows.size === 0;
+  byId('list-workers').hidden = rows.size > 0;
+  setText(byId('projections-note'), rows.size === 0 ? `${plural(counted.all, 'worker')}, ${count(counted.failing)} failing`
+    : isOld ? 'as last read: not all shards answer now' : 'of the whole store');
+}
+
+byId('list-workers').addEventListener('click', async () => {
+  const failure = await look();
+  outcome.replaceChildren(failure ? failed(failure) : '');
+});
 
 let nextMillis = 0;
 let isLooking = false;
 
 /** Reads the projections again if that is due. Call it whenever the node has shown that it runs. */
-export async function refreshProjections() {
+export async function refreshProjections(workers) {
+  counted = workers;
+  showCard();
+  if (byId('projections').hidden || byId('token').value === refusedToken) return;
   if (isLooking || performance.now() < nextMillis) return;
   isLooking = true;
   await look();

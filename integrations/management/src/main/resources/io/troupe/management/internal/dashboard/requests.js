@@ -4,7 +4,7 @@ import {byId, el} from './dom.js';
 
 const TIMEOUT_MILLIS = 15_000;
 
-class NeedsToken extends Error {}
+export class NeedsToken extends Error {}
 
 /** Returns the answer of a route; null for 404 if that may be. A body is posted. The token stays in its field. */
 export async function ask(route, query, {mayLack, body} = {}) {

@@ -23,10 +23,12 @@ class TotalsTest {
 
     Totals now = new Totals(registry, 1);
 
-    assertThat(now.quantile(Metric.PERSIST, 0.125, earlier)).contains(5.0);
-    assertThat(now.quantile(Metric.PERSIST, 0.5, earlier)).contains(15.0);
-    assertThat(now.quantile(Metric.PERSIST, 0.99, earlier)).as("the last bound").contains(20.0);
-    assertThat(now.quantile(Metric.PERSIST, 0.5, now)).isEmpty();
+    assertThat(now.times(Metric.PERSIST, earlier).quantile(0.125)).contains(5.0);
+    assertThat(now.times(Metric.PERSIST, earlier).quantile(0.5)).contains(15.0);
+    assertThat(now.times(Metric.PERSIST, earlier).quantile(0.99))
+        .as("the last bound")
+        .contains(20.0);
+    assertThat(now.times(Metric.PERSIST, now).quantile(0.5)).isEmpty();
   }
 
   private void record(String type, int times, long millis) {

@@ -1,0 +1,165 @@
+package io.troupe.management.internal.dashboard;
+
+import io.troupe.management.internal.dashboard.ClusterView.Node;
+import io.troupe.management.internal.dashboard.Report.Deliveries;
+import io.troupe.management.internal.dashboard.Report.Failures;
+import io.troupe.management.internal.dashboard.Report.Latencies;
+import io.troupe.management.internal.dashboard.Report.Type;
+import io.troupe.management.internal.dashboard.Report.Workers;
+import io.troupe.sharding.spi.JobSummary;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the newest report of each node, and adds them up for the page. Thread-safe. */
+final class ClusterFigures {
+  /** A node sends a report that has not changed only so often. */
+  static final Duration REPEAT = Duration.ofSeconds(5);
+
+  /** An older report does not count. One repetition may be lost. */
+  static final Duration FRESH = Duration.ofSeconds(13);
+
+  private static final int MAX_NODES = 1_000;
+  private static final int MAX_JOBS = 8;
+
+  /**
+   * One second of the charts. Times are in milliseconds, and null if nothing was timed.
+   *
+   * @param time since 1970
+   * @param events per second, as the messages and the answered asks
+   * @param failed the asks that were reported since the point before
+   * @param lag entries, by node
+   */
+  record Point(
+      long time,
+      double events,
+      double messages,
+      double asks,
+      Failures failed,
+      @Nullable Double ask50,
+      @Nullable Double ask99,
+      @Nullable Double persist50,
+      @Nullable Double persist99,
+      @Nullable Double sync50,
+      @Nullable Double sync99,
+      Map<String, Long> lag) {}
+
+  record Job(String node, JobSummary summary) {}
+
+  /**
+   * The newest numbers.
+   *
+   * @param counted the nodes whose figures are in them
+   * @param failed in the last five minutes, also on nodes that have ended since
+   * @param jobs those that run, and then the newest
+   */
+  record Now(
+      Point point,
+      List<String> counted,
+      Failures failed,
+      List<Type> types,
+      Deliveries deliveries,
+      Workers projections,
+      List<Job> jobs) {}
+
+  private record Heard(Report report, long nanos) {}
+
+  private final Map<String, Heard> newest = new TreeMap<>();
+  private final RecentFailures failures = new RecentFailures();
+  private Failures sinceLastPoint = Failures.NONE;
+
+  /** Takes a report. The failures in a node's first report are of no known second. */
+  synchronized void add(String node, Report report, long nanos) {
+    Heard before = newest.get(node);
+    if (before != null) {
+      Failures known =
+          before.report().run() == report.run() ? before.report().asks().failed() : Failures.NONE;
+      sinceLastPoint = sinceLastPoint.plus(report.asks().failed().since(known));
+    }
+    if (before != null || newest.size() < MAX_NODES) {
+      newest.put(node, new Heard(report, nanos));
+    }
+  }
+
+  /** Returns the fresh reports, by node. */
+  synchronized Map<String, Report> fresh(long nanos) {
+    Map<String, Report> fresh = new TreeMap<>();
+    newest.entrySet().stream()
+        .filter(it -> nanos - it.getValue().nanos() < FRESH.toNanos())
+        .forEach(it -> fresh.put(it.getKey(), it.getValue().report()));
+    return fresh;
+  }
+
+  /**
+   * Returns the sums of this second.
+   *
+   * @param typeNames are listed even if no node uses them
+   */
+  synchronized Now next(List<Node> nodes, Set<String> typeNames, long timeMillis, long nanos) {
+    newest.values().removeIf(it -> nanos - it.nanos() > RecentFailures.KEPT.toNanos());
+    Map<String, Report> counted = fresh(nanos);
+    nodes.stream().filter(node -> !node.reachable()).forEach(node -> counted.remove(node.name()));
+    Collection<Report> reports = counted.values();
+
+    Map<String, Type> types = new TreeMap<>();
+    typeNames.forEach(name -> types.put(name, Type.unused(name)));
+    reports.forEach(it -> it.types().forEach(type -> types.merge(type.name(), type, Type::plus)));
+    Point point = point(nodes, reports, types.values(), timeMillis);
+    sinceLastPoint = Failures.NONE;
+    // Only the other nodes know the failures from before this node's start.
+    Failures reported =
+        reports.stream().map(it -> it.asks().failedLately()).reduce(Failures.NONE, Failures::plus);
+    return new Now(
+        point,
+        List.copyOf(counted.keySet()),
+        failures.add(point.failed(), nanos).atLeast(reported),
+        List.copyOf(types.values()),
+        reports.stream().map(Report::deliveries).reduce(Deliveries.NONE, Deliveries::plus),
+        reports.stream().map(Report::projections).reduce(Workers.NONE, Workers::plus),
+        jobs());
+  }
+
+  private Point point(
+      List<Node> nodes, Collection<Report> reports, Collection<Type> types, long timeMillis) {
+    Latencies times =
+        reports.stream().map(Report::latencies).reduce(Latencies.NONE, Latencies::plus);
+    Map<String, Long> lag = new TreeMap<>();
+    if (nodes.size() > 1) {
+      for (Node node : nodes) {
+        lag.put(
+            node.name(),
+            reports.stream().mapToLong(it -> it.lag().getOrDefault(node.name(), 0L)).sum());
+      }
+    }
+    return new Point(
+        timeMillis,
+        types.stream().mapToDouble(Type::events).sum(),
+        types.stream().mapToDouble(Type::messages).sum(),
+        reports.stream().mapToDouble(it -> it.asks().answered()).sum(),
+        sinceLastPoint,
+        times.ask().quantile(0.5).orElse(null),
+        times.ask().quantile(0.99).orElse(null),
+        times.persist().quantile(0.5).orElse(null),
+        times.persist().quantile(0.99).orElse(null),
+        times.sync().quantile(0.5).orElse(null),
+        times.sync().quantile(0.99).orElse(null),
+        lag);
+  }
+
+  /** A job of a silent node stays in the list, where the page marks it. */
+  private List<Job> jobs() {
+    return newest.entrySet().stream()
+        .flatMap(it -> it.getValue().report().jobs().stream().map(job -> new Job(it.getKey(), job)))
+        .sorted(
+            Comparator.comparing((Job it) -> it.summary().state().equals(JobSummary.RUNNING))
+                .thenComparingLong(it -> it.summary().startMillis())
+                .reversed())
+        .limit(MAX_JOBS)
+        .toList();
+  }
+}

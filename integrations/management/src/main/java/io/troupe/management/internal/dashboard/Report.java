@@ -1,0 +1,115 @@
+package io.troupe.management.internal.dashboard;
+
+import io.troupe.management.internal.routes.Topic;
+import io.troupe.sharding.spi.JobSummary;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What one node tells the dashboards of all nodes. It has nothing for each shard or entity, and no
+ * data of users.
+ *
+ * @param run a random number that changes when the node restarts
+ * @param types those with a figure above 0
+ * @param lag the entries that other nodes lack in the shards that this node leads, if any
+ */
+record Report(
+    long run,
+    Asks asks,
+    Latencies latencies,
+    List<Type> types,
+    Map<String, Long> lag,
+    Deliveries deliveries,
+    Workers projections,
+    List<JobSummary> jobs,
+    List<GoneNodes.Gone> gone) {
+  static final Topic<Report> TOPIC = new Topic<>("figures-1", Report.class);
+
+  /**
+   * The asks that were made on the node.
+   *
+   * @param answered per second
+   * @param failed since the node's start
+   * @param failedLately in the last five minutes
+   */
+  record Asks(double answered, Failures failed, Failures failedLately) {}
+
+  /** Numbers of asks. One that was interrupted counts as timed out. */
+  record Failures(long timedOut, long refused) {
+    static final Failures NONE = new Failures(0, 0);
+
+    Failures plus(Failures other) {
+      return new Failures(timedOut + other.timedOut, refused + other.refused);
+    }
+
+    /** Returns the growth since earlier numbers. */
+    Failures since(Failures earlier) {
+      return new Failures(
+          Math.max(0, timedOut - earlier.timedOut), Math.max(0, refused - earlier.refused));
+    }
+
+    Failures atLeast(Failures other) {
+      return plus(other.since(this));
+    }
+  }
+
+  /** The times of the last five seconds. */
+  record Latencies(Times ask, Times persist, Times sync) {
+    static final Latencies NONE = new Latencies(Times.NONE, Times.NONE, Times.NONE);
+
+    Latencies plus(Latencies other) {
+      return new Latencies(ask.plus(other.ask), persist.plus(other.persist), sync.plus(other.sync));
+    }
+  }
+
+  /**
+   * One entity type: rates per second, and what was dropped or has failed since the node's start.
+   */
+  record Type(
+      String name,
+      double entities,
+      double events,
+      double messages,
+      double held,
+      double dropped,
+      double refused,
+      double timedOut) {
+    static Type unused(String name) {
+      return new Type(name, 0, 0, 0, 0, 0, 0, 0);
+    }
+
+    Type plus(Type other) {
+      return new Type(
+          name,
+          entities + other.entities,
+          events + other.events,
+          messages + other.messages,
+          held + other.held,
+          dropped + other.dropped,
+          refused + other.refused,
+          timedOut + other.timedOut);
+    }
+  }
+
+  /** The sends and timers of the shards that the node leads. */
+  record Deliveries(long sends, long timers, long failing, long oldestDueMillis) {
+    static final Deliveries NONE = new Deliveries(0, 0, 0, 0);
+
+    Deliveries plus(Deliveries other) {
+      return new Deliveries(
+          sends + other.sends,
+          timers + other.timers,
+          failing + other.failing,
+          Math.max(oldestDueMillis, other.oldestDueMillis));
+    }
+  }
+
+  /** The workers of projections whose offsets are in the shards that the node leads. */
+  record Workers(long all, long failing) {
+    static final Workers NONE = new Workers(0, 0);
+
+    Workers plus(Workers other) {
+      return new Workers(all + other.all, failing + other.failing);
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.troupe.management.internal.dashboard;
+
+import io.troupe.management.internal.metrics.Sample;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.spi.NodeNotes;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this node's reports to the other nodes, and takes theirs. It does so also while no page is
+ * open, so that a page that is opened after a failure shows it. One thread at a time may send.
+ */
+final class ReportExchange {
+  private final NodeNotes notes;
+  private final ClusterFigures figures;
+  private @Nullable Report sent;
+  private long sentNanos;
+
+  ReportExchange(NodeNotes notes, ClusterFigures figures) {
+    this.notes = notes;
+    this.figures = figures;
+    Report.TOPIC.listen(notes, (node, it) -> figures.add(node.value(), it, System.nanoTime()));
+  }
+
+  /** A node that holds no shards is not in the ring, and is known by its own reports. */
+  void send(Sample sample, Report report, long nanos) {
+    figures.add(sample.self().value(), report, nanos);
+    if (report.equals(sent) && nanos - sentNanos < ClusterFigures.REPEAT.toNanos()) {
+      return;
+    }
+    sent = report;
+    sentNanos = nanos;
+    String text = Report.TOPIC.encode(report);
+    Stream.concat(sample.nodes().stream(), figures.fresh(nanos).keySet().stream().map(NodeId::new))
+        .distinct()
+        .filter(node -> !node.equals(sample.self()))
+        .forEach(node -> notes.send(node, Report.TOPIC.name(), text));
+  }
+}

@@ -1,0 +1,51 @@
+// Says how the cluster is, and what its callers have felt: in a few words, and line by line.
+
+import {byId, count, dayAndClock, el, plural, setChildren, setText} from './dom.js';
+
+export function showVerdict(kind, text, node) {
+  byId('verdict').className = `pill ${kind}`;
+  setText(byId('verdict'), text);
+  document.title = `${text} · ${node ?? 'Troupe'}`;
+}
+
+/** A problem names commands between backticks. */
+const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
+
+function failedAsks({timedOut, refused}) {
+  const parts = [
+    timedOut > 0 && `${plural(timedOut, 'ask')} timed out or got interrupted`,
+    refused > 0 && `an overload refused ${plural(refused, 'ask')}`].filter(Boolean);
+  return parts.length > 0 && `In the last 5 minutes, ${parts.join(', and ')}.`;
+}
+
+export function showHealth(cluster, now, gone) {
+  const down = cluster.shards.filter(shard => !shard.served).length;
+  const failed = now.failed.timedOut + now.failed.refused;
+  const {failing} = now.projections;
+  const replaced = gone.filter(node => node.replaced);
+  const silent = cluster.nodes.filter(node => node.reachable && !now.counted.includes(node.name)).map(node => node.name);
+
+  const troubles = [
+    down > 0 ? `${plural(down, 'shard')} not served`
+      : cluster.problems.length > 0 ? plural(cluster.problems.length, 'problem')
+      : cluster.notReady.length > 0 && 'Not ready',
+    failed > 0 && `${plural(failed, 'ask')} failed`,
+    failing > 0 && `${plural(failing, 'worker')} failing`].filter(Boolean);
+  const remarks = [
+    replaced.length > 0 && `${plural(replaced.length, 'node')} gone`,
+    silent.length > 0 && `${plural(silent.length, 'node')} not counted`].filter(Boolean);
+  showVerdict(down > 0 ? 'bad' : troubles.length > 0 ? 'warn' : 'good',
+    [...(troubles.length > 0 ? troubles : ['Healthy']), ...remarks].join(', '), cluster.node);
+
+  const notReady = cluster.notReady.filter(reason => !cluster.problems.includes(reason));
+  const problems = [...cluster.problems, ...notReady.map(reason => `not ready: ${reason}`)];
+  const served = `${plural(cluster.shards.length, 'shard')} on ${plural(cluster.nodes.length, 'node')}, all served`;
+  const lines = (className, ...texts) => texts.filter(Boolean).map(text => el('li', className, ...words(text)));
+  setChildren(byId('problems'),
+    ...lines('problem', failedAsks(now.failed), ...problems,
+      failing > 0 && `Workers of projections that fail: ${count(failing)}. See \`troupe projection list\`.`),
+    ...lines('fine', problems.length === 0 && (troubles.length > 0 ? `${served} now.` : `No problems. ${served}.`)),
+    ...lines('remark',
+      ...replaced.map(node => `${node.name} stayed away. Other nodes have had its shards since ${dayAndClock(node.time)}.`),
+      silent.length > 0 && `No figures come from ${silent.join(', ')}. Rates and failed asks count only the other nodes.`));
+}

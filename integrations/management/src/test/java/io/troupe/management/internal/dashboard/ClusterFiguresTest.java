@@ -1,0 +1,110 @@
+package io.troupe.management.internal.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.management.internal.dashboard.ClusterView.Node;
+import io.troupe.management.internal.dashboard.GoneNodes.Gone;
+import io.troupe.management.internal.dashboard.Report.Asks;
+import io.troupe.management.internal.dashboard.Report.Deliveries;
+import io.troupe.management.internal.dashboard.Report.Failures;
+import io.troupe.management.internal.dashboard.Report.Latencies;
+import io.troupe.management.internal.dashboard.Report.Type;
+import io.troupe.management.internal.dashboard.Report.Workers;
+import io.troupe.sharding.spi.JobSummary;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class ClusterFiguresTest {
+  private final ClusterFigures figures = new ClusterFigures();
+
+  @Test
+  void rates_are_sums_and_quantiles_are_of_the_asks_of_all_nodes() {
+    add("a", report(1, 90, 5, 0), 0);
+    add("b", report(1, 10, 500, 0), 0);
+
+    ClusterFigures.Now now = at(0, true);
+
+    assertThat(now.point().asks()).isEqualTo(100);
+    assertThat(now.point().ask50()).isBetween(5.0, 10.0);
+    assertThat(now.point().ask99()).isEqualTo(950);
+    assertThat(now.point().lag()).isEqualTo(Map.of("a", 0L, "b", 8L));
+    assertThat(now.types()).containsExactly(new Type("Cart", 2, 100, 100, 0, 0, 0, 0));
+    assertThat(now.deliveries()).isEqualTo(new Deliveries(2, 4, 0, 50));
+  }
+
+  @Test
+  void a_node_that_is_away_or_silent_is_not_counted() {
+    add("a", report(1, 90, 5, 0), 10);
+    add("b", report(1, 10, 5, 0), 0);
+
+    assertThat(at(10, true).counted()).containsExactly("a", "b");
+    assertThat(at(11, false).point().asks()).isEqualTo(90);
+    assertThat(at(ClusterFigures.FRESH.toSeconds(), true).counted()).containsExactly("a");
+  }
+
+  @Test
+  void a_failed_ask_counts_once_and_for_five_minutes_although_its_node_restarts() {
+    add("b", report(1, 10, 5, 0), 0);
+    add("b", report(1, 10, 5, 35), 1);
+    assertThat(at(1, true).point().failed().timedOut()).isEqualTo(35);
+    add("b", report(1, 10, 5, 35), 2);
+    assertThat(at(2, true).point().failed().timedOut()).isZero();
+    assertThat(at(3, false).failed().timedOut()).isEqualTo(35);
+
+    add("b", report(2, 10, 5, 2), 60);
+
+    assertThat(at(60, true).failed().timedOut()).isEqualTo(37);
+    assertThat(at(302, true).failed().timedOut()).isEqualTo(2);
+    assertThat(at(361, true).failed()).isEqualTo(Failures.NONE);
+  }
+
+  @Test
+  void a_node_that_has_just_started_knows_the_earlier_failures_of_others() {
+    add("b", report(1, 10, 5, 35), 0);
+
+    ClusterFigures.Now now = at(0, true);
+
+    assertThat(now.failed().timedOut()).isEqualTo(35);
+    assertThat(now.point().failed()).isEqualTo(Failures.NONE);
+  }
+
+  @Test
+  void a_report_is_that_of_the_golden_file_and_may_have_further_fields_but_not_fewer() {
+    Report report = report(1, 10, 5, 3);
+
+    String text = Report.TOPIC.encode(report);
+
+    assertThat(Path.of("src/test/resources/golden", Report.TOPIC.name() + ".json"))
+        .hasContent(text);
+    assertThat(Report.TOPIC.decode("{\"later\":1," + text.substring(1))).contains(report);
+    assertThat(Report.TOPIC.decode("{\"run\":1}")).isEmpty();
+  }
+
+  private void add(String node, Report report, long second) {
+    figures.add(node, report, TimeUnit.SECONDS.toNanos(second));
+  }
+
+  private ClusterFigures.Now at(long second, boolean reachesB) {
+    List<Node> nodes = List.of(new Node("a", "", true, false), new Node("b", "", reachesB, false));
+    return figures.next(nodes, Set.of(), 0, TimeUnit.SECONDS.toNanos(second));
+  }
+
+  private static Report report(long run, int asks, double millis, int timedOut) {
+    Failures failed = new Failures(timedOut, 0);
+    Times times = new Times(List.of(new Times.Bucket(millis, 2 * millis, asks)));
+    return new Report(
+        run,
+        new Asks(asks, failed, failed),
+        new Latencies(times, Times.NONE, Times.NONE),
+        List.of(new Type("Cart", 1, asks, asks, 0, 0, 0, timedOut)),
+        Map.of("b", 4L),
+        new Deliveries(1, 2, 0, 50),
+        new Workers(2, 1),
+        List.of(new JobSummary("export", "running", 7, "reading shards", 1, 2)),
+        List.of(new Gone("z", 9, true)));
+  }
+}
