@@ -14,6 +14,17 @@ groups:
           summary: "Shards of {{ $labels.job }} are not served"
           description: "They have no majority. Start the nodes that are away; `troupe status` names them."
 
+      - alert: TroupeTargetsMissing
+        # A target that service discovery drops has no series at all, so no other rule sees it.
+        expr: >-
+          (group by (job) (max_over_time(up{job=~"troupe.*"}[1d])) unless on (job) up{job=~"troupe.*"})
+          or on () absent(up{job=~"troupe.*"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Prometheus finds no node of {{ or $labels.job "any Troupe cluster" }}'
+          description: "Start the nodes, or correct the job's service discovery."
+
       - alert: TroupeNodeDown
         expr: up{job=~"troupe.*"} == 0
         for: 30s
@@ -61,6 +72,14 @@ groups:
           summary: "Messages to {{ $labels.type }} in {{ $labels.job }} were dropped"
           description: "The nodes log the reason."
 
+      - alert: TroupeAsksTimeOut
+        expr: sum by (job, type) (rate(troupe_ask_timeouts_total[2m])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Asks to {{ $labels.type }} in {{ $labels.job }} keep timing out"
+          description: "Look at the dashboard, and for entities that fail or do not reply."
+
       - alert: TroupeOverloaded
         expr: sum by (job, type) (rate(troupe_refused_asks_total[2m])) > 0
         for: 5m
@@ -76,6 +95,38 @@ groups:
         annotations:
           summary: "A send or a timer in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
           description: "`troupe deliveries` shows which, and why it fails."
+
+      - alert: TroupeProjectionLags
+        expr: max by (job, projection) (troupe_projection_lag_seconds unless troupe_projection_paused == 1) > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The projection {{ $labels.projection }} of {{ $labels.job }} is {{ $value | humanizeDuration }} behind"
+          description: "`troupe projection list` shows which worker."
+
+      - alert: TroupeProjectionFails
+        expr: max by (job, projection) (troupe_projection_failing) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The projection {{ $labels.projection }} of {{ $labels.job }} fails"
+          description: "`troupe projection list` names the node, whose log has the cause."
+
+      - alert: TroupeViewNotReady
+        expr: min by (job, view) (troupe_view_ready) == 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The view {{ $labels.view }} of {{ $labels.job }} cannot be read yet"
+          description: "`troupe views` shows how far it is built."
+
+      - alert: TroupeViewFails
+        expr: max by (job, view) (troupe_view_failing) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Rows of the view {{ $labels.view }} of {{ $labels.job }} cannot be made"
+          description: "`troupe views` names the entity and the cause."
 
       - alert: TroupeLeadersUnstable
         expr: sum by (job) (increase(troupe_elections_total[10m])) > 2 * max by (job) (troupe_shards)

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.TroupeManagement;
 import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.ReplicatedDaemonProcess;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
@@ -16,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -106,13 +109,13 @@ class DashboardEntityTest {
     browser.await("#found", "does not accept this token");
     browser.type("#token", TOKEN);
     browser.click("#look button");
-    browser.await("#found", "Event 12.*Event 3.*Older events");
+    browser.await("#found", "Present state, after event 12.*Event 12.*Event 3.*Older events");
     browser.click("#found button");
     browser.await("#found", "Event 3.*Event 2.*Event 1");
 
     assertThat(browser.text(".place strong")).isEqualTo(MARKUP + "|" + MARKUP);
     assertThat(browser.text(".record .tag").lines()).hasSize(12).containsOnly(MARKUP);
-    assertThat(browser.text(".record pre").lines()).hasSize(12).allMatch(it -> it.contains("<img"));
+    assertThat(browser.text(".record pre").lines()).hasSize(13).allMatch(it -> it.contains("<img"));
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("entity");
     assertThat(browser.errors()).isEmpty();
@@ -208,12 +211,13 @@ class DashboardEntityTest {
     slot.reset(4711L).toCompletableFuture().join();
     browser.emulate(1280, 900, "light");
     browser.open(page);
+    browser.await("#projections-note", "1 worker, 0 failing");
+    browser.click("#list-workers");
+    browser.await("#token-field", "token");
+    browser.type("#token", TOKEN);
     browser.await("#workers", "mail.*" + Pattern.quote(MARKUP) + ".*stopped.*4711");
     browser.checkLayouts("projections");
 
-    browser.click("#workers button");
-    browser.await("#token-field", "token");
-    browser.type("#token", TOKEN);
     browser.click("#workers button");
     browser.await("#workers", "paused.*Resume");
     browser.click("#workers button");
@@ -224,6 +228,39 @@ class DashboardEntityTest {
 
     assertThat(slot.offset().toCompletableFuture().join()).isEmpty();
     assertThat(browser.count("main img")).isZero();
+  }
+
+  @Test
+  void the_page_shows_a_failed_ask_a_backup_and_the_name_of_each_daemon_process(
+      @TempDir Path backups) throws IOException {
+    EntityTypeKey<String> mute = EntityTypeKey.create(String.class, "Mute");
+    ReplicatedSharding.get(system).init(Entity.of(mute, context -> Behaviors.ignore()));
+    for (String name : List.of("mail", "a-long-name-that-differs-only-at-its-very-end-1")) {
+      ReplicatedDaemonProcess.get(system).init(String.class, name, 2, it -> Behaviors.ignore());
+    }
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+    browser.await("#verdict", "Healthy");
+    browser.await("#backup", "none");
+
+    ReplicatedSharding.get(system).entityRefFor(mute, "a").ask(it -> "", Duration.ofMillis(1));
+    ShardingAdmin.get(system).backup(backups.toUri(), true, progress -> {});
+
+    browser.await("#verdict", "^1 ask failed$");
+    browser.await("#problems", "1 ask timed out.*all served now");
+    browser.await("#jobs", "take a backup on .*done");
+    browser.await("#backup", "\\d s ago");
+    browser.await("#types", "very-end-1 daemon2.*mail daemon2");
+    assertThat(
+            browser
+                .eval(
+                    "[...document.querySelectorAll('#types th')].some(it => it.scrollWidth >"
+                        + " it.clientWidth)")
+                .asBoolean())
+        .as("a name is cut off")
+        .isFalse();
+    browser.checkLayouts("failed");
+    assertThat(browser.errors()).isEmpty();
   }
 
   private URI startNodeWithMarkup() {

@@ -90,7 +90,10 @@ class MonitoringTest {
     browser.await("#persist .values", "\\d m?smedian");
     browser.await("#types", "account[1-9]");
     browser.await("#ring-center", "31shards3 replicas each");
-    browser.await("#verdict", "Healthy");
+    browser.await("#problems", "all served");
+    browser.await("#where", "figures of 4 nodes");
+    browser.await("#asks .values", "[1-9]\\d*answered");
+    browser.await("#answer .values", "\\d m?smedian");
     browser.await("#ring:not(:has(.unled))", "30");
     browser.type("#entity-id", "account-50");
     browser.click("#look button");
@@ -109,11 +112,18 @@ class MonitoringTest {
       throws IOException {
     prometheus.await("count(rate(troupe_persisted_events_total{type='account'}[1m]) > 0) == 4");
     Program.run("", "promtool", "check", "rules", "--lint=all", "--lint-fatal", RULES.toString());
+    Program.run(
+        "", "promtool", "test", "rules", RULES.resolveSibling("alerts-test.yml").toString());
     String scraped =
         Program.send("GET", cluster.management("node-1").resolve("metrics"), "").body();
     Program.run(scraped, "promtool", "check", "metrics");
     List<String> stored = new ArrayList<>();
     prometheus.get("label/__name__/values").forEach(name -> stored.add(name.asText()));
+    // The demo has no projection and no view.
+    for (String topic : List.of("projections.md", "views.md")) {
+      stored.addAll(
+          all("(?m)^\\| `(troupe_\\w+)`", Files.readString(MANUAL.resolveSibling(topic))));
+    }
     JsonNode rules = prometheus.get("rules").at("/groups/0/rules");
     String manual = Files.readString(MANUAL);
 
@@ -162,6 +172,9 @@ class MonitoringTest {
     browser.checkLayouts("away");
     browser.await("#changes", "moved from node-3.*node-3 stopped answering");
     browser.await("#changes", "node-\\d leads shard");
+    browser.await("#gone", "node-3gonereplaced at");
+    browser.await("#verdict", "1 node gone");
+    browser.await("#where", "figures of 3 nodes");
     String down = cluster.management("node-3").getAuthority();
     JsonNode firing = prometheus.await("ALERTS{alertname='TroupeNodeDown',alertstate='firing'}");
     assertThat(firing.findValuesAsText("instance")).containsExactly(down);
@@ -179,7 +192,7 @@ class MonitoringTest {
     browser.emulate(1280, 900, "light");
     browser.open(page.url());
     browser.await("#kill-node-1", "Kill");
-    browser.await("#verdict", "Healthy|problem");
+    browser.await("#verdict", "Healthy|problem|failed");
 
     browser.click("#kill-node-1");
     browser.click("#kill-node-2");
@@ -194,6 +207,9 @@ class MonitoringTest {
     }
     browser.await("body:not(.is-lost) #rate .values", "[1-9]\\d*events");
     assertThat(browser.text("#lost")).isEmpty();
+    browser.await("#verdict", "asks failed");
+    browser.await("#gone", "node-3");
+    browser.checkLayouts("back");
     prometheus.await("sum(troupe_held_messages) == 0");
   }
 
