@@ -75,8 +75,8 @@ class OutcomesTest {
         .on("/status", 200, "{'shards':7,'current':false}")
         .on("/status", 200, "{'shards':7,'current':true}");
 
-    assertThat(run("status --check").failed(3)).contains("not founded");
-    assertThat(run("status --check").failed(3)).contains("may be old");
+    assertThat(run("status --check").failed(1)).contains("not founded");
+    assertThat(run("status --check").failed(1)).contains("may be old");
     assertThat(run("status --check").done()).contains("no problems");
   }
 

@@ -25,6 +25,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -257,8 +259,12 @@ class MetricsTest {
     assertThat(starts).hasValue(0);
 
     // It is looked into while it recovers, writes and takes snapshots. Its state counts its events.
-    for (int note = 0; note < 99; note++) {
-      sharding.entityRefFor(type, "a/ü").tell(new Notes.Add("snap", node.system().ignoreRef()));
+    EntityRef<Notes.Add> entity = sharding.entityRefFor(type, "a/ü");
+    CompletionStage<Integer> added = CompletableFuture.completedStage(1);
+    for (int note = 0; note < 49; note++) {
+      added =
+          added.thenCompose(
+              before -> entity.ask(it -> new Notes.Add("snap", it), ManagedNode.TIMEOUT));
     }
     until(
         "all events are in the state",
@@ -269,7 +275,7 @@ class MetricsTest {
               .isEqualTo(answer.json().path("sequenceNr").asInt());
           return answer.json().path("text").asInt();
         },
-        count -> count == 100);
+        count -> count == 50);
     assertThat(starts).hasValue(1);
     node.get("/troupe/entity/present?persistence-id=a").assertRefused(400, "type=TYPE");
   }

@@ -83,7 +83,7 @@ public class StatusCommand implements Callable<Integer> {
           ExitCode.NO, "the store has " + problems + (problems == 1 ? " problem" : " problems"));
     } else if (isChecked && !status.isCurrent()) {
       throw new CommandFailure(
-          ExitCode.UNAVAILABLE,
+          ExitCode.NO,
           "the node has not heard from the group ring since its start, so its status may be old:"
               + " ask again, or ask another node");
     }

@@ -21,6 +21,7 @@ function failedAsks({timedOut, refused}) {
 export function showHealth(cluster, now, gone) {
   const down = cluster.shards.filter(shard => !shard.served).length;
   const failed = now.failed.timedOut + now.failed.refused;
+  const failedEver = now.types.reduce((sum, type) => sum + type.timedOut + type.refused, 0);
   const {failing} = now.projections;
   const replaced = gone.filter(node => node.replaced);
   const silent = cluster.nodes.filter(node => node.reachable && !now.counted.includes(node.name)).map(node => node.name);
@@ -46,6 +47,7 @@ export function showHealth(cluster, now, gone) {
       failing > 0 && `Workers of projections that fail: ${count(failing)}. See \`troupe projection list\`.`),
     ...lines('fine', problems.length === 0 && (troubles.length > 0 ? `${served} now.` : `No problems. ${served}.`)),
     ...lines('remark',
+      failed === 0 && failedEver > 0 && `${plural(failedEver, 'ask')} failed since the nodes started, but none in the last 5 minutes.`,
       ...replaced.map(node => `${node.name} stayed away. Other nodes have had its shards since ${dayAndClock(node.time)}.`),
       silent.length > 0 && `No figures come from ${silent.join(', ')}. Rates and failed asks count only the other nodes.`));
 }

@@ -4,6 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.RecentJobs;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.shard.client.Shards;
@@ -78,20 +79,20 @@ public final class JobRunner {
    */
   public <T> CompletionStage<AdminResult<T>> run(
       JobKind kind, String action, Consumer<Progress> progress, Work<T> work) {
+    RecentJobs shown = run.jobs();
     Object key = new Object();
-    Consumer<Progress> noted = now -> run.jobs().advance(key, now.step(), now.done(), now.total());
+    Consumer<Progress> noted = now -> shown.advance(key, now.step(), now.done(), now.total());
     Job job = new Job(kind, action, noted.andThen(new GuardedProgress(progress)), usersCode);
     Optional<String> obstacle = enter(job);
     if (obstacle.isPresent()) {
       return CompletableFuture.completedStage(job.refused(obstacle.get()));
     }
-    run.jobs().begin(key, kind.withoutLocation(action), run.currentMillis());
+    shown.begin(key, kind.withoutLocation(action), run.currentMillis());
     CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
     Consumer<AdminResult<T>> end =
         outcome -> {
           leave(job); // first, so that the caller can start the next job on seeing this result
-          run.jobs()
-              .end(key, outcome.match(done -> "done", refused -> "refused", unknown -> "unknown"));
+          shown.end(key, outcome.match(done -> "done", refused -> "refused", unknown -> "unknown"));
           result.complete(outcome);
         };
     job.whenStopped().thenAccept(why -> end.accept(job.interrupted(why)));
