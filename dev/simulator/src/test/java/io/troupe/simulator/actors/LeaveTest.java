@@ -126,6 +126,46 @@ class LeaveTest {
 
   @Test
   @Tag("ci")
+  void a_node_that_has_not_met_its_peers_yet_does_not_take_them_for_stopped() {
+    run(
+        5,
+        "",
+        world -> {
+          leave(world, 4);
+          awaitEnd(world, 4);
+          NodeId cutOff = world.nodes().get(3);
+          SimulatedNetwork.Block block = isolating(cutOff);
+          world.network().cut(block);
+          world.node(cutOff).crash(Loss.NOTHING);
+          world.node(cutOff).restart();
+          world.pass(Duration.ofSeconds(1));
+          leave(world, 3);
+          world.pass(Duration.ofSeconds(4));
+          world.network().mend(block);
+          awaitEnd(world, 3);
+          requireWrites(world);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void the_moves_go_on_if_one_of_the_last_three_members_dies() {
+    run(
+        5,
+        "moves-at-once = 1",
+        world -> {
+          leave(world, 3);
+          leave(world, 4);
+          world.await("no member is removed", () -> placement(world).members().size() == 3);
+          world.all().get(2).crash(Loss.EVERYTHING);
+          awaitEnd(world, 3);
+          awaitEnd(world, 4);
+          requireWrites(world);
+        });
+  }
+
+  @Test
+  @Tag("ci")
   void all_voters_of_the_ring_group_can_leave_together() {
     run(
         8,
@@ -202,9 +242,7 @@ class LeaveTest {
 
   private static void strike(StoreWorld world, int node, Random random) {
     ActorNode<?> victim = world.all().get(node);
-    SimulatedNetwork.Block block =
-        new SimulatedNetwork.Block(
-            (from, to) -> from.equals(victim.id()) || to.equals(victim.id()));
+    SimulatedNetwork.Block block = isolating(victim.id());
     long nanos = upTo(7_000, random).plusMillis(100).toNanos();
     switch (random.nextInt(3)) {
       case 0 -> victim.pause();
@@ -215,6 +253,10 @@ class LeaveTest {
       }
     }
     world.time().after(nanos, victim::heal);
+  }
+
+  private static SimulatedNetwork.Block isolating(NodeId node) {
+    return new SimulatedNetwork.Block((from, to) -> from.equals(node) || to.equals(node));
   }
 
   private static Duration upTo(int millis, Random random) {

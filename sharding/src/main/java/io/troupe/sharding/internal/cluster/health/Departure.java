@@ -1,11 +1,13 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.Leaving.Action;
 import io.troupe.sharding.internal.cluster.health.Leaving.Step;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
+import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.LeaveSettings;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.ring.Placement;
@@ -53,12 +55,13 @@ final class Departure {
   private final Steps steps;
   private final LeaveSettings settings;
 
-  /** Used by one survey at a time, as are the next two. */
-  private long sinceNanos;
-
+  // Guarded by this.
   private Duration nextLine = FIRST_LINE;
   private int mostGroups;
+  private @Nullable String warning;
+  private boolean isOver;
 
+  private volatile long sinceNanos;
   private volatile @Nullable Phase phase;
   private volatile List<String> progress = List.of();
 
@@ -83,6 +86,10 @@ final class Departure {
   void register() {
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
     shutdown.addTask(settings.phase(), "troupe-keep-majorities", this::leave);
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseServiceUnbind(),
+        "troupe-end-wait",
+        () -> CompletableFuture.completedStage(endWait()));
     shutdown.addTask(
         CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
         "troupe-wait-for-entities",
@@ -116,12 +123,21 @@ final class Departure {
     return surveyor
         .survey(placement().orElseThrow(), first, SHORT_SURVEY)
         .thenCompose(this::awaitSafety)
-        .whenComplete(
-            (done, failure) -> {
-              phase = Phase.STOPPING;
-              progress = List.of();
-            })
-        .thenApply(done -> Done.getInstance());
+        .thenApply(done -> endWait());
+  }
+
+  /**
+   * Also called in a later phase, as Pekko's timeout may end the wait in the middle of a survey.
+   */
+  private synchronized Done endWait() {
+    if (warning != null) {
+      LOG.warn("node {} stops although that is not safe: {}", self, warning);
+    }
+    warning = null;
+    isOver = true;
+    phase = Phase.STOPPING;
+    progress = List.of();
+    return Done.getInstance();
   }
 
   private CompletionStage<Boolean> awaitSafety(Survey first) {
@@ -146,7 +162,11 @@ final class Departure {
   }
 
   /** Completes with whether another survey is to follow. */
-  private CompletionStage<Boolean> decide(Leaving leaving, Survey now) {
+  private synchronized CompletionStage<Boolean> decide(Leaving leaving, Survey now) {
+    if (isOver) {
+      return CompletableFuture.completedStage(false);
+    }
+    warning = null;
     Duration elapsed = Duration.ofNanos(steps.nowNanos() - sinceNanos);
     Step step = leaving.next(health.apply(now), elapsed);
     if (step.action() == Action.STOP && phase == Phase.LEAVING) {
@@ -159,26 +179,30 @@ final class Departure {
       }
       return CompletableFuture.completedStage(false);
     } else if (step.action() == Action.STOP_UNSAFELY || isDowned()) {
-      return stopUnsafely(step, "wait for `troupe can-stop " + self + " --wait`");
-    } else if (elapsed.plus(PAUSE).compareTo(settings.timeout()) >= 0) {
-      return stopUnsafely(step, "raise troupe.sharding.leave-timeout, which has passed");
+      warning = warningOf(step, "wait for `troupe can-stop " + self + " --wait`");
+      return CompletableFuture.completedStage(false);
+    }
+    warning = warningOf(step, "allow more time with troupe.sharding.leave-timeout");
+    if (elapsed.compareTo(settings.timeout()) >= 0) {
+      return CompletableFuture.completedStage(false);
     }
     phase = Phase.LEAVING;
     tell(step, elapsed);
     return steps
-        .atMost(Surveyor.TIMEOUT, remove(step.remove()))
+        .atMost(Surveyor.TIMEOUT, changeMembers(step))
         .thenCompose(asked -> steps.pause(elapsed.compareTo(FIRST_LINE) < 0 ? SHORT_PAUSE : PAUSE));
   }
 
   /** A member that is not removed is named by the next step again. */
-  private CompletionStage<?> remove(List<NodeId> members) {
-    if (!members.isEmpty()) {
-      LOG.info("node {} has the other nodes take over the shards of {}", self, members);
+  private CompletionStage<?> changeMembers(Step step) {
+    CompletionStage<?> nothing = CompletableFuture.completedStage(Done.getInstance());
+    if (step.remove().isEmpty()) {
+      return nothing;
     }
-    return CompletableFuture.allOf(
-        members.stream()
-            .map(member -> setup.ring().get().replace(member).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new));
+    LOG.info("node {} has the other nodes take over the shards of {}", self, step.remove());
+    RingClient ring = setup.ring().get();
+    return (step.joins() ? ring.join() : nothing)
+        .thenCompose(joined -> Stages.all(step.remove().stream().map(ring::replace)));
   }
 
   private void tell(Step step, Duration elapsed) {
@@ -201,14 +225,8 @@ final class Departure {
     }
   }
 
-  private CompletionStage<Boolean> stopUnsafely(Step step, String advice) {
-    LOG.warn(
-        "node {} stops although that is not safe: {}. Unless all nodes are to stop, start it"
-            + " again, and next time {}",
-        self,
-        step.harm(),
-        advice);
-    return CompletableFuture.completedStage(false);
+  private static String warningOf(Step step, String advice) {
+    return step.harm() + ". Unless all nodes are to stop, start it again, and next time " + advice;
   }
 
   /** A downed member must end soon, as the others start its singletons. */

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.ring.Placement;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,10 +15,11 @@ import java.util.stream.Stream;
 /**
  * A plan to give the shards of the nodes that stop, or are away, to the nodes that stay. Pure.
  *
+ * @param joins whether this node becomes a member again, in the place of one that is away
  * @param removed the members that are to take no shards any more. Each joins again when it is back
  * @param voters the nodes of each shard after the moves; for the ring group, the remaining members
  */
-record Evacuation(List<NodeId> removed, Map<GroupId, List<NodeId>> voters) {
+record Evacuation(boolean joins, List<NodeId> removed, Map<GroupId, List<NodeId>> voters) {
 
   /** A received replica needs room for itself, and as much again while LevelDB compacts it. */
   private static final int ROOM_FOR_REPLICA = 2;
@@ -27,7 +30,11 @@ record Evacuation(List<NodeId> removed, Map<GroupId, List<NodeId>> voters) {
    */
   static Evacuation of(HealthCheck health, int replicas) {
     Survey now = health.now();
-    List<RingMember> members = now.placement().members();
+    List<RingMember> members = new ArrayList<>(now.placement().members());
+    boolean joins = mustJoin(health, replicas);
+    if (joins) {
+      members.add(RingMember.of(health.self()));
+    }
     List<NodeId> nodes =
         members.stream().map(RingMember::node).sorted(Comparator.reverseOrder()).toList();
     List<NodeId> stopping =
@@ -41,7 +48,17 @@ record Evacuation(List<NodeId> removed, Map<GroupId, List<NodeId>> voters) {
     List<RingMember> rest = members.stream().filter(it -> !removed.contains(it.node())).toList();
     Map<GroupId, List<NodeId>> voters = new HashMap<>(now.planned(rest, replicas));
     voters.put(Survey.RING, rest.stream().map(RingMember::node).toList());
-    return new Evacuation(removed, voters);
+    return new Evacuation(joins, removed, voters);
+  }
+
+  /** A member may die after this node was removed. Too few members run then for any move. */
+  private static boolean mustJoin(HealthCheck health, int replicas) {
+    Placement now = health.now().placement();
+    List<NodeId> members = now.members().stream().map(RingMember::node).toList();
+    return !members.contains(health.self())
+        && !now.drained().contains(health.self())
+        && members.size() >= replicas
+        && members.stream().filter(node -> !isAway(health, node)).count() < replicas;
   }
 
   /** A node that only this node does not hear would join again at once. */

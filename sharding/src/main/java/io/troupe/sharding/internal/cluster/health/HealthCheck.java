@@ -102,10 +102,6 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
         && now.report(node).filter(report -> report.phase().isShuttingDown()).isEmpty();
   }
 
-  boolean staysAny() {
-    return Survey.nodesOf(now.placement()).stream().anyMatch(this::stays);
-  }
-
   private boolean isWell(GroupView group, NodeId node) {
     return isReachable.test(node) && trouble(group, node).isEmpty();
   }

@@ -7,6 +7,8 @@ import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -133,15 +135,25 @@ final class LeaveCheck {
 
   /** Returns why these groups cannot rely on their other nodes, for the log. */
   List<String> causes(List<GroupView> groups) {
-    return groups.stream()
-        .flatMap(
-            group ->
-                setsOf(group).stream()
-                    .flatMap(List::stream)
-                    .filter(node -> !node.equals(self) && standing(group, node) != Standing.COUNTS)
-                    .map(node -> cause(group, node)))
-        .distinct()
-        .sorted()
+    Set<String> causes = new TreeSet<>();
+    for (GroupView group : groups) {
+      setsOf(group).stream()
+          .flatMap(List::stream)
+          .filter(node -> !node.equals(self) && standing(group, node) != Standing.COUNTS)
+          .forEach(node -> causes.add(cause(group, node)));
+      group
+          .leader()
+          .flatMap(now::report)
+          .ifPresent(leader -> causes.addAll(brokenLinks(leader, group)));
+    }
+    return List.copyOf(causes);
+  }
+
+  /** Only the leader can send a group's state to a new member. */
+  private List<String> brokenLinks(NodeReport leader, GroupView group) {
+    return group.target().stream()
+        .filter(node -> health.stays(node) && leader.unreachable().contains(node))
+        .map(node -> "node %s does not reach node %s".formatted(leader.node(), node))
         .toList();
   }
 

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,10 +38,16 @@ final class Leaving {
    *
    * @param groups those that have no majority without this node
    * @param causes what is wrong with their other nodes
+   * @param joins whether this node becomes a member before any is removed
    * @param remove the members that the ring group is to remove now
    */
-  record Step(Action action, List<GroupId> groups, List<String> causes, List<NodeId> remove) {
-    static final Step STOP = new Step(Action.STOP, List.of(), List.of(), List.of());
+  record Step(
+      Action action,
+      List<GroupId> groups,
+      List<String> causes,
+      boolean joins,
+      List<NodeId> remove) {
+    static final Step STOP = new Step(Action.STOP, List.of(), List.of(), false, List.of());
 
     String harm() {
       return Stream.concat(
@@ -60,6 +65,9 @@ final class Leaving {
    * The nodes that were seen to stay. A node that falls silent remains here, as it may be paused.
    */
   private final Set<NodeId> staying = new HashSet<>();
+
+  /** The nodes that were seen to stop. */
+  private final Set<NodeId> stopped = new HashSet<>();
 
   private boolean hasPlannedMoves;
   private List<NodeId> toRemove = List.of();
@@ -81,7 +89,8 @@ final class Leaving {
     LeaveCheck check =
         new LeaveCheck(health, replicas, elapsed.compareTo(EARLY) < 0, waitsForAbsentNodes);
     List<GroupView> endangered = check.endangered();
-    if (endangered.isEmpty() || (staying.isEmpty() && !health.staysAny())) {
+    long mayStay = mayStay(health, elapsed);
+    if (endangered.isEmpty() || mayStay == 0) {
       return Step.STOP;
     }
     List<String> causes = new ArrayList<>(check.causes(endangered));
@@ -91,16 +100,18 @@ final class Leaving {
       List<NodeId> full = plan.withoutRoom(health.now(), replicaBytes);
       if (full.isEmpty() || plan.removed().isEmpty()) {
         hasPlannedMoves = true;
-        return new Step(Action.WAIT_FOR_MOVES, groups, causes, due(plan.removed(), elapsed));
+        return new Step(
+            Action.WAIT_FOR_MOVES, groups, causes, plan.joins(), due(plan.removed(), elapsed));
       }
       causes.add("the disks of " + full + " have no room for further shards");
     }
     toRemove = List.of();
-    return new Step(
-        withoutMoves(check, endangered, elapsed, health.now().placement()),
-        groups,
-        causes,
-        List.of());
+    boolean mayMoveLater =
+        (hasPlannedMoves || (elapsed.compareTo(EARLY) < 0 && hasSpareNodes(health)))
+            && mayStay > replicas / 2
+            && endangered.stream().anyMatch(group -> !group.holders().isEmpty());
+    Action action = mayMoveLater ? Action.WAIT_FOR_NODES : withoutMoves(check, endangered, elapsed);
+    return new Step(action, groups, causes, false, List.of());
   }
 
   /**
@@ -109,15 +120,33 @@ final class Leaving {
   private void noteWhoStays(HealthCheck health) {
     for (NodeReport report : health.now().reports()) {
       if (report.phase().isShuttingDown()) {
-        staying.remove(report.node());
+        stopped.add(report.node());
       } else {
         staying.add(report.node());
+        stopped.remove(report.node());
       }
       report.reserved().stream()
           .map(NodeReport.Stop::node)
           .filter(health.isReachable().negate())
-          .forEach(staying::remove);
+          .forEach(stopped::add);
     }
+  }
+
+  /**
+   * Returns how many other nodes may stay. Nodes that were silent from the beginning count for the
+   * first seconds, as this node may be cut off for a moment, or may have just started.
+   */
+  private long mayStay(HealthCheck health, Duration elapsed) {
+    boolean countsSilent =
+        elapsed.compareTo(EARLY) < 0 && (waitsForAbsentNodes || hasSpareNodes(health));
+    return Survey.nodesOf(health.now().placement()).stream()
+        .filter(node -> !node.equals(health.self()) && !stopped.contains(node))
+        .filter(node -> countsSilent || staying.contains(node) || health.stays(node))
+        .count();
+  }
+
+  private boolean hasSpareNodes(HealthCheck health) {
+    return health.now().placement().nodes().size() > replicas;
   }
 
   /** Returns whether the plan saves a group that waiting alone would not save. */
@@ -141,15 +170,8 @@ final class Leaving {
     return elapsed.compareTo(toRemoveFrom) >= 0 ? members : List.of();
   }
 
-  /** No shard can move now. A short fault of a node that stays may be the reason. */
-  private Action withoutMoves(
-      LeaveCheck check, List<GroupView> endangered, Duration elapsed, Placement placement) {
-    boolean mayMoveLater =
-        (hasPlannedMoves || (elapsed.compareTo(EARLY) < 0 && placement.nodes().size() > replicas))
-            && staying.size() > replicas / 2
-            && endangered.stream().anyMatch(group -> !group.holders().isEmpty());
-    if (mayMoveLater
-        || endangered.stream().filter(check::hasMajority).anyMatch(check::becomesSafe)) {
+  private Action withoutMoves(LeaveCheck check, List<GroupView> endangered, Duration elapsed) {
+    if (endangered.stream().filter(check::hasMajority).anyMatch(check::becomesSafe)) {
       return Action.WAIT_FOR_NODES;
     } else if (waitsForAbsentNodes && endangered.stream().anyMatch(check::canBeSafe)) {
       return endangered.stream().filter(check::canBeSafe).allMatch(check::isSafeIfFirst)

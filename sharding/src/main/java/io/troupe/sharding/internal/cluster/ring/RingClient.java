@@ -167,6 +167,12 @@ public final class RingClient {
     return write(RingCommand.newBuilder().setReplace(node.value()).build());
   }
 
+  /** Makes this node a member, unless it is drained; returns as {@link #drain} does. */
+  public CompletionStage<Placement> join() {
+    return write(
+        RingCommand.newBuilder().setJoin(RingRecords.record(settings.self(self.node()))).build());
+  }
+
   /** Lets a drained node join again; returns as {@link #drain} does. */
   public CompletionStage<Placement> admit(NodeId node) {
     return write(RingCommand.newBuilder().setAdmit(node.value()).build());
