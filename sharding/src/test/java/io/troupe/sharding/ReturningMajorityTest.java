@@ -6,6 +6,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.NodeHealth;
@@ -123,9 +124,10 @@ class ReturningMajorityTest {
     this.finding = finding;
     settings = "troupe.sharding.replicas = 5";
     found(1, 2, 3, 4, 5);
-    // The only seed node that returns has missed a write, so it cannot lead.
+    // The only seed node that returns lacks an entry of the ring group, so it cannot lead.
     cluster.kill("node-3");
     awaitOneClusterThatServes();
+    get(StoreNode.get(system(1)).ring().client().admit(new NodeId("nobody")));
     killAndMoveAll();
 
     start(1, 2);
@@ -133,6 +135,27 @@ class ReturningMajorityTest {
     killAndMoveAll();
 
     start(3, 4, 5);
+    awaitOneClusterThatServes();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("soak")
+  void after_shrinking_to_three_two_nodes_will_do_and_the_former_nodes_do_not_count(
+      Finding finding) {
+    this.finding = finding;
+    settings = "troupe.sharding.shards = 7";
+    found(1, 2, 3, 4, 5);
+    cluster.stop("node-5");
+    cluster.stop("node-4");
+    awaitSettled();
+    killAndMoveAll();
+
+    start(1, 4, 5);
+    assertNoCluster();
+    killAndMoveAll();
+
+    start(2, 3);
     awaitOneClusterThatServes();
   }
 
