@@ -9,7 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.InvalidActorNameException;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.projection.Projection;
 import org.apache.pekko.projection.ProjectionBehavior;
 import org.apache.pekko.projection.ProjectionId;
@@ -45,16 +47,17 @@ public final class ProjectionWorkers {
    * @param name 1 to 100 letters, digits, {@code -}, {@code _} or {@code .}
    * @param projection makes the projection of the worker with a number, from 0, each time that it
    *     starts. It must use {@link ReplicatedProjection}, and give each worker another id
-   * @throws IllegalArgumentException if the name is wrong, or the number is not from 1 to 1,024
+   * @throws IllegalArgumentException if the name is wrong or in use, or the number is not from 1 to
+   *     1,024
    */
   public void init(String name, int workers, IntFunction<Projection<?>> projection) {
     if (workers < 1 || workers > MAX_WORKERS) {
       throw new IllegalArgumentException(
           "the number of workers is %d: give 1 to %d".formatted(workers, MAX_WORKERS));
     }
-    store.startWorkers(
+    start(
         ProjectionBehavior.Command.class,
-        processOf(name),
+        name,
         workers,
         number -> ProjectionBehavior.create(StoredProjection.require(projection.apply(number))),
         ProjectionBehavior.stopMessage());
@@ -68,7 +71,7 @@ public final class ProjectionWorkers {
    *     then on the store has the number, and {@link #changeRanges} changes it
    * @param projection makes the projection of a range, each time that its worker starts. It must
    *     use {@link ReplicatedProjection}, with the id and the slices of the range
-   * @throws IllegalArgumentException if the name or the number is wrong
+   * @throws IllegalArgumentException if the name is wrong or in use, or the number is wrong
    */
   public void initBySlices(
       String name, int firstRanges, Function<SliceRange, Projection<?>> projection) {
@@ -79,9 +82,9 @@ public final class ProjectionWorkers {
             name,
             firstRanges,
             (id, min, max) -> projection.apply(new SliceRange(id, min, max)));
-    store.startWorkers(
+    start(
         RangeHost.Command.class,
-        processOf(name),
+        name,
         RangeHost.COUNT,
         number -> RangeHost.create(setup, number),
         RangeHost.STOP);
@@ -112,6 +115,17 @@ public final class ProjectionWorkers {
    */
   public CompletionStage<Done> startFrom(ProjectionId id, Object offset) {
     return forCaller(store.slot(id.name(), id.key()).startFrom(offset));
+  }
+
+  private <T> void start(
+      Class<T> messages, String name, int count, IntFunction<Behavior<T>> worker, T stopMessage) {
+    try {
+      store.startWorkers(messages, processOf(name), count, worker, stopMessage);
+    } catch (InvalidActorNameException taken) {
+      throw new IllegalArgumentException(
+          "this node has started the projection %s already: start each name once".formatted(name),
+          taken);
+    }
   }
 
   private static String processOf(String name) {

@@ -18,9 +18,11 @@ import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
@@ -36,6 +38,7 @@ import org.apache.pekko.projection.ProjectionBehavior;
 import org.apache.pekko.projection.ProjectionContext;
 import org.apache.pekko.projection.ProjectionId;
 import org.apache.pekko.projection.eventsourced.EventEnvelope;
+import org.apache.pekko.projection.javadsl.AtLeastOnceProjection;
 import org.apache.pekko.projection.javadsl.Handler;
 import org.apache.pekko.projection.javadsl.ProjectionManagement;
 import org.apache.pekko.projection.testkit.javadsl.ProjectionTestKit;
@@ -303,6 +306,149 @@ class ReplicatedProjectionTest {
     seen.awaitOnce(2, 3);
   }
 
+  /** Returns the numbers from 1 on, each as its own offset. */
+  private static TestSourceProvider<Long, Long> numbers(int last) {
+    return TestSourceProvider.<Long, Long>create(Source.range(1, last).map(Long::valueOf), it -> it)
+        .withStartSourceFrom((Long stored, Long offset) -> offset <= stored);
+  }
+
+  @Test
+  void at_most_once_loses_nothing_in_an_orderly_stop() {
+    Projection<Long> projection =
+        ReplicatedProjection.atMostOnce(
+            ProjectionId.of("busy", "all"),
+            numbers(1_000_000),
+            () -> Handler.fromFunction(seen::add));
+
+    for (int round = 0; round < 5; round++) {
+      int before = seen.all.size();
+      ActorRef<ProjectionBehavior.Command> worker = run(projection);
+      Waiting.until("an envelope", () -> seen.all.size() > before);
+      end(worker);
+
+      assertThat(Waiting.get(store.slot("busy", "all").offset())).contains((long) seen.all.size());
+    }
+  }
+
+  /** Returns a projection of 1 and 2 whose handler fails at 2, and completes the future then. */
+  private AtLeastOnceProjection<Long, Long> failingAtTwo(
+      String name, CompletableFuture<Done> failed) {
+    return ReplicatedProjection.atLeastOnce(
+            ProjectionId.of(name, "all"),
+            numbers(2),
+            () ->
+                Handler.fromFunction(
+                    it -> {
+                      if (it == 2) {
+                        failed.complete(Done.done());
+                        throw new ArithmeticException();
+                      }
+                      return seen.add(it);
+                    }))
+        .withSaveOffset(100, Duration.ofHours(1));
+  }
+
+  @Test
+  void a_stop_skips_no_envelope_that_has_retries_left() {
+    CompletableFuture<Done> failed = new CompletableFuture<>();
+    ActorRef<ProjectionBehavior.Command> worker =
+        run(
+            failingAtTwo("retried", failed)
+                .withRecoveryStrategy(
+                    HandlerRecoveryStrategy.retryAndSkip(100_000, Duration.ofMillis(10))));
+    Waiting.get(failed);
+    Seen.await(system, "retried", it -> it.state() == State.RUNNING);
+
+    end(worker);
+
+    Seen.await(system, "retried", it -> it.state() == State.STOPPED);
+    assertThat(Waiting.get(store.slot("retried", "all").offset())).contains(1L);
+  }
+
+  @Test
+  void a_failing_handler_has_its_last_offset_stored_whatever_its_class() {
+    ActorRef<ProjectionBehavior.Command> worker =
+        run(failingAtTwo("longs", new CompletableFuture<>()));
+
+    ProjectionStatus failing =
+        Seen.await(system, "longs", it -> it.state() == State.FAILING).get(0);
+    end(worker);
+
+    assertThat(failing.offset()).contains(1L);
+  }
+
+  @Test
+  void a_reset_to_a_number_keeps_the_class_of_the_offsets() {
+    ProjectionSlot slot = store.slot("numbered", "all");
+    Map.<Object, Object>of(Offset.sequence(9), Offset.sequence(5), 9L, 5L, 9, 5)
+        .forEach(
+            (before, after) -> {
+              Waiting.get(slot.reset(before));
+              Waiting.get(slot.resetToNumber(5));
+              assertThat(Waiting.get(slot.offset())).contains(after);
+            });
+
+    Waiting.get(slot.reset("page-9"));
+    assertThatThrownBy(() -> Waiting.get(slot.resetToNumber(5)))
+        .hasStackTraceContaining("has offsets of class java.lang.String");
+    assertThat(Waiting.get(slot.offset())).contains("page-9");
+  }
+
+  @Test
+  void a_first_offset_that_does_not_fit_the_source_is_named() {
+    Waiting.get(ProjectionWorkers.get(system).startFrom(ProjectionId.of("unfit", "all"), 42L));
+
+    ProjectionTestKit.create(system)
+        .runWithTestSink(
+            seen.byTag(system, "unfit"),
+            probe ->
+                assertThat(probe.request(1).expectError())
+                    .hasMessageContaining("java.lang.Long, and its source needs a Sequence"));
+  }
+
+  @Test
+  void an_operator_reaches_the_ranges_whose_workers_have_not_started() {
+    StoredProjections.Ranges ranges = Waiting.get(store.ranges("late", 2));
+    Waiting.get(ranges.slot(0).reset(Offset.sequence(1)));
+
+    Waiting.get(store.slots("late")).forEach(slot -> Waiting.get(slot.pause()));
+
+    assertThat(Waiting.get(ranges.slot(1).isPaused())).isTrue();
+  }
+
+  @Test
+  void an_operator_reaches_the_new_ranges_during_a_change() {
+    ProjectionSlot old = Waiting.get(store.ranges("changing", 1)).slot(0);
+    ProjectionClaim slow = Waiting.get(old.claim(Optional.empty(), () -> false));
+    CompletionStage<Done> change = store.changeRanges("changing", 2);
+    Waiting.until(
+        "the range is retired",
+        () -> {
+          Waiting.get(slow.refresh());
+          return slow.verdict() == ProjectionClaim.Verdict.RESTART;
+        });
+
+    CompletionStage<List<ProjectionSlot>> slots = store.slots("changing");
+    Waiting.get(slow.release(Optional.empty(), Optional.empty()));
+
+    assertThat(Waiting.get(slots)).map(ProjectionSlot::key).containsExactly("0-511", "512-1023");
+    Waiting.get(change);
+  }
+
+  @Test
+  void the_name_of_an_erased_projection_serves_again_although_its_ranges_had_changed() {
+    Waiting.get(store.ranges("oat", 2));
+    Waiting.get(store.changeRanges("oat", 1));
+    for (String id : List.of("troupe-projection|oat|0-1023", "troupe-projection|oat")) {
+      // A deletion leaves what an erasure leaves, and takes no seconds.
+      Waiting.get(states().deleteObject(id, Waiting.get(states().getObject(id)).revision() + 1));
+    }
+
+    ProjectionSlot again = Waiting.get(store.ranges("oat", 2)).slot(0);
+
+    assertThat(Waiting.get(again.claim(Optional.empty(), () -> false)).isIdle()).isFalse();
+  }
+
   @Test
   void ranges_are_divided_and_merged_without_a_gap_or_a_repeat() {
     ProjectionWorkers workers = ProjectionWorkers.get(system);
@@ -402,6 +548,9 @@ class ReplicatedProjectionTest {
   void wrong_names_and_numbers_are_refused() {
     ProjectionWorkers workers = ProjectionWorkers.get(system);
 
+    workers.init("twice", 1, any -> seen.byTag(system, "twice"));
+    assertThatThrownBy(() -> workers.init("twice", 1, any -> null))
+        .hasMessageContaining("start each name once");
     assertThatThrownBy(() -> workers.init("a b", 1, any -> null)).hasMessageContaining("letters");
     assertThatThrownBy(() -> workers.init("a", 0, any -> null)).hasMessageContaining("1 to 1024");
     assertThatThrownBy(() -> workers.changeRanges("a", 257)).hasMessageContaining("1 to 256");

@@ -96,7 +96,7 @@ public final class ProjectionClaim {
   /**
    * Ends the claim. Completes within two seconds, whether that has succeeded or not.
    *
-   * @param handled is stored if it is a {@code Sequence} beyond the stored offset
+   * @param handled is stored, unless it is a {@code Sequence} that the stored offset has reached
    * @param failure has ended the worker
    */
   public CompletionStage<?> release(Optional<Object> handled, Optional<Throwable> failure) {
@@ -106,7 +106,7 @@ public final class ProjectionClaim {
               Position.Builder next =
                   handled
                       .filter(
-                          it -> it instanceof Sequence at && at.value() > position.getSequence())
+                          it -> !(it instanceof Sequence at) || at.value() > position.getSequence())
                       .map(it -> StoredOffsets.movedTo(position, it))
                       .orElseGet(position::toBuilder);
               // A message may hold users' data, which an erasure would not find here.

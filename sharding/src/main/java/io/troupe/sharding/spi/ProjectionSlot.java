@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
 
 /**
  * The stored offset and pause of one name and key of a projection. Results complete on an internal
@@ -63,6 +65,28 @@ public final class ProjectionSlot {
   public CompletionStage<Done> reset(Object offset) {
     requireStorable(offset);
     return done(positions.update(slot, it -> restarted(it, offset)));
+  }
+
+  /**
+   * Does the same as {@link #reset}, with a number in the class that the worker's offsets have.
+   * Fails with an {@link UnsupportedOperationException} if that class cannot hold the number.
+   */
+  public CompletionStage<Done> resetToNumber(long number) {
+    return done(positions.update(slot, it -> restarted(it, offsetFor(it, number))));
+  }
+
+  private Object offsetFor(Position position, long number) {
+    Object stored = StoredOffsets.of(position).orElse(Offset.sequence(0));
+    if (position.hasFeed() || stored instanceof Sequence) {
+      return Offset.sequence(number);
+    } else if (stored instanceof Long) {
+      return number;
+    } else if (stored instanceof Integer && number == (int) number) {
+      return (int) number;
+    }
+    throw new UnsupportedOperationException(
+        "the %s has offsets of %s, and %d is none: use ProjectionManagement.updateOffset"
+            .formatted(slot, stored.getClass(), number));
   }
 
   /** Stores an offset unless one was ever stored or cleared. */

@@ -18,11 +18,14 @@ import io.troupe.sharding.spi.ProjectionStatus.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -113,12 +116,25 @@ public final class StoredProjections {
     return new ProjectionSlot(positions, new Slot(name, key));
   }
 
-  /** Returns the slots of a projection that the store has. */
+  /**
+   * Returns the slots of a projection: all its ranges, whether their workers have started or not,
+   * and any other that the store has. A change of the ranges is completed first.
+   */
   public CompletionStage<List<ProjectionSlot>> slots(String name) {
-    return positions
-        .list(Optional.of(name), Shard::storesRows)
-        .thenApply(
-            all -> all.stream().map(it -> new ProjectionSlot(positions, it.slot())).toList());
+    return layouts
+        .readSettled(name)
+        .thenCompose(
+            layout ->
+                positions
+                    .list(Optional.of(name), Shard::storesRows)
+                    .thenApply(stored -> slots(name, layout, stored)));
+  }
+
+  private List<ProjectionSlot> slots(String name, Layout layout, List<Positions.Read> stored) {
+    Map<String, Slot> byKey = new LinkedHashMap<>();
+    Stream.concat(Layouts.slots(name, layout), stored.stream().map(Positions.Read::slot))
+        .forEach(slot -> byKey.putIfAbsent(slot.key(), slot));
+    return byKey.values().stream().map(slot -> new ProjectionSlot(positions, slot)).toList();
   }
 
   /** Returns the ranges of a projection, which are {@code ifNew} if it has had none. */

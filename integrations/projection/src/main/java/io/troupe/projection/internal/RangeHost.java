@@ -52,13 +52,15 @@ public final class RangeHost extends AbstractBehavior<RangeHost.Command> {
 
   private record Ended(Part part) implements Command {}
 
-  private record Part(long generation, int range) {}
+  /** Ranges that were erased and made anew may have the same generation, and another count. */
+  private record Part(long generation, int count, int range) {}
 
   private final Setup setup;
   private final int number;
   private final TimerScheduler<Command> timers;
   private final Map<Part, ActorRef<ProjectionBehavior.Command>> children = new LinkedHashMap<>();
   private long generation;
+  private int count;
   private boolean isStopping;
 
   private RangeHost(
@@ -116,12 +118,13 @@ public final class RangeHost extends AbstractBehavior<RangeHost.Command> {
     if (isStopping) {
       return this;
     }
-    if (ranges.generation() != generation) {
+    if (ranges.generation() != generation || ranges.count() != count) {
+      count = ranges.count();
       generation = ranges.generation();
       stopChildren();
     }
     for (int range = number; range < ranges.count(); range += COUNT) {
-      Part part = new Part(generation, range);
+      Part part = new Part(generation, count, range);
       if (!children.containsKey(part)) {
         children.put(part, start(ranges, part));
       }

@@ -67,9 +67,11 @@ public final class ProjectionRoutes {
 
   private CompletionStage<HttpResponse> reset(Call call) {
     Body body = Body.of(call, "name", "key", "offset");
-    Offset offset =
-        body.has("offset") ? Offset.sequence(body.positiveNumber("offset")) : Offset.noOffset();
-    return each(body, slot -> slot.reset(offset));
+    if (!body.has("offset")) {
+      return each(body, slot -> slot.reset(Offset.noOffset()));
+    }
+    long offset = body.positiveNumber("offset");
+    return each(body, slot -> slot.resetToNumber(offset));
   }
 
   /** Changes the worker with the body's key, or else all workers of the projection. */

@@ -10,8 +10,10 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.ProjectionId;
 import org.apache.pekko.projection.RunningProjection;
+import org.apache.pekko.projection.internal.AtMostOnce;
 import org.apache.pekko.projection.internal.InternalProjectionState;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +68,13 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   void end() {
     isEnding = true;
     killSwitch().shutdown();
-    abort().tryFailure(RunningProjection.AbortProjectionException$.MODULE$);
+    if (!isAtMostOnce()) { // else Pekko would drop the envelope whose offset is being stored
+      abort().tryFailure(RunningProjection.AbortProjectionException$.MODULE$);
+    }
+  }
+
+  private boolean isAtMostOnce() {
+    return plan.offsets() instanceof AtMostOnce;
   }
 
   private void lookLater(ProjectionClaim own) {
@@ -105,7 +113,8 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
                 case RESTART -> Optional.empty();
                 case TAKEN -> Optional.of(own.lost());
               };
-          return own.release(handled.envelope().map(plan.source()::extractOffset), cause)
+          Optional<E> last = isAtMostOnce() ? Optional.empty() : handled.envelope();
+          return own.release(last.map(plan.source()::extractOffset), cause)
               .thenCompose(
                   released ->
                       cause.isPresent()
@@ -134,11 +143,28 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   @SuppressWarnings("unchecked") // the offset is one that this projection has stored
   public Future<Option<O>> readOffsets() {
     return Futures.toScala(
-        claim.thenApply(own -> OptionConverters.toScala((Optional<O>) own.offset())));
+        claim.thenApply(
+            own -> OptionConverters.toScala((Optional<O>) own.offset().map(this::requireFitting))));
   }
 
+  private Object requireFitting(Object offset) {
+    if (plan.feed().isPresent() && !(offset instanceof Offset)) {
+      throw new IllegalStateException(
+          "the %s has an offset of %s, and its source needs a Sequence: give it one with ProjectionManagement.updateOffset, or reset the projection"
+              .formatted(plan.slot(), offset.getClass()));
+    }
+    return offset;
+  }
+
+  /**
+   * Pekko's {@code retryAndSkip} also skips an envelope whose retries {@link #end} has cut short.
+   * The offset must stay before that envelope.
+   */
   @Override
   public Future<Done> saveOffset(ProjectionId id, O offset) {
+    if (abort().isCompleted() && handled.isFailing()) {
+      return Future.successful(Done.getInstance());
+    }
     return Futures.toScala(claim.thenCompose(own -> own.save(offset)));
   }
 

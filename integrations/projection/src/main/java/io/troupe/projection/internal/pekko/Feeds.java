@@ -3,14 +3,19 @@ package io.troupe.projection.internal.pekko;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.sharding.spi.ProjectionFeed;
 import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateStore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the query behind a source provider of Pekko or Troupe. Only its private fields tell. */
 final class Feeds {
+  private static final Logger LOG = LoggerFactory.getLogger(Feeds.class);
+
   private Feeds() {}
 
   /** Returns empty for any other provider, and for a query of another plugin. */
@@ -46,10 +51,14 @@ final class Feeds {
     Map<String, Object> fields = new HashMap<>();
     for (Field field : provider.getClass().getDeclaredFields()) {
       try {
-        if (field.trySetAccessible()) {
-          fields.put(field.getName(), field.get(provider));
-        }
-      } catch (IllegalAccessException e) {
+        field.setAccessible(true);
+        fields.put(field.getName(), field.get(provider));
+      } catch (IllegalAccessException | InaccessibleObjectException e) {
+        LOG.warn(
+            "the lag of a projection that reads from {} is not known: open its package to Troupe,"
+                + " with --add-opens ({})",
+            provider.getClass().getName(),
+            e.toString());
         return Map.of();
       }
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class LastHandled<E> extends StatusObserver<E> {
   private final StatusObserver<E> observer;
   private volatile @Nullable E last;
+  private volatile boolean isFailing;
 
   LastHandled(StatusObserver<E> observer) {
     this.observer = observer;
@@ -24,9 +25,15 @@ final class LastHandled<E> extends StatusObserver<E> {
     return Optional.ofNullable(last);
   }
 
+  /** Returns whether the handler's last call has failed. */
+  boolean isFailing() {
+    return isFailing;
+  }
+
   @Override
   public void afterProcess(ProjectionId id, E envelope) {
     last = envelope;
+    isFailing = false;
     observer.afterProcess(id, envelope);
   }
 
@@ -58,6 +65,7 @@ final class LastHandled<E> extends StatusObserver<E> {
   @Override
   public void error(
       ProjectionId id, E envelope, Throwable cause, HandlerRecoveryStrategy strategy) {
+    isFailing = true;
     observer.error(id, envelope, cause, strategy);
   }
 }

@@ -93,19 +93,43 @@ public record Layouts(Positions positions) {
 
   /** Returns the layout, after storing one with so many ranges if there is none. */
   public CompletionStage<Layout> readOrCreate(String name, int ranges) {
+    requireRanges(ranges);
+    return read(name)
+        .thenCompose(
+            layout ->
+                layout.getRanges() > 0
+                    ? CompletableFuture.completedStage(layout)
+                    : positions
+                        .listWithRetired(name)
+                        .thenCompose(left -> create(name, ranges, left)));
+  }
+
+  /** A layout that was erased may have left retired ranges, which must halt no new range. */
+  private CompletionStage<Layout> create(String name, int ranges, List<Positions.Read> left) {
+    long generation =
+        left.stream()
+            .map(Positions.Read::stored)
+            .mapToLong(it -> it.getGeneration() + (it.getIsRetired() ? 1 : 0))
+            .max()
+            .orElse(0);
     Layout first =
         Layout.newBuilder()
             .setVersion(ProjectionStates.VERSION)
-            .setRanges(requireRanges(ranges))
+            .setRanges(ranges)
+            .setGeneration(generation)
             .build();
     return update(name, it -> it.getRanges() == 0 ? first : it, Positions.MAX_ATTEMPTS);
+  }
+
+  /** Returns the layout, after completing a change that is under way. */
+  public CompletionStage<Layout> readSettled(String name) {
+    return read(name).thenCompose(layout -> complete(name, layout));
   }
 
   /** Changes the number of ranges, after completing a change that is under way. */
   public CompletionStage<Layout> change(String name, int ranges) {
     requireRanges(ranges);
-    return read(name)
-        .thenCompose(layout -> complete(name, layout))
+    return readSettled(name)
         .thenCompose(
             layout ->
                 Stages.all(slots(name, layout).map(positions::read))

@@ -109,16 +109,26 @@ public record Positions(ProjectionStates states, Steps steps) {
    * @param name of one projection; empty for all
    */
   public CompletionStage<List<Read>> list(Optional<String> name, Predicate<Shard> which) {
-    return list(name, which, /* mayBeStale= */ false);
+    return list(name, which, /* mayBeStale= */ false).thenApply(Positions::withoutRetired);
+  }
+
+  /** Returns all positions of a projection, also the retired ones. */
+  CompletionStage<List<Read>> listWithRetired(String name) {
+    return list(Optional.of(name), any -> true, /* mayBeStale= */ false);
   }
 
   /** Returns the positions in the shards that this node leads. It wakes no shard that has none. */
   public CompletionStage<List<Read>> listLed() {
     Optional<NodeId> self = Optional.of(states.run().self());
     return list(
-        Optional.empty(),
-        shard -> shard.storesRows() && shard.leader().equals(self),
-        /* mayBeStale= */ true);
+            Optional.empty(),
+            shard -> shard.storesRows() && shard.leader().equals(self),
+            /* mayBeStale= */ true)
+        .thenApply(Positions::withoutRetired);
+  }
+
+  private static List<Read> withoutRetired(List<Read> all) {
+    return all.stream().filter(it -> !it.position().getIsRetired()).toList();
   }
 
   private CompletionStage<List<Read>> list(
@@ -146,7 +156,6 @@ public record Positions(ProjectionStates states, Steps steps) {
                             Comparator.comparing(Slot::name)
                                 .thenComparingInt(slot -> slot.key().length())
                                 .thenComparing(Slot::key))
-                        .map(this::read)))
-        .thenApply(all -> all.stream().filter(it -> !it.position().getIsRetired()).toList());
+                        .map(this::read)));
   }
 }
