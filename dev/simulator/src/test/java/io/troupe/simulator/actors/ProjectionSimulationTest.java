@@ -7,11 +7,7 @@ import io.troupe.simulator.group.SimulationResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Projections beside the transfers of a {@link TransferSimulation}, under all its faults. A seed
- * repeats its faults, but not each step: a node wakes several live queries in the order of their
- * identity hashes.
- */
+/** Projections beside the transfers of a {@link TransferSimulation}, under all its faults. */
 class ProjectionSimulationTest {
   private static final int SEED = 4;
 
@@ -41,5 +37,16 @@ class ProjectionSimulationTest {
       coverage.add(run(seed).coverage());
     }
     System.out.println("sometimes: " + coverage.others());
+  }
+
+  /** Fingerprints differ: the checksums of snapshots cover the random ids of Pekko's writers. */
+  @Test
+  @Tag("soak")
+  void the_same_seed_gives_the_same_steps() {
+    SimulationResult first = run(SEED);
+    SimulationResult second = run(SEED);
+
+    assertThat(second.steps()).isEqualTo(first.steps());
+    assertThat(second.coverage().others()).isEqualTo(first.coverage().others());
   }
 }

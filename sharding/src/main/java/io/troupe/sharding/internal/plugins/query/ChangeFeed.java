@@ -6,10 +6,12 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -24,6 +26,10 @@ import org.apache.pekko.Done;
 final class ChangeFeed {
   /** A shard is told to pass an offset only if it has not moved for so long, or is still behind. */
   private static final Duration PASS_INTERVAL = Duration.ofMillis(50);
+
+  /** Queries are woken in this order, so that a seed repeats a simulation. */
+  private static final Comparator<Subscription> OLDEST_FIRST =
+      Comparator.comparingLong(Subscription::number);
 
   private record Waiter(long offset, CompletableFuture<Done> passed) {}
 
@@ -156,7 +162,7 @@ final class ChangeFeed {
   }
 
   private void onChanges(ChangedTopics changes) {
-    Set<Subscription> toWake = new HashSet<>();
+    Set<Subscription> toWake = new TreeSet<>(OLDEST_FIRST);
     List<Waiter> served = new ArrayList<>();
     synchronized (this) {
       if (changes.getTo() <= passed) {
@@ -206,7 +212,7 @@ final class ChangeFeed {
 
   /** The shard does not answer. Each query finds that out by itself, and fails if it lasts. */
   private void haveAllRead() {
-    Set<Subscription> toWake = new HashSet<>();
+    Set<Subscription> toWake = new TreeSet<>(OLDEST_FIRST);
     synchronized (this) {
       for (Cursor cursor : cursors) {
         cursor.changed(passed, toWake);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.NotUsed;
@@ -27,6 +28,7 @@ final class LiveQueries implements Extension {
       };
 
   private final LongSupplier clock;
+  private final AtomicLong started = new AtomicLong();
   private final Map<Shard, ChangeFeed> feeds = new ConcurrentHashMap<>();
   private final Map<Integer, Set<Subscription>> byTopic = new ConcurrentHashMap<>();
 
@@ -51,7 +53,9 @@ final class LiveQueries implements Extension {
       Function<Subscription, Source<T, NotUsed>> source) {
     return Source.fromMaterializer(
             (materializer, attributes) -> {
-              Subscription query = new Subscription(shards, this::feedOf, after, refreshInterval);
+              Subscription query =
+                  new Subscription(
+                      started.incrementAndGet(), shards, this::feedOf, after, refreshInterval);
               open(query, topics);
               // Without an executor, a stage that comes from Scala would use the common pool.
               return source
