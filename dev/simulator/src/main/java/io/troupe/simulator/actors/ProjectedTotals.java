@@ -145,7 +145,6 @@ final class ProjectedTotals {
         ShardingAdmin.get(world.anyProcess(random).system())
             .erase(Tally.SOURCE.name(), source, progress -> {})
             .toCompletableFuture();
-    keepFlushing(result);
     world.await("the erasure does not end", result::isDone);
     if (result.join() instanceof AdminResult.Done) {
       world.count(ProjectionCase.SOURCE_ERASED);
@@ -154,14 +153,6 @@ final class ProjectedTotals {
       if (sent.get(amount).equals(source)) {
         erased.add((long) amount);
       }
-    }
-  }
-
-  /** An erasure waits until each replica's state is durable, also if nothing more is written. */
-  private void keepFlushing(CompletableFuture<?> erasure) {
-    if (!erasure.isDone()) {
-      world.all().forEach(node -> node.stateDisk().flushFew());
-      world.time().after(Duration.ofSeconds(3).toNanos(), () -> keepFlushing(erasure));
     }
   }
 

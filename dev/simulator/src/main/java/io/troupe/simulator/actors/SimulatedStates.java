@@ -28,10 +28,12 @@ import java.util.stream.Stream;
 
 /**
  * A model of what a {@link StateDatabase} has on a disk. Changes become durable together, some time
- * after there are enough of them; a crash takes away some of the others, the last ones first.
+ * after there are enough of them, or a replica has waited for them; a crash takes away some of the
+ * others, the last ones first.
  */
 final class SimulatedStates {
   private static final long SLOWEST_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long WAIT_FOR_MORE_NANOS = Duration.ofSeconds(5).toNanos();
   private static final int LARGEST_BUFFER_BYTES = 20_000;
 
   private final VirtualTime time;
@@ -44,6 +46,8 @@ final class SimulatedStates {
 
   private long youngBytes;
   private long written;
+  private long awaitedMark;
+  private long awaitedFromNanos;
   private boolean isFlushing;
   private int life;
   private boolean failsWrites;
@@ -94,12 +98,16 @@ final class SimulatedStates {
             value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
   }
 
-  /**
-   * Begins to make all changes durable, however few they are. LevelDB does that for a replica that
-   * has waited for some seconds; this database otherwise waits for more changes.
-   */
-  void flushFew() {
-    if (!isFlushing && !young.isEmpty()) {
+  private boolean isDurable(long mark) {
+    return written - young.size() >= mark;
+  }
+
+  /** As LevelDB does, makes few changes durable for a replica that keeps asking for them. */
+  private void await(long mark) {
+    if (isDurable(awaitedMark)) {
+      awaitedMark = mark;
+      awaitedFromNanos = time.nowNanos();
+    } else if (!isFlushing && time.nowNanos() - awaitedFromNanos >= WAIT_FOR_MORE_NANOS) {
       flush();
     }
   }
@@ -313,7 +321,8 @@ final class SimulatedStates {
 
     @Override
     public boolean isDurable(long mark) {
-      return written - young.size() >= mark;
+      await(mark);
+      return SimulatedStates.this.isDurable(mark);
     }
 
     @Override
