@@ -1,6 +1,9 @@
 package io.troupe.simulator.actors;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.StoreScenario.Outage;
 import java.time.Duration;
@@ -28,6 +31,48 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   OutageWorld(Setup setup, Optional<Appendable> traceSink) {
     super(setup, traceSink);
     this.random = new Seed(setup.recipe().seed()).stream("store");
+  }
+
+  /**
+   * Returns the setup of a run with the nodes and the short faults of a scenario.
+   *
+   * @param test repeats the run
+   * @param settings the resource with what the scenario does not set
+   */
+  static Setup setupOf(String test, TransferScenario scenario, String settings) {
+    ActorScenario first = scenario.first();
+    return new Setup(
+        test,
+        Recipe.of(first.recipe().seed()),
+        scenario,
+        first.nodes(),
+        EntitySimulation.target(first),
+        first.horizonNanos(),
+        first.plan(),
+        first.settings().withFallback(ConfigFactory.parseResources(ActorWorld.class, settings)));
+  }
+
+  /** Has all nodes run and hold shards again, after the short faults. */
+  final void bringAllBack(ShardOperator operator) {
+    all().forEach(ActorNode::replaceLostDisk);
+    await("a node is not taken in again", () -> !operator.isBusy());
+    pass(Duration.ofSeconds(1));
+    all().forEach(ActorNode::restart); // those whose replicas have stopped for good
+    operator.admitAll();
+  }
+
+  /** An empty cluster that awaits a restore takes the place of this one, on the same nodes. */
+  final void replaceCluster(int shards) {
+    all().forEach(node -> node.crash(Loss.EVERYTHING));
+    pass(Duration.ofSeconds(10));
+    forgetTerms();
+    for (ActorNode<NodeId> node : all()) {
+      node.wipe();
+      node.configure(
+          ConfigFactory.parseString(
+              "troupe.sharding { await-restore = on, shards = " + shards + "}"));
+      node.restart();
+    }
   }
 
   final RandomGenerator random() {

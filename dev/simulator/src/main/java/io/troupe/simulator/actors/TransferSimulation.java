@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -8,8 +7,6 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.simulator.InvariantViolation;
-import io.troupe.simulator.Loss;
-import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.Booking.Kind;
 import io.troupe.simulator.actors.StoreScenario.Outage;
@@ -65,18 +62,10 @@ public final class TransferSimulation extends OutageWorld {
 
   private TransferSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
     super(
-        new Setup(
+        setupOf(
             scenario.hasProjections() ? "ProjectionSimulationTest" : "TransferSimulationTest",
-            Recipe.of(scenario.first().recipe().seed()),
             scenario,
-            scenario.first().nodes(),
-            EntitySimulation.target(scenario.first()),
-            scenario.first().horizonNanos(),
-            scenario.first().plan(),
-            scenario
-                .first()
-                .settings()
-                .withFallback(ConfigFactory.parseResources(ActorWorld.class, "transfers.conf"))),
+            "transfers.conf"),
         traceSink);
     Seed seed = new Seed(scenario.first().recipe().seed());
     this.scenario = scenario;
@@ -226,11 +215,7 @@ public final class TransferSimulation extends OutageWorld {
   /** The short faults have ended. Now the outages come, and the restore. */
   @Override
   void recover() {
-    all().forEach(ActorNode::replaceLostDisk);
-    await("a node is not taken in again", () -> !operator.isBusy());
-    pass(Duration.ofSeconds(1));
-    all().forEach(ActorNode::restart); // those whose replicas have stopped for good
-    operator.admitAll();
+    bringAllBack(operator);
     clients.settle();
     totals().ifPresent(ProjectedTotals::erase);
     totals().ifPresent(it -> it.keepBusy(BURST.toNanos(), TRANSFERS_IN_BURST));
@@ -372,20 +357,10 @@ public final class TransferSimulation extends OutageWorld {
     }
   }
 
-  /** Another cluster takes the place of this one, on the same nodes. */
   private void restore(URI source, int shards) {
     hasHadFaults = true;
-    all().forEach(node -> node.crash(Loss.EVERYTHING));
-    pass(Duration.ofSeconds(10));
-    forgetTerms();
+    replaceCluster(shards);
     totals().ifPresent(ProjectedTotals::restored);
-    for (ActorNode<NodeId> node : all()) {
-      node.wipe();
-      node.configure(
-          ConfigFactory.parseString(
-              "troupe.sharding { await-restore = on, shards = " + shards + "}"));
-      node.restart();
-    }
     if (!SteppedRestore.run(this, anyProcess(random()), source, random().nextInt(4 * shards))) {
       count(TransferCase.RESTORE_RESUMED);
       SteppedRestore.run(this, anyProcess(random()), source, Integer.MAX_VALUE);

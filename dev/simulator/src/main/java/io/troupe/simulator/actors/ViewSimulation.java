@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.ViewPage;
@@ -14,7 +13,6 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
-import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.StoreScenario.Outage;
 import io.troupe.simulator.group.SimulationResult;
@@ -76,20 +74,7 @@ public final class ViewSimulation extends OutageWorld {
   private long lastNumber;
 
   private ViewSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
-    super(
-        new Setup(
-            "ViewSimulationTest",
-            Recipe.of(scenario.first().recipe().seed()),
-            scenario,
-            scenario.first().nodes(),
-            EntitySimulation.target(scenario.first()),
-            scenario.first().horizonNanos(),
-            scenario.first().plan(),
-            scenario
-                .first()
-                .settings()
-                .withFallback(ConfigFactory.parseResources(ActorWorld.class, "views.conf"))),
-        traceSink);
+    super(setupOf("ViewSimulationTest", scenario, "views.conf"), traceSink);
     Seed seed = new Seed(scenario.first().recipe().seed());
     this.scenario = scenario;
     this.operator = new ShardOperator(this, scenario.first(), seed.stream("operator"));
@@ -226,11 +211,7 @@ public final class ViewSimulation extends OutageWorld {
 
   @Override
   void recover() {
-    all().forEach(ActorNode::replaceLostDisk);
-    await("a node is not taken in again", () -> !operator.isBusy());
-    pass(Duration.ofSeconds(1));
-    all().forEach(ActorNode::restart);
-    operator.admitAll();
+    bringAllBack(operator);
     for (Outage outage : scenario.outages()) {
       Duration length = Collections.min(List.of(outage.length(), LONGEST_OUTAGE));
       loadWithin(BURST.plus(length).toNanos(), 60);
@@ -264,17 +245,8 @@ public final class ViewSimulation extends OutageWorld {
     pass(BURST.dividedBy(2));
     backups.take(target, false);
     pass(BURST);
-    all().forEach(node -> node.crash(Loss.EVERYTHING));
-    pass(Duration.ofSeconds(10));
-    forgetTerms();
+    replaceCluster(shards);
     acknowledged.clear();
-    for (ActorNode<NodeId> node : all()) {
-      node.wipe();
-      node.configure(
-          ConfigFactory.parseString(
-              "troupe.sharding { await-restore = on, shards = " + shards + "}"));
-      node.restart();
-    }
     SteppedRestore.run(this, anyProcess(random()), target, Integer.MAX_VALUE);
     loadWithin(BURST.toNanos(), 15);
     pass(BURST);
