@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.downing.DowningSimulation;
@@ -29,6 +30,15 @@ public final class MutantRun {
   /** Returns what a run of transfers by keys, sends and timers finds, or an empty string. */
   public static String violationOfTransfers(long seed) {
     return violationOf(() -> TransferSimulation.run(TransferScenario.draw(seed)));
+  }
+
+  /** Returns what a run of transfers finds that loses replies for long, or an empty string. */
+  public static String violationOfLostReplies(long seed) {
+    boolean losesReplies =
+        TransferScenario.draw(seed).outages().stream()
+            .filter(outage -> outage.length().compareTo(RowLimits.SHORT_RETENTION) > 0)
+            .anyMatch(outage -> outage.faults().contains(new StoreFault.RepliesLost()));
+    return losesReplies ? violationOfTransfers(seed) : "";
   }
 
   /** Returns what a run of operators who stop nodes finds, or an empty string. */

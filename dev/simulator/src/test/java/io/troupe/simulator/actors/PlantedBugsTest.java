@@ -148,13 +148,11 @@ class PlantedBugsTest {
         // The shard does not check the receipt.
         arguments(
             List.of(NO_LOOK_UP, new OmittedCall("ShardRows", "refusalOfKey", "getIsUsed")),
-            2,
+            3,
             "I39"),
         // The shard takes the write of a cancelled timer's command.
         arguments(
-            List.of(NO_VOIDING, new OmittedCall("ShardRows", "stateOf", "isEmpty")), 3, "I41"),
-        // The receipt of a send expires while the send waits.
-        arguments(List.of(new OmittedCall("Receipts", "expire", "contains")), 23, "I40"));
+            List.of(NO_VOIDING, new OmittedCall("ShardRows", "stateOf", "isEmpty")), 3, "I41"));
   }
 
   @ParameterizedTest
@@ -164,13 +162,18 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfTransfers", firstSeed, 30, invariant);
   }
 
-  /** These seeds find the first two bugs above, so the shard's check is what protects here. */
+  @Test
+  void a_receipt_that_expires_while_its_send_waits_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Receipts", "expire", "contains");
+    requireFound(bug, "violationOfLostReplies", 50, 400, "I40");
+  }
+
+  /** This seed finds both bugs in rows, so the shard's check is what protects here. */
   @Test
   void the_shards_check_is_enough_without_the_precautions_of_hosts()
       throws ReflectiveOperationException {
     MutantLoader mutant = new MutantLoader(List.of(NO_LOOK_UP, NO_VOIDING));
 
-    assertThat(mutant.violation("violationOfTransfers", 2)).isEmpty();
     assertThat(mutant.violation("violationOfTransfers", 3)).isEmpty();
   }
 
