@@ -14,7 +14,7 @@ function newButton(node) {
 function placeOf(node) {
   const row = document.querySelector(`[data-node="${node}"]`);
   if (row) return row;
-  if (!outside.isConnected) document.getElementById('nodes').after(outside);
+  if (!outside.isConnected) document.getElementById('gone').after(outside);
   return outside;
 }
 

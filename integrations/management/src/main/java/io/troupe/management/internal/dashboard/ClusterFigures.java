@@ -4,7 +4,7 @@ import io.troupe.management.internal.dashboard.ClusterView.Node;
 import io.troupe.management.internal.dashboard.Report.Deliveries;
 import io.troupe.management.internal.dashboard.Report.Failures;
 import io.troupe.management.internal.dashboard.Report.Latencies;
-import io.troupe.management.internal.dashboard.Report.Type;
+import io.troupe.management.internal.dashboard.Report.TypeFigures;
 import io.troupe.management.internal.dashboard.Report.Workers;
 import io.troupe.sharding.spi.JobSummary;
 import java.time.Duration;
@@ -62,7 +62,7 @@ final class ClusterFigures {
       Point point,
       List<String> counted,
       Failures failed,
-      List<Type> types,
+      List<TypeFigures> types,
       Deliveries deliveries,
       Workers projections,
       List<Job> jobs) {}
@@ -106,9 +106,10 @@ final class ClusterFigures {
     nodes.stream().filter(node -> !node.reachable()).forEach(node -> counted.remove(node.name()));
     Collection<Report> reports = counted.values();
 
-    Map<String, Type> types = new TreeMap<>();
-    typeNames.forEach(name -> types.put(name, Type.unused(name)));
-    reports.forEach(it -> it.types().forEach(type -> types.merge(type.name(), type, Type::plus)));
+    Map<String, TypeFigures> types = new TreeMap<>();
+    typeNames.forEach(name -> types.put(name, TypeFigures.unused(name)));
+    reports.forEach(
+        it -> it.types().forEach(type -> types.merge(type.name(), type, TypeFigures::plus)));
     Point point = point(nodes, reports, types.values(), timeMillis);
     sinceLastPoint = Failures.NONE;
     // Only the other nodes know the failures from before this node's start.
@@ -125,7 +126,10 @@ final class ClusterFigures {
   }
 
   private Point point(
-      List<Node> nodes, Collection<Report> reports, Collection<Type> types, long timeMillis) {
+      List<Node> nodes,
+      Collection<Report> reports,
+      Collection<TypeFigures> types,
+      long timeMillis) {
     Latencies times =
         reports.stream().map(Report::latencies).reduce(Latencies.NONE, Latencies::plus);
     Map<String, Long> lag = new TreeMap<>();
@@ -138,8 +142,8 @@ final class ClusterFigures {
     }
     return new Point(
         timeMillis,
-        types.stream().mapToDouble(Type::events).sum(),
-        types.stream().mapToDouble(Type::messages).sum(),
+        types.stream().mapToDouble(TypeFigures::events).sum(),
+        types.stream().mapToDouble(TypeFigures::messages).sum(),
         reports.stream().mapToDouble(it -> it.asks().answered()).sum(),
         sinceLastPoint,
         times.ask().quantile(0.5).orElse(null),

@@ -6,7 +6,7 @@ import io.troupe.management.internal.dashboard.Report.Asks;
 import io.troupe.management.internal.dashboard.Report.Deliveries;
 import io.troupe.management.internal.dashboard.Report.Failures;
 import io.troupe.management.internal.dashboard.Report.Latencies;
-import io.troupe.management.internal.dashboard.Report.Type;
+import io.troupe.management.internal.dashboard.Report.TypeFigures;
 import io.troupe.management.internal.dashboard.Report.Workers;
 import io.troupe.management.internal.metrics.Metric;
 import io.troupe.management.internal.metrics.Sample;
@@ -78,13 +78,13 @@ final class NodeFigures {
         failures.add(failed.since(before), nanos));
   }
 
-  private List<Type> types(Totals totals, Totals last) {
+  private List<TypeFigures> types(Totals totals, Totals last) {
     Map<String, Double> events = totals.rates(Metric.PERSISTED, last);
     Map<String, Double> messages = totals.rates(Metric.DELIVERED, last);
     return events.keySet().stream()
         .map(
             type ->
-                new Type(
+                new TypeFigures(
                     type,
                     level(Metric.ENTITIES, Metric.TYPE, type).orElse(0.0),
                     rounded(events.getOrDefault(type, 0.0)),
@@ -93,7 +93,7 @@ final class NodeFigures {
                     totals.counts(Metric.DROPPED).getOrDefault(type, 0.0),
                     totals.counts(Metric.REFUSED_ASKS).getOrDefault(type, 0.0),
                     totals.counts(Metric.ASK_TIMEOUTS).getOrDefault(type, 0.0)))
-        .filter(type -> !type.equals(Type.unused(type.name())))
+        .filter(type -> !type.equals(TypeFigures.unused(type.name())))
         .toList();
   }
 

@@ -17,7 +17,7 @@ record Report(
     long run,
     Asks asks,
     Latencies latencies,
-    List<Type> types,
+    List<TypeFigures> types,
     Map<String, Long> lag,
     Deliveries deliveries,
     Workers projections,
@@ -65,7 +65,7 @@ record Report(
   /**
    * One entity type: rates per second, and what was dropped or has failed since the node's start.
    */
-  record Type(
+  record TypeFigures(
       String name,
       double entities,
       double events,
@@ -74,12 +74,12 @@ record Report(
       double dropped,
       double refused,
       double timedOut) {
-    static Type unused(String name) {
-      return new Type(name, 0, 0, 0, 0, 0, 0, 0);
+    static TypeFigures unused(String name) {
+      return new TypeFigures(name, 0, 0, 0, 0, 0, 0, 0);
     }
 
-    Type plus(Type other) {
-      return new Type(
+    TypeFigures plus(TypeFigures other) {
+      return new TypeFigures(
           name,
           entities + other.entities,
           events + other.events,

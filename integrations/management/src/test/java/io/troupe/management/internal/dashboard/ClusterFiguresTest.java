@@ -8,7 +8,7 @@ import io.troupe.management.internal.dashboard.Report.Asks;
 import io.troupe.management.internal.dashboard.Report.Deliveries;
 import io.troupe.management.internal.dashboard.Report.Failures;
 import io.troupe.management.internal.dashboard.Report.Latencies;
-import io.troupe.management.internal.dashboard.Report.Type;
+import io.troupe.management.internal.dashboard.Report.TypeFigures;
 import io.troupe.management.internal.dashboard.Report.Workers;
 import io.troupe.sharding.spi.JobSummary;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class ClusterFiguresTest {
     assertThat(now.point().ask50()).isBetween(5.0, 10.0);
     assertThat(now.point().ask99()).isEqualTo(950);
     assertThat(now.point().lag()).isEqualTo(Map.of("a", 0L, "b", 8L));
-    assertThat(now.types()).containsExactly(new Type("Cart", 2, 100, 100, 0, 0, 0, 0));
+    assertThat(now.types()).containsExactly(new TypeFigures("Cart", 2, 100, 100, 0, 0, 0, 0));
     assertThat(now.deliveries()).isEqualTo(new Deliveries(2, 4, 0, 50));
   }
 
@@ -100,7 +100,7 @@ class ClusterFiguresTest {
         run,
         new Asks(asks, failed, failed),
         new Latencies(times, Times.NONE, Times.NONE),
-        List.of(new Type("Cart", 1, asks, asks, 0, 0, 0, timedOut)),
+        List.of(new TypeFigures("Cart", 1, asks, asks, 0, 0, 0, timedOut)),
         Map.of("b", 4L),
         new Deliveries(1, 2, 0, 50),
         new Workers(2, 1),
