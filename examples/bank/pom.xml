@@ -59,7 +59,7 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.5.18</version>
+      <version>1.5.38</version>
     </dependency>
 
     <!-- Only until the events of the old database are copied: CopyEvents. -->
@@ -69,12 +69,6 @@
       <version>1.1.1</version>
     </dependency>
 
-    <dependency>
-      <groupId>org.fusesource.leveldbjni</groupId>
-      <artifactId>leveldbjni-all</artifactId>
-      <version>1.8</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
@@ -168,12 +162,6 @@
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-discovery_2.13</artifactId>
         </dependency>
-        <dependency>
-          <groupId>org.yaml</groupId>
-          <artifactId>snakeyaml</artifactId>
-          <version>2.4</version>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
       <build>
         <!-- Apart from the default build, whose classes are for another version of Pekko. -->
@@ -186,6 +174,11 @@
             <directory>kubernetes/src/main/resources</directory>
           </resource>
         </resources>
+        <testResources>
+          <testResource>
+            <directory>kubernetes/src/test/resources</directory>
+          </testResource>
+        </testResources>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -210,7 +203,21 @@
               </execution>
             </executions>
           </plugin>
-          <!-- The libraries, for the Dockerfile. -->
+          <!-- The tests run the files of the image, so they come after the phase package. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>integration-test</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The libraries and the operator's command, for the Dockerfile. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
@@ -224,6 +231,25 @@
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>command</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>io.troupe</groupId>
+                      <artifactId>troupe-cli</artifactId>
+                      <version>${troupe.version}</version>
+                      <classifier>all</classifier>
+                      <destFileName>troupe.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
                 </configuration>
               </execution>
             </executions>

@@ -1,13 +1,14 @@
 # In examples/bank:
-#   mvn -Pkubernetes -DskipTests package
+#   mvn -Pkubernetes package
 #   docker build -f kubernetes/Dockerfile -t bank:1 .
 FROM eclipse-temurin:17-jre
 
-# The preStop hook calls curl.
-RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*
+# The operator's command: kubectl exec bank-0 -- troupe status
+COPY kubernetes/troupe /usr/local/bin/troupe
+COPY target/kubernetes/troupe.jar /usr/local/lib/troupe.jar
 
 COPY target/kubernetes/lib /app/lib
-COPY target/kubernetes/bank-1.jar /app/
+COPY target/kubernetes/bank-1.jar /app/bank-1.jar
 USER 10001:10001
 
 # No shell in between, so that the JVM gets SIGTERM. Half of the memory is left to LevelDB and the page cache.

@@ -1,4 +1,4 @@
-# The bank on three pods. It needs the Secret bank-management; see docs/kubernetes.md.
+# The bank on three pods. See docs/kubernetes.md for the Secret and the ConfigMap that the first start needs.
 apiVersion: v1
 kind: Service
 metadata:
@@ -28,7 +28,7 @@ metadata:
 spec:
   serviceName: bank-nodes
   replicas: 3
-  # No pod is ready alone, so they must start together. Updates still go one by one.
+  # No pod is ready alone, so they must start together. Updates go one by one, but see update-policy.yaml.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: bank }
@@ -36,20 +36,22 @@ spec:
     metadata:
       labels: { app: bank }
     spec:
-      # STOP_WAIT_SECONDS, and a minute for the shutdown.
-      terminationGracePeriodSeconds: 300
+      # LEAVE_TIMEOUT, and two minutes for the shutdown. A pod whose stop is safe ends within seconds.
+      terminationGracePeriodSeconds: 3720
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
+      # Two pods on one machine could hold the majority of a shard.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app: bank }
       topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
-          labelSelector:
-            matchLabels: { app: bank }
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
@@ -73,13 +75,18 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             - { name: REMOTING_PORT, value: "25520" }
             - { name: MANAGEMENT_PORT, value: "7626" }
+            # Probes call the pod's address, and kubectl port-forward calls its loopback address.
+            - { name: MANAGEMENT_BIND, value: 0.0.0.0 }
             - { name: DATA_DIR, value: /data/troupe }
             - { name: TOKEN_FILE, value: /secrets/token }
-            # Set it to "off" after the first start.
-            - { name: MAY_FOUND, value: "on" }
-            # A majority of the replicas above: fewer pods form no Pekko Cluster.
-            - { name: REQUIRED_PODS, value: "2" }
-            - { name: STOP_WAIT_SECONDS, value: "240" }
+            # Pods with empty volumes found a store only until this time.
+            - name: MAY_FOUND_UNTIL
+              valueFrom: { configMapKeyRef: { name: bank-first-start, key: until, optional: true } }
+            # After SIGTERM, a pod serves for up to this time while its stop would cost a shard its majority.
+            - { name: LEAVE_TIMEOUT, value: 1h }
+            # For the operator's command.
+            - { name: TROUPE_AT, value: "$(NODE_ID).bank-nodes.$(NAMESPACE).svc.cluster.local:$(MANAGEMENT_PORT)" }
+            - { name: TROUPE_TOKEN_FILE, value: "$(TOKEN_FILE)" }
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: management, mountPath: /secrets, readOnly: true }
@@ -91,29 +98,18 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 300
+            terminationGracePeriodSeconds: 10
           livenessProbe:
             httpGet: { path: /alive, port: management }
             periodSeconds: 10
             timeoutSeconds: 5
-            failureThreshold: 6
+            failureThreshold: 5
+            # A JVM that hangs ignores SIGTERM, and must not get the pod's long grace period.
+            terminationGracePeriodSeconds: 10
           readinessProbe:
             httpGet: { path: /ready, port: management }
             periodSeconds: 2
             timeoutSeconds: 2
-          lifecycle:
-            preStop:
-              exec:
-                # Waits until the stop is safe. A hook cannot refuse: SIGTERM follows in any case.
-                command:
-                  - sh
-                  - -c
-                  - |
-                    end=$(( $(date +%s) + STOP_WAIT_SECONDS ))
-                    until curl -fsS -m 15 -H "Authorization: Bearer $(cat "$TOKEN_FILE")" \
-                        "http://$POD_IP:$MANAGEMENT_PORT/troupe/can-stop"; do
-                      [ "$(date +%s)" -lt "$end" ] || exit 1
-                      sleep 1
-                    done
       volumes:
         - name: management
           secret: { secretName: bank-management }

@@ -4,27 +4,33 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 
 /**
  * A {@link Pod} with clients, which behave as those of an HTTP server behind a Service: they begin
  * when the pod is ready, and its shutdown waits for their last requests. Each has an account of its
- * own and checks every balance. They print what the test reads.
+ * own and checks every balance. They print what {@link ClientLog} reads.
  */
 final class LoadedPod {
-  static final int CLIENTS = 32;
-  static final String FAILED = "client failed:";
-  static final String FOUND = "client found";
-  static final String LEFT = "client left";
+  static final int CLIENTS = 8;
+  static final String FAILED = "failed";
+  static final String FOUND = "found";
+  static final String PAID = "paid";
+  static final String LEFT = "left";
+  static final Duration ASK_TIMEOUT = Duration.ofSeconds(15);
 
-  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration PAUSE = Duration.ofMillis(Long.getLong("pause-millis", 200));
+  /** The property with which clients ask wallets with keys, in the place of accounts without. */
+  static final String KEYS = "asks-with-keys";
+
+  private static final boolean HAS_KEYS = Boolean.getBoolean(KEYS);
+  private static final Duration PAUSE = Duration.ofMillis(Long.getLong("pause-millis", 400));
 
   private final ActorSystem<?> system;
   private volatile boolean isStopping;
@@ -54,6 +60,10 @@ final class LoadedPod {
   }
 
   private void run() {
+    if (HAS_KEYS) {
+      ReplicatedSharding.get(system)
+          .init(Entity.of(Wallet.TYPE, it -> Wallet.create(it.getEntityId())), Wallet.EFFECTS);
+    }
     CompletableFuture<Void> ready = new CompletableFuture<>();
     awaitReadiness(ready);
     CompletableFuture<?>[] clients =
@@ -66,7 +76,9 @@ final class LoadedPod {
             "clients",
             () -> {
               isStopping = true;
-              return CompletableFuture.allOf(clients).thenApply(all -> Done.getInstance());
+              ready.cancel(false);
+              return CompletableFuture.allOf(clients)
+                  .handle((all, neverReady) -> Done.getInstance());
             });
   }
 
@@ -84,23 +96,20 @@ final class LoadedPod {
 
   private final class Client {
     private final String id;
-    private final EntityRef<BankAccount.Command> account;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     Client(int number) {
       this.id = System.getenv("NODE_ID") + "-" + number;
-      this.account = ReplicatedSharding.get(system).entityRefFor(BankAccount.TYPE, id);
     }
 
     CompletableFuture<Void> run() {
-      account
-          .<Long>askWithStatus(BankAccount.GetBalance::new, ASK_TIMEOUT)
+      ask(0)
           .whenComplete(
               (balance, failure) -> {
                 if (failure != null) {
                   end(FAILED, failure);
                 } else {
-                  System.out.println(FOUND + " " + id + " " + balance);
+                  print(FOUND, balance);
                   deposit(balance);
                 }
               });
@@ -112,20 +121,37 @@ final class LoadedPod {
         end(LEFT, before);
         return;
       }
-      CompletionStage<Long> after =
-          account.askWithStatus(replyTo -> new BankAccount.Change(1, replyTo), ASK_TIMEOUT);
-      after.whenComplete(
-          (balance, failure) -> {
-            if (failure != null || balance != before + 1) {
-              end(FAILED, failure != null ? failure : balance + " after " + before);
-            } else {
-              later(() -> deposit(balance));
-            }
-          });
+      ask(1)
+          .whenComplete(
+              (balance, failure) -> {
+                if (failure != null || balance != before + 1) {
+                  end(FAILED, failure != null ? failure : balance + " after " + before);
+                } else {
+                  print(PAID, balance);
+                  later(() -> deposit(balance));
+                }
+              });
+    }
+
+    /** Pays in, and returns the new balance. */
+    private CompletionStage<Long> ask(long cents) {
+      ReplicatedSharding sharding = ReplicatedSharding.get(system);
+      if (HAS_KEYS) {
+        return sharding
+            .entityRefOnce(Wallet.TYPE, id, UUID.randomUUID().toString())
+            .ask(replyTo -> new Wallet.PayIn(cents, replyTo), ASK_TIMEOUT);
+      }
+      return sharding
+          .entityRefFor(BankAccount.TYPE, id)
+          .askWithStatus(replyTo -> new BankAccount.Change(cents, replyTo), ASK_TIMEOUT);
+    }
+
+    private void print(String how, Object what) {
+      System.out.println("client " + how + " " + id + " " + what);
     }
 
     private void end(String how, Object what) {
-      System.out.println(how + " " + id + " " + what);
+      print(how, what);
       ended.complete(null);
     }
   }

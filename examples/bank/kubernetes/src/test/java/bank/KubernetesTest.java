@@ -1,0 +1,230 @@
+package bank;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * An operator's days with the manifests, on Kubernetes' own control plane and real JVMs under load.
+ * No ask may fail. See docs/kubernetes.md for what it needs.
+ *
+ * <p>Run it on a machine that is not overloaded. A node that gets no CPU for 0.6 s counts as
+ * failed, which costs the plain asks in progress; the others then log that it is silent.
+ */
+@Tag("soak")
+class KubernetesTest extends Stories {
+  @Test
+  void apply_starts_a_store_whose_data_outlives_all_pods() throws Exception {
+    applyOn(3);
+    assertEquals(
+        Set.of("zone-0", "zone-1", "zone-2"), Set.copyOf(status().findValuesAsText("rack")));
+    assertOperatorHasAccess();
+
+    stopClients();
+    api.kubectl("scale statefulset/bank --replicas=0");
+    await("the end of all pods", () -> api.get(ControlPlane.PODS).path("items").isEmpty());
+    api.kubectl("delete configmap bank-first-start");
+    api.kubectl("scale statefulset/bank --replicas=3");
+    awaitSettled(3);
+  }
+
+  @Test
+  void two_machines_run_only_two_pods() throws Exception {
+    machines.add(2);
+    api.kubectl("apply -f kubernetes/bank.yaml");
+    await("two pods", () -> running().size() >= 2);
+    for (PodWorker pod : running()) {
+      await("a pod that is alive", () -> pod.get("/alive").isPresent());
+      assertTrue(pod.get("/ready").isEmpty(), "a founding node is missing");
+    }
+    assertEquals(2, running().size());
+    assertTrue(api.kubectl("get events").contains("didn't match pod anti-affinity rules"));
+
+    machines.add(1);
+    awaitSettled(3);
+    assertOrderly(3);
+  }
+
+  @Test
+  void update_replaces_all_pods() throws Exception {
+    applyOn(3);
+    int updates = Integer.getInteger("updates", 1);
+    for (int update = 0; update < updates; update++) {
+      api.kubectl("set image statefulset/bank bank=bank:" + (2 + update));
+      awaitSettled(3);
+    }
+    assertOrderly(3 + 3 * updates);
+  }
+
+  @Test
+  void update_with_a_pod_down_deletes_a_second_pod_which_serves_on() throws Exception {
+    applyOn(3);
+    String machine = drainMachineOf("bank-0");
+    PodWorker second = worker("bank-2");
+    // The successor of the second pod cannot start, as if its image were slow to arrive.
+    api.kubectl("cordon " + second.machine());
+
+    api.kubectl("set image statefulset/bank bank=bank:2");
+    await("the deletion of bank-2", () -> ControlPlane.isTerminating(pod("bank-2")));
+    Instant end = Instant.now().plusSeconds(Integer.getInteger("down-seconds", 35));
+    await("asks to have time to fail", () -> Instant.now().isAfter(end));
+    assertTrue(second.process().isAlive());
+    awaitDeposits();
+
+    api.kubectl("uncordon " + machine + " " + second.machine());
+    awaitSettled(3);
+    assertOrderly(7);
+  }
+
+  @Test
+  void policy_holds_an_update_while_a_pod_is_down() throws Exception {
+    api.kubectl("apply -f kubernetes/update-policy.yaml");
+    applyOn(3);
+    String machine = drainMachineOf("bank-0");
+
+    api.kubectl("set image statefulset/bank bank=bank:2");
+    await("a refusal", () -> api.kubectl("get events").contains("the update waits until"));
+    awaitDeposits();
+    assertFalse(ControlPlane.isTerminating(pod("bank-2")));
+
+    api.kubectl("uncordon " + machine);
+    awaitSettled(3);
+    assertOrderly(7);
+  }
+
+  @Test
+  void eviction_of_a_second_pod_is_refused_until_the_first_is_back() throws Exception {
+    applyOn(3);
+    String machine = drainMachineOf("bank-0");
+    HttpResponse<String> refusal = evict("bank-1");
+    assertEquals(429, refusal.statusCode());
+    assertTrue(refusal.body().contains("disruption budget"), refusal.body());
+
+    api.kubectl("uncordon " + machine);
+    await("the second eviction", () -> evict("bank-1").statusCode() == 201);
+    await("the next bank-1", () -> machines.workers().size() == 5);
+    awaitSettled(3);
+    assertOrderly(5);
+  }
+
+  @Test
+  void lost_machine_has_its_pod_moved_once_it_is_out_of_service() throws Exception {
+    askWithKeys();
+    applyOn(4);
+    String machine = worker("bank-1").machine();
+    machines.lose(machine);
+    await("Kubernetes to notice", () -> !ControlPlane.isReady(pod("bank-1")));
+    awaitDeposits();
+
+    api.kubectl("taint node " + machine + " node.kubernetes.io/out-of-service=:NoExecute");
+    awaitSettled(3);
+    assertOrderly(4);
+  }
+
+  @Test
+  void hung_jvm_is_restarted_in_about_a_minute() throws Exception {
+    askWithKeys();
+    applyOn(3);
+    PodWorker hung = worker("bank-1");
+    programs.run(List.of("sh", "-c", "kill -STOP " + hung.process().pid()), Map.of());
+    Instant begin = Instant.now();
+    await("the restart", () -> hung.restarts() == 1);
+    long seconds = Duration.between(begin, Instant.now()).toSeconds();
+    assertTrue(seconds < 90, seconds + " s");
+    awaitSettled(3);
+  }
+
+  @Test
+  void scaling_to_five_and_back_needs_only_replicas() throws Exception {
+    api.kubectl("apply -f kubernetes/update-policy.yaml");
+    applyOn(5);
+    for (int replicas : List.of(5, 3, 5)) {
+      api.kubectl("scale statefulset/bank --replicas=" + replicas);
+      awaitSettled(replicas);
+    }
+    assertOrderly(7);
+  }
+
+  @Test
+  void majority_returns_at_new_addresses_while_the_third_pod_is_listed_but_down() throws Exception {
+    applyOn(3);
+    stopClients();
+    String first = worker("bank-1").machine();
+    String second = worker("bank-2").machine();
+    List.of(worker("bank-0").machine(), first, second).forEach(machines::lose);
+    api.kubectl("delete node " + first + " " + second);
+    api.kubectl("delete pod bank-1 bank-2 --force --wait=false");
+
+    machines.add(2);
+    await(
+        "two pods",
+        () -> ControlPlane.isReady(pod("bank-1")) && ControlPlane.isReady(pod("bank-2")));
+    awaitDeposits();
+    assertTrue(pod("bank-0").path("status").has("podIP"));
+    assertOrderly(5);
+  }
+
+  @Test
+  void tls_serves_probes_and_bootstrap_and_the_command() throws Exception {
+    programs.makeCertificate("bank", "DNS:*.bank-nodes.default.svc.cluster.local");
+    String password = UUID.randomUUID().toString();
+    programs.run(
+        "openssl pkcs12 -export -in bank.crt -inkey bank.key -out node.p12 -passout pass:"
+            + password);
+    programs.run(
+        Path.of(System.getProperty("java.home"), "bin", "keytool")
+            + " -importcert -noprompt -file bank.crt -keystore trust.jks -storetype JKS -storepass"
+            + " changeit");
+    api.kubectl(
+        "create secret generic bank-tls --from-file=node.p12 --from-file=ca.crt=bank.crt"
+            + " --from-file=trust.jks --from-literal=password="
+            + password);
+    machines.add(3);
+    api.kubectl("apply -k kubernetes");
+    awaitSettled(3);
+    assertEquals(List.of("HTTPS", "HTTPS", "HTTPS"), pod("bank-0").findValuesAsText("scheme"));
+    assertOperatorHasAccess();
+
+    api.kubectl("uncordon " + drainMachineOf("bank-0"));
+    awaitSettled(3);
+    assertOrderly(4);
+  }
+
+  /** An entity's events need the token. */
+  private void assertOperatorHasAccess() throws Exception {
+    PodWorker pod = worker("bank-0");
+    String events = pod.exec("troupe entity BankAccount bank-1-0");
+    assertTrue(events.contains("Changed[cents=1]"), events);
+    assertTrue(pod.get("/troupe/entity?type=BankAccount&id=bank-1-0").isEmpty());
+    assertTrue(pod.get("/troupe/").orElseThrow().contains("<html"));
+  }
+
+  /** Leaves a pod pending, as no other machine is free. Returns the machine. */
+  private String drainMachineOf(String pod) throws Exception {
+    String machine = worker(pod).machine();
+    api.kubectl("drain " + machine);
+    awaitUnschedulable(pod);
+    return machine;
+  }
+
+  private HttpResponse<String> evict(String pod) throws Exception {
+    return api.send(
+        "POST",
+        ControlPlane.PODS + pod + "/eviction",
+        """
+        {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "%s"}}\
+        """
+            .formatted(pod));
+  }
+}
