@@ -5,11 +5,17 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.RingView;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Placement;
 import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.MemberStatus;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,5 +63,53 @@ class UnsafeStopTest {
 
       assertThat(log.lines()).noneMatch(line -> line.contains("stops although"));
     }
+  }
+
+  @Test
+  void all_entities_answer_after_two_of_five_members_have_left(@TempDir Path directory) {
+    try (TestCluster cluster = fiveMembers(directory)) {
+      leave(cluster.system("node-5"));
+      leave(cluster.system("node-4"));
+
+      for (int account = 0; account < 100; account++) {
+        assertThat(Accounts.deposit(cluster.system("node-1"), "a" + account, 1)).isNotNull();
+      }
+    }
+  }
+
+  @Test
+  void no_shard_moves_in_a_prepared_shutdown_of_the_whole_cluster(@TempDir Path directory) {
+    try (TestCluster cluster = fiveMembers(directory)) {
+      RingView ring = StoreNode.get(cluster.system("node-5")).ring();
+      Placement before = ring.placement().orElseThrow();
+      Cluster.get(cluster.system("node-1")).prepareForFullClusterShutdown();
+      awaitStatus(cluster, MemberStatus.shutDown());
+
+      cluster.systems().forEach(UnsafeStopTest::leave);
+
+      assertThat(ring.placement()).contains(before);
+    }
+  }
+
+  private static TestCluster fiveMembers(Path directory) {
+    TestCluster cluster = Clusters.withAccounts(directory, 5, "troupe.sharding.shards = 13");
+    awaitStatus(cluster, MemberStatus.up());
+    until(
+        "all are ready",
+        () -> cluster.systems().stream().allMatch(it -> ShardingAdmin.get(it).readiness().isYes()));
+    return cluster;
+  }
+
+  private static void awaitStatus(TestCluster cluster, MemberStatus status) {
+    until(
+        "all are " + status,
+        () ->
+            cluster.systems().stream()
+                .allMatch(it -> Cluster.get(it).selfMember().status().equals(status)));
+  }
+
+  private static void leave(ActorSystem<?> system) {
+    Cluster.get(system).leave(system.address());
+    get(system.getWhenTerminated());
   }
 }

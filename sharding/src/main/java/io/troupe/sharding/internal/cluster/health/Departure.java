@@ -173,7 +173,7 @@ final class Departure {
       phase = Phase.STOPPING;
       return CompletableFuture.completedStage(true);
     } else if (step.action() == Action.STOP
-        || hasStatus(MemberStatus.shuttingDown(), MemberStatus.shutDown())) {
+        || cluster().filter(Departure::isShuttingDownWhole).isPresent()) {
       if (!progress.isEmpty()) {
         LOG.info("node {} has waited for {} s, and stops now", self, elapsed.toSeconds());
       }
@@ -231,11 +231,15 @@ final class Departure {
 
   /** A downed member must end soon, as the others start its singletons. */
   private boolean isDowned() {
-    return hasStatus(MemberStatus.down()) || cluster().filter(Cluster::isTerminated).isPresent();
+    return cluster()
+        .filter(it -> it.isTerminated() || it.selfMember().status().equals(MemberStatus.down()))
+        .isPresent();
   }
 
-  private boolean hasStatus(MemberStatus... any) {
-    return cluster().filter(it -> List.of(any).contains(it.selfMember().status())).isPresent();
+  /** Looks at all members, as one that has called {@code leave} has another status by now. */
+  private static boolean isShuttingDownWhole(Cluster cluster) {
+    List<MemberStatus> prepared = List.of(MemberStatus.shuttingDown(), MemberStatus.shutDown());
+    return cluster.state().members().exists(member -> prepared.contains(member.status()));
   }
 
   private Optional<Cluster> cluster() {
