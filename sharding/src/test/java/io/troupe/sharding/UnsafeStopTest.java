@@ -72,7 +72,7 @@ class UnsafeStopTest {
       leave(cluster.system("node-4"));
 
       for (int account = 0; account < 100; account++) {
-        assertThat(Accounts.deposit(cluster.system("node-1"), "a" + account, 1)).isNotNull();
+        assertThat(Accounts.deposit(cluster.system("node-1"), "a" + account, 1)).isEqualTo(1);
       }
     }
   }

@@ -15,6 +15,7 @@ import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.spi.StoreListener;
 import io.troupe.sharding.spi.StoreMetrics;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -317,6 +318,21 @@ class MetricsTest {
     awaitValue("troupe_view_entities_left", "bad", 1);
     awaitValue("troupe_view_ready", "bad", 0);
     awaitValue("troupe_view_ready", "good", 1);
+  }
+
+  @Test
+  void the_state_of_an_entity_with_durable_effects_is_shown() {
+    EntityTypeKey<Notes.Add> type = EntityTypeKey.create(Notes.Add.class, "Keyed");
+    ReplicatedSharding sharding = ReplicatedSharding.get(node.system());
+    sharding.init(Entity.of(type, it -> new Notes("Keyed|a")), DurableEffects.none(type));
+
+    Waiting.get(
+        sharding
+            .entityRefOnce(type, "a")
+            .<Integer>ask(it -> new Notes.Add("one", it), ManagedNode.TIMEOUT));
+
+    assertThat(node.get("/troupe/entity/present?type=Keyed&id=a").json().path("text").asText())
+        .isEqualTo("1");
   }
 
   /** Only a node with peers has their lag; MonitoringTest compares that row, too. */
