@@ -49,7 +49,7 @@ class KubernetesTest extends Stories {
       assertTrue(pod.get("/ready").isEmpty(), "a founding node is missing");
     }
     assertEquals(2, running().size());
-    assertTrue(api.kubectl("get events").contains("didn't match pod anti-affinity rules"));
+    assertTrue(api.get(ControlPlane.PODS).toString().contains("match pod anti-affinity rules"));
 
     machines.add(1);
     awaitSettled(3);
@@ -121,7 +121,8 @@ class KubernetesTest extends Stories {
   @Test
   void lost_machine_has_its_pod_moved_once_it_is_out_of_service() throws Exception {
     askWithKeys();
-    applyOn(4);
+    // Each zone has a spare machine.
+    applyOn(6);
     String machine = worker("bank-1").machine();
     machines.lose(machine);
     await("Kubernetes to notice", () -> !ControlPlane.isReady(pod("bank-1")));
