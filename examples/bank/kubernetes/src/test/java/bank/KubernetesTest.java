@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
  * An operator's days with the manifests, on Kubernetes' own control plane and real JVMs under load.
  * No ask may fail. See docs/kubernetes.md for what it needs.
  *
- * <p>Run it on a machine that is not overloaded. A node that gets no CPU for 0.6 s counts as
- * failed, which costs the plain asks in progress; the others then log that it is silent.
+ * <p>Run it on a machine that is not overloaded. A node that gets no CPU for 3 s counts as failed,
+ * which costs the plain asks in progress; the others then log that it is silent.
  */
 @Tag("soak")
 class KubernetesTest extends Stories {

@@ -25,12 +25,15 @@ import javax.net.ssl.HttpsURLConnection;
 final class Sandbox {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
-  /** Short pauses, little compiling and few shards, as all pods share this machine. */
+  /**
+   * Short pauses, little compiling, few shards and a long lease, as all pods share this machine.
+   */
   private static final String OPTIONS =
       """
       -Xms400m -Xmx400m -Xmn16m -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
       -Dtroupe.sharding.shards=7 -Dtroupe.management.trust-loopback=off
       -Dpekko.coordinated-shutdown.phases.service-requests-done.timeout=30s
+      -Dtroupe.gateway.lease=3s -Dtroupe.gateway.beat-interval=500ms
       -Dlogback.configurationFile=logback-pod.xml
       """;
 
