@@ -126,6 +126,12 @@ public final class ViewsBenchmark extends Benchmark {
         ratios.range("%.2f to %.2f", 0, 100));
   }
 
+  private static void warmUp(List<DoubleSupplier> turns) {
+    for (DoubleSupplier turn : turns) {
+      double unused = turn.getAsDouble();
+    }
+  }
+
   /** Starts a type on all nodes, whose persistence ids begin with {@code storedAs}. */
   private static Accounts start(
       Application nodes,
@@ -218,7 +224,7 @@ public final class ViewsBenchmark extends Benchmark {
       accounts.start(1);
       DoubleSupplier ours = () -> lagMillis(viewed, row);
       DoubleSupplier theirs = () -> lagMillis(accounts, () -> projected.countOf(id.id()));
-      List.of(ours, theirs, ours, ours).forEach(DoubleSupplier::getAsDouble);
+      warmUp(List.of(ours, theirs, ours, ours));
       compare("ms from a command until its row is read", ours, "a projection and a table", theirs);
     }
   }
@@ -252,7 +258,7 @@ public final class ViewsBenchmark extends Benchmark {
       DoubleSupplier small = pagesAmong(other, rows);
       // LevelDB goes on compacting after the fill, and the code of pages is cold.
       for (int turn = 0; turn < WARM_UP_TURNS_OF_PAGES; turn++) {
-        List.of(large, small).forEach(DoubleSupplier::getAsDouble);
+        warmUp(List.of(large, small));
       }
       compare(
           "ms for %d rows among %,d".formatted(PAGE, 10 * rows),
