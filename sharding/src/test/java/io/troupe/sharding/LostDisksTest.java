@@ -145,7 +145,10 @@ class LostDisksTest {
   @Test
   void an_entity_whose_events_are_in_another_shard_runs_on_a_survivor_that_has_missed_terms()
       throws IOException {
-    cluster = Clusters.start(directory, 4, "troupe.sharding { shards = 5, replicas = 3 }");
+    // The nodes that lose their disks must not have their shards moved first.
+    cluster =
+        Clusters.start(
+            directory, 4, "troupe.sharding { shards = 5, replicas = 3, leave-timeout = 0 }");
     cluster.nodes().forEach(this::admin);
     Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
     Placement placement = StoreNode.get(cluster.system("node-1")).ring().placement().orElseThrow();

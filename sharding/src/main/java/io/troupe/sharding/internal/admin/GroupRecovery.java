@@ -4,6 +4,7 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.RoleKind;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
@@ -89,7 +90,10 @@ final class GroupRecovery {
 
   private CompletionStage<Boolean> recover(GroupStatus status) {
     Members members = status.members();
-    if (status.leader().isPresent()) {
+    if (status.role() == RoleKind.LEADER && !hasMajority(members.voters())) {
+      // A read would prove nothing, as this replica may answer it under its lease.
+      throw refusal("this node has not stepped down as its leader yet: ask again");
+    } else if (status.leader().isPresent()) {
       return read.get().thenApply(isServed -> false);
     } else if (status.lastIndex() == 0 && !holders.contains(status.node())) {
       return CompletableFuture.completedStage(false); // it will follow whoever continues the group
