@@ -24,6 +24,7 @@ class LivenessTest {
           "troupe-entities",
           "troupe-health",
           "troupe-cuts",
+          "troupe-offsets",
           "troupe-scan",
           "troupe-refill",
           "troupe-maintenance",

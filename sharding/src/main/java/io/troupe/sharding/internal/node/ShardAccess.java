@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.node;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
+import io.troupe.sharding.internal.shard.client.PromiseRounds;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * This node's access to the shards. The shards are <em>placed</em> once this node knows which node
@@ -20,15 +22,17 @@ public final class ShardAccess {
   private final Shard.Shared shared;
   private final RestoreGate restoreGate;
   private final LargeItems largeItems;
+  private final PromiseRounds promises;
   private final HostedEntities hosted = new HostedEntities();
   private final CompletableFuture<Shards> placed = new CompletableFuture<>();
   private final CompletableFuture<Shards> open = new CompletableFuture<>();
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
 
-  ShardAccess(Shard.Shared shared, RestoreGate restoreGate) {
+  ShardAccess(ActorSystem<?> system, Shard.Shared shared, RestoreGate restoreGate) {
     this.shared = shared;
     this.restoreGate = restoreGate;
     this.largeItems = new LargeItems(shared.settings().maxUploadBytes());
+    this.promises = new PromiseRounds(system, shared, this::placedNow);
   }
 
   void onPlaced(Shards shards, List<LocalReplica<?, ?, ?>> localReplicas) {
@@ -89,5 +93,10 @@ public final class ShardAccess {
   /** Returns the values that this node's replicas keep while they are read in pieces. */
   public LargeItems largeItems() {
     return largeItems;
+  }
+
+  /** Returns the way to the promises that the leaders of shards give about offsets. */
+  public PromiseRounds promises() {
+    return promises;
   }
 }

@@ -43,7 +43,7 @@ record ShardGroups(
       LocalReplica<Command, Query, Reply> replica =
           LocalReplica.open(
               host,
-              describe(number, count, database, link, shared.settings()),
+              describe(number, count, database, link, shared),
               StoreSettings.GROUP_OPTIONS,
               first.nodesOf(number),
               /* areFirstMembers= */ !first.moved().contains(number),
@@ -56,7 +56,8 @@ record ShardGroups(
   }
 
   private static ReplicatedGroup<Command, Query, Reply> describe(
-      int number, int count, ShardDatabase database, ReplicaLink link, StoreSettings settings) {
+      int number, int count, ShardDatabase database, ReplicaLink link, Shard.Shared shared) {
+    StoreSettings settings = shared.settings();
     return ReplicatedGroup.onDisk(
         NAME + number,
         () ->
@@ -71,7 +72,7 @@ record ShardGroups(
                         settings.maxUnwrittenBytes(count),
                         settings.cacheBytes() / count,
                         link)),
-        new ProtobufCodec<>(Command.parser()),
+        new CommandCodec(link.promises(), shared.compatibility()),
         new ProtobufCodec<>(Query.parser()),
         new ProtobufCodec<>(Reply.parser()));
   }

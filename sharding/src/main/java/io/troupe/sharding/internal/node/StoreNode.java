@@ -85,7 +85,7 @@ public final class StoreNode implements Extension {
             run.clock(),
             run.scheduler(),
             executor);
-    this.shards = new ShardAccess(shared, restoreGate);
+    this.shards = new ShardAccess(system, shared, restoreGate);
     this.database =
         new ShardDatabase(
             host.surroundings(),

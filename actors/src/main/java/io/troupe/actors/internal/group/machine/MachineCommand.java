@@ -36,8 +36,8 @@ public sealed interface MachineCommand extends Awaited {
   /**
    * Those who wait for the commands of one frame.
    *
-   * @param firstIndex the frame's first index
-   * @param requests one for each command of the frame, in order; empty if nobody waits any more
+   * @param firstIndex the index of the frame's first command after the leader's preface, if any
+   * @param requests one for each command from there, in order; empty if nobody waits any more
    */
   record Waiting(long firstIndex, List<Request.Write> requests) {}
 

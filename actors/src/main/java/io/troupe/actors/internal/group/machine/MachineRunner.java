@@ -69,7 +69,7 @@ final class MachineRunner<C, Q, R> {
     for (Frame frame : message.frames()) {
       List<Request.Write> waiting = List.of();
       if (next < message.waiting().size()
-          && message.waiting().get(next).firstIndex() == frame.firstIndex()) {
+          && message.waiting().get(next).firstIndex() <= frame.lastIndex()) {
         waiting = message.waiting().get(next).requests();
         next++;
       }
@@ -125,6 +125,7 @@ final class MachineRunner<C, Q, R> {
       return;
     }
     long onDiskAlready = onDisk == null ? 0 : onDisk.appliedIndex();
+    int unawaited = frame.count() - waiting.size(); // none, all, or the leader's preface
     for (int i = 0; i < frame.count(); i++) {
       ByteBuffer command = FrameCommands.next(bytes);
       if (applied < onDiskAlready) {
@@ -132,7 +133,7 @@ final class MachineRunner<C, Q, R> {
         continue;
       }
       Optional<ReplyTo> caller =
-          waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.get(i).replyTo());
+          i < unawaited ? Optional.empty() : Optional.of(waiting.get(i - unawaited).replyTo());
       if (skippedIndexes.contains(applied + 1)) {
         applied++;
         String what = "the command at index " + applied + " is left out, as configured";

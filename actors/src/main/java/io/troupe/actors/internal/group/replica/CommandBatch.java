@@ -53,6 +53,15 @@ final class CommandBatch {
     return Bytes.wrap(bytes.hasRemaining() ? Arrays.copyOf(all, bytes.position()) : all);
   }
 
+  /** The bytes of a frame that begins with a command for which nobody waits. */
+  Bytes encodedAfter(byte[] preface) {
+    ByteBuffer frame =
+        ByteBuffer.allocate(FrameCommands.MAX_LENGTH_BYTES + preface.length + sizeBytes());
+    FrameCommands.put(frame, preface);
+    frame.put(bytes.array(), 0, sizeBytes());
+    return Bytes.wrap(Arrays.copyOf(frame.array(), frame.position()));
+  }
+
   private void ensureRoom(int more) {
     if (bytes.remaining() < more) {
       int size = Math.max(bytes.capacity() * 2, bytes.position() + more);

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.Codec;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.group.client.ReplyTo;
@@ -8,6 +9,7 @@ import io.troupe.actors.internal.group.log.ReplicaLog;
 import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.actors.spi.FrameCommands;
+import io.troupe.actors.spi.PrefacingCodec;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
@@ -16,6 +18,7 @@ import io.troupe.protocols.raft.RoleKind;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,7 @@ final class LeaderWrites {
   private static final int MANY_COMMANDS = 32;
 
   private final GroupContext context;
+  private final Codec<Object> commands;
   private final RaftReplica raft;
   private final Consumer<RaftInput> step;
   private final RequestRouter router;
@@ -56,12 +60,14 @@ final class LeaderWrites {
 
   LeaderWrites(
       GroupContext context,
+      Codec<Object> commands,
       RaftReplica raft,
       Consumer<RaftInput> step,
       RequestRouter router,
       ReplicaLog log,
       ReplicaMachine machine) {
     this.context = context;
+    this.commands = commands;
     this.raft = raft;
     this.step = step;
     this.router = router;
@@ -107,9 +113,20 @@ final class LeaderWrites {
       lastBytes = batch.sizeBytes();
       lastNanos = context.now();
       proposing = batch;
-      step.accept(new RaftInput.Propose(++lastId, batch.count(), batch.encoded()));
+      step.accept(proposalOf(batch));
       proposing = null;
     }
+  }
+
+  private RaftInput.Propose proposalOf(CommandBatch batch) {
+    Optional<Object> preface =
+        commands instanceof PrefacingCodec<Object> prefacing
+            ? prefacing.preface(raft.term(), raft.log().last().index() + 1)
+            : Optional.empty();
+    return preface.isEmpty()
+        ? new RaftInput.Propose(++lastId, batch.count(), batch.encoded())
+        : new RaftInput.Propose(
+            ++lastId, batch.count() + 1, batch.encodedAfter(commands.encode(preface.get())));
   }
 
   private boolean diskHasRoom() {

@@ -52,7 +52,8 @@ final class PendingFrames {
         newestNanos = nowNanos - next.addedNanos;
         quickestNanos = Math.min(quickestNanos, newestNanos);
         if (!next.requests.isEmpty()) {
-          waiting.add(new MachineCommand.Waiting(next.firstIndex, next.requests));
+          long afterPreface = frame.lastIndex() + 1 - next.requests.size();
+          waiting.add(new MachineCommand.Waiting(afterPreface, next.requests));
         }
       }
     }

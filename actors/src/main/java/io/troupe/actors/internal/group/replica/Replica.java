@@ -92,7 +92,9 @@ final class Replica {
 
     FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine());
     LeaderReads reads = new LeaderReads(raft, step, router, data.machine());
-    LeaderWrites writes = new LeaderWrites(context, raft, step, router, data.log(), data.machine());
+    LeaderWrites writes =
+        new LeaderWrites(
+            context, setup.group().commands(), raft, step, router, data.log(), data.machine());
     this.follower = new FollowerRole(raft, router, followerReads, timer);
     this.candidate = new CandidateRole(router, followerReads);
     this.leader = new LeaderRole(context, writes, reads, membersChange, handOver, router, timer);

@@ -1,8 +1,11 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.client.PromiseRounds;
+import io.troupe.sharding.internal.shard.client.PromiseRounds.Promise;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +18,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 
 /**
@@ -31,17 +33,24 @@ final class ChangeFeed {
   private static final Comparator<Subscription> OLDEST_FIRST =
       Comparator.comparingLong(Subscription::number);
 
+  private static final CompletionStage<Void> KNOWN = CompletableFuture.allOf();
+
   private record Waiter(long offset, CompletableFuture<Done> passed) {}
 
   private final Shard shard;
   private final Function<Integer, Set<Subscription>> subscribersOf;
-  private final LongSupplier clock;
+  private final PromiseRounds promises;
+  private final NodeRun run;
   private final Set<Cursor> cursors = new HashSet<>();
 
   /** At most one for each live query. */
   private final List<Waiter> waiters = new ArrayList<>();
 
   private long passed;
+
+  /** The shard never has an offset beyond {@link #passed} and up to this one. */
+  private long promised;
+
   private long movedAtNanos;
   private boolean isRefreshing;
   private boolean isPassing;
@@ -49,11 +58,16 @@ final class ChangeFeed {
   /**
    * @param subscribersOf the queries of this node that wait for a topic
    */
-  ChangeFeed(Shard shard, Function<Integer, Set<Subscription>> subscribersOf, LongSupplier clock) {
+  ChangeFeed(
+      Shard shard,
+      Function<Integer, Set<Subscription>> subscribersOf,
+      PromiseRounds promises,
+      NodeRun run) {
     this.shard = shard;
     this.subscribersOf = subscribersOf;
-    this.clock = clock;
-    this.movedAtNanos = clock.getAsLong() - PASS_INTERVAL.toNanos();
+    this.promises = promises;
+    this.run = run;
+    this.movedAtNanos = run.clock().getAsLong() - PASS_INTERVAL.toNanos();
   }
 
   /** The progress of one query in this shard. Its fields are guarded by the feed's lock. */
@@ -109,7 +123,7 @@ final class ChangeFeed {
     /** Returns the offset up to which the shard has nothing more for the query, and never will. */
     long completeTo() {
       synchronized (ChangeFeed.this) {
-        return isBehind() ? readTo : Math.max(readTo, passed);
+        return isBehind() ? readTo : Math.max(readTo, knownTo());
       }
     }
 
@@ -163,7 +177,7 @@ final class ChangeFeed {
 
   private void onChanges(ChangedTopics changes) {
     Set<Subscription> toWake = new TreeSet<>(OLDEST_FIRST);
-    List<Waiter> served = new ArrayList<>();
+    List<Waiter> served;
     synchronized (this) {
       if (changes.getTo() <= passed) {
         return;
@@ -177,11 +191,36 @@ final class ChangeFeed {
         }
       }
       passed = changes.getTo();
-      movedAtNanos = clock.getAsLong();
-      waiters.removeIf(waiter -> waiter.offset() <= passed && served.add(waiter));
+      served = moved();
     }
     toWake.forEach(Subscription::wake);
     served.forEach(waiter -> waiter.passed().complete(Done.getInstance()));
+  }
+
+  /** A promise counts only when the feed has heard of all that came before it. */
+  private void onPromise(Promise promise) {
+    List<Waiter> served;
+    synchronized (this) {
+      if (promise.after() > passed) {
+        return;
+      }
+      promised = Math.max(promised, promise.upTo());
+      served = moved();
+    }
+    served.forEach(waiter -> waiter.passed().complete(Done.getInstance()));
+  }
+
+  /** Notes that more is known, and takes out the waiters for which that is enough. */
+  private synchronized List<Waiter> moved() {
+    movedAtNanos = run.clock().getAsLong();
+    List<Waiter> served = new ArrayList<>();
+    waiters.removeIf(waiter -> waiter.offset() <= knownTo() && served.add(waiter));
+    return served;
+  }
+
+  /** Returns the offset up to which the feed has heard of all changes that there will ever be. */
+  private synchronized long knownTo() {
+    return Math.max(passed, promised);
   }
 
   private synchronized long passed() {
@@ -223,12 +262,12 @@ final class ChangeFeed {
     toWake.forEach(Subscription::wake);
   }
 
-  /** A busy shard passes an offset by itself. To an idle one, a single write is sent for all. */
+  /** A busy shard passes an offset by itself. An idle one is asked once for all queries. */
   private CompletionStage<Done> awaitPassed(long offset) {
     Waiter waiter = new Waiter(offset, new CompletableFuture<>());
     long pauseNanos;
     synchronized (this) {
-      if (offset <= passed) {
+      if (offset <= knownTo()) {
         return CompletableFuture.completedStage(Done.getInstance());
       }
       waiters.add(waiter);
@@ -236,7 +275,7 @@ final class ChangeFeed {
         return waiter.passed();
       }
       isPassing = true;
-      pauseNanos = movedAtNanos + PASS_INTERVAL.toNanos() - clock.getAsLong();
+      pauseNanos = movedAtNanos + PASS_INTERVAL.toNanos() - run.clock().getAsLong();
     }
     if (pauseNanos > 0) {
       shard.schedule(Duration.ofNanos(pauseNanos), this::pass);
@@ -255,18 +294,38 @@ final class ChangeFeed {
     if (needed == 0) {
       return;
     }
-    CompletionStage<Void> known = CompletableFuture.allOf();
-    (shard.isHere() ? known : ask(false))
-        .thenCompose(
-            asked ->
-                passed() >= needed ? known : shard.pass(needed).thenCompose(done -> ask(false)))
+    promises
+        .ask(shard, needed)
+        .thenCompose(promise -> promise.map(this::accept).orElseGet(() -> passByWrite(needed)))
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {
                 failWaiters(failure);
               }
-              shard.schedule(PASS_INTERVAL, this::pass);
+              if (goesOnPassing()) {
+                shard.schedule(PASS_INTERVAL, this::pass);
+              }
             });
+  }
+
+  private synchronized boolean goesOnPassing() {
+    isPassing = !waiters.isEmpty();
+    return isPassing;
+  }
+
+  private CompletionStage<Void> accept(Promise promise) {
+    return (passed() >= promise.after() ? KNOWN : ask(false)).thenRun(() -> onPromise(promise));
+  }
+
+  private CompletionStage<Void> passByWrite(long needed) {
+    return (shard.isHere() ? KNOWN : ask(false))
+        .thenCompose(
+            asked ->
+                passed() >= needed
+                    ? KNOWN
+                    : shard
+                        .passAndReserve(needed, run.currentMicros())
+                        .thenCompose(done -> ask(false)));
   }
 
   private void failWaiters(Throwable failure) {

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
+import io.troupe.sharding.internal.shard.client.PromiseRounds;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
@@ -23,17 +24,19 @@ final class LiveQueries implements Extension {
       new AbstractExtensionId<>() {
         @Override
         public LiveQueries createExtension(ExtendedActorSystem system) {
-          return new LiveQueries(Plugins.get(system).run().clock());
+          return new LiveQueries(Plugins.get(system));
         }
       };
 
-  private final LongSupplier clock;
+  private final NodeRun run;
+  private final PromiseRounds promises;
   private final AtomicLong started = new AtomicLong();
   private final Map<Shard, ChangeFeed> feeds = new ConcurrentHashMap<>();
   private final Map<Integer, Set<Subscription>> byTopic = new ConcurrentHashMap<>();
 
-  private LiveQueries(LongSupplier clock) {
-    this.clock = clock;
+  private LiveQueries(Plugins plugins) {
+    this.run = plugins.run();
+    this.promises = plugins.shards().promises();
   }
 
   static LiveQueries get(ActorSystem system) {
@@ -70,7 +73,9 @@ final class LiveQueries implements Extension {
 
   private ChangeFeed feedOf(Shard shard) {
     return feeds.computeIfAbsent(
-        shard, any -> new ChangeFeed(shard, topic -> byTopic.getOrDefault(topic, Set.of()), clock));
+        shard,
+        any ->
+            new ChangeFeed(shard, topic -> byTopic.getOrDefault(topic, Set.of()), promises, run));
   }
 
   private synchronized void open(Subscription query, int[] topics) {

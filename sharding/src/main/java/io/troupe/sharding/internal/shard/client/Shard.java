@@ -21,6 +21,7 @@ import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadChanges;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.LeaderPromises;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import java.time.Duration;
 import java.util.List;
@@ -357,6 +358,21 @@ public final class Shard {
   public CompletionStage<?> pass(long offset) {
     return write(
         Command.newBuilder().setPassOffset(PassOffset.newBuilder().setOffset(offset)).build());
+  }
+
+  /**
+   * Does the same as {@link #pass}, and lets the leader promise the offsets of the next seconds, if
+   * all nodes understand that.
+   *
+   * @param clock in microseconds since 1970
+   */
+  public CompletionStage<?> passAndReserve(long offset, long clock) {
+    PassOffset.Builder pass = PassOffset.newBuilder().setOffset(offset).setReserveAt(clock);
+    return knowsPromises() ? write(Command.newBuilder().setPassOffset(pass).build()) : pass(offset);
+  }
+
+  boolean knowsPromises() {
+    return shared.compatibility().level() >= LeaderPromises.LEVEL;
   }
 
   private CompletionStage<Page> page(

@@ -32,6 +32,7 @@ public final class ReplicaLink {
 
   private final LargeItems largeItems;
   private final FrozenCuts cuts = new FrozenCuts();
+  private final LeaderPromises promises = new LeaderPromises();
   private volatile Status status = new Status(false, false, false, 0, 0);
   private volatile @Nullable Consumer<ChangedTopics> watcher;
 
@@ -141,6 +142,11 @@ public final class ReplicaLink {
   /** Returns the states that the replica has frozen for cuts. */
   public FrozenCuts cuts() {
     return cuts;
+  }
+
+  /** Returns what this node promises about offsets as the shard's leader. */
+  public LeaderPromises promises() {
+    return promises;
   }
 
   void publish(Status now) {

@@ -28,6 +28,7 @@ import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
 import io.troupe.sharding.internal.shard.machine.records.Remembered;
 import io.troupe.sharding.internal.shard.machine.records.Replies;
+import io.troupe.sharding.internal.shard.machine.records.Reservation;
 import io.troupe.sharding.internal.shard.machine.records.ShardReader;
 import io.troupe.sharding.internal.shard.machine.records.Snapshots;
 import io.troupe.sharding.internal.shard.machine.records.StateIndex;
@@ -64,6 +65,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Counters counters;
+  private final Reservation reservation;
   private final Streams streams;
   private final OffsetIndex offsetIndex;
   private final RecentChanges recent;
@@ -116,6 +118,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
+    this.reservation = new Reservation(keys, shards, overlay, counters);
     this.recent = new RecentChanges(counters, shards);
     StateIndex stateIndex = new StateIndex(keys, overlay, database);
     this.changes = new ChangeIndex(keys, overlay);
@@ -182,6 +185,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     offsetIndex.reset();
     recent.stop();
     announcedOffset = 0;
+    reservation.read();
     loading.read();
     sessions.read();
     events.read();
@@ -238,7 +242,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   public Reply apply(Command command, long index) {
     Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
-    if (!inner.hasCheckpoint() && !inner.hasDigestReport()) { // or a shard would never rest
+    // If these counted as changes, a shard would never rest.
+    if (!inner.hasCheckpoint() && !inner.hasDigestReport() && !inner.hasPreface()) {
       digest.decided(reply);
     }
     return inner.hasDropDelivery() && reply.getRefused().getReason() == Refused.Reason.NOT_NEXT
@@ -291,7 +296,11 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case DROP_VIEW -> views.drop(command.getDropView());
       case INDEX_STATES -> states.indexOlder();
       case PASS_OFFSET -> {
-        counters.pass(command.getPassOffset().getOffset());
+        reservation.apply(command.getPassOffset());
+        yield Replies.DONE;
+      }
+      case PREFACE -> {
+        reservation.apply(command.getPreface());
         yield Replies.DONE;
       }
       case REMEMBER -> remembered.change(command.getRemember());
@@ -391,6 +400,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   }
 
   private void announceChanges() {
+    link.promises().onApplied(applied, counters.passed(), reservation);
     if (link.isWatched() && counters.passed() > announcedOffset) {
       link.announce(recent.after(announcedOffset));
     }

@@ -56,7 +56,7 @@ public final class Holds {
     return switch (command.getBodyCase()) {
       case REQUEST -> isWrite(command.getRequest().getCommand());
       case PART -> command.getPart().getLast();
-      case CUT_STEP, CLAIM, CLAIM_TYPE, PASS_OFFSET, CHECKPOINT, DIGEST_REPORT -> false;
+      case CUT_STEP, CLAIM, CLAIM_TYPE, PASS_OFFSET, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
       default -> true;
     };
   }

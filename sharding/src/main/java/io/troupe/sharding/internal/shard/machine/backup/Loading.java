@@ -59,7 +59,7 @@ public final class Loading {
     return isLoading()
         && switch (command.getBodyCase()) {
           case REQUEST -> defers(command.getRequest().getCommand());
-          case LOAD, PART, CHECKPOINT, DIGEST_REPORT -> false;
+          case LOAD, PART, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
           default -> true;
         };
   }

@@ -29,6 +29,11 @@ public record ShardKeys(int shard) {
     return of('c', 0).array();
   }
 
+  /** The numbers of {@code Reservation}. */
+  public byte[] reservation() {
+    return of('L', 0).array();
+  }
+
   /** A LoadStatus; there is none unless a restore has begun. */
   public byte[] loadStatus() {
     return ofText('l', "s");
