@@ -53,6 +53,11 @@ enum ShardingContestant {
    * @param node its number in {@code spec}; the number after the last gives a client without shards
    */
   ActorSystem<Void> start(ClusterSpec spec, int node) {
+    return start(spec, node, "");
+  }
+
+  /** Does the same with further settings, in HOCON. */
+  ActorSystem<Void> start(ClusterSpec spec, int node, String more) {
     boolean isClient = node == spec.ports().size();
     String own =
         """
@@ -73,7 +78,7 @@ enum ShardingContestant {
                 isClient ? "client" : ROLE,
                 spec.directory());
     ActorSystem<Void> system =
-        Nodes.start("tally", isClient ? 0 : spec.ports().get(node), own + settings);
+        Nodes.start("tally", isClient ? 0 : spec.ports().get(node), own + settings + more);
     sharding(system)
         .init(
             Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node))

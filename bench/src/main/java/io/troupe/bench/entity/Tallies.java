@@ -21,11 +21,16 @@ final class Tallies implements AutoCloseable {
 
   /** Starts the nodes, and after them a client without shards if one is wanted. */
   Tallies(Path directory, boolean hasClient) {
+    this(directory, hasClient, "");
+  }
+
+  /** Does the same with further settings, in HOCON. */
+  Tallies(Path directory, boolean hasClient, String settings) {
     ClusterSpec spec = ClusterSpec.onFreePorts(directory);
     this.nodes =
         new Nodes(
             ClusterSpec.NODES + (hasClient ? 1 : 0),
-            node -> ShardingContestant.TROUPE.start(spec, node));
+            node -> ShardingContestant.TROUPE.start(spec, node, settings));
   }
 
   Nodes nodes() {
