@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -63,8 +65,7 @@ final class SparseEvents implements AutoCloseable {
 
   /** Prints a row with the medians of the pairs. */
   void run(Duration warmUp, int pairs, Duration turn, Table table) throws IOException {
-    IntStream.range(0, Tallies.ENTITIES)
-        .forEach(entity -> tallies.ask(entity, false, TIMEOUT).toCompletableFuture().join());
+    Waiting.until("all entities run", TIMEOUT, () -> Optional.of(doAllAnswer()).filter(all -> all));
     besideQuery(warmUp);
     delayMillis.clear();
     List<Cost> alone = new ArrayList<>();
@@ -84,6 +85,16 @@ final class SparseEvents implements AutoCloseable {
         median(added, Cost::cpuNanos) / 1e6,
         delays.median(),
         delays.percentile(99));
+  }
+
+  /** An ask may be lost while the store is founded and its leaders spread. */
+  private boolean doAllAnswer() {
+    List<CompletionStage<Boolean>> answers =
+        IntStream.range(0, Tallies.ENTITIES)
+            .mapToObj(entity -> tallies.ask(entity, false, Duration.ofSeconds(10)))
+            .map(ask -> ask.handle((answer, failure) -> failure == null))
+            .toList();
+    return !answers.stream().map(it -> it.toCompletableFuture().join()).toList().contains(false);
   }
 
   private static double median(List<Cost> costs, ToDoubleFunction<Cost> figure) {

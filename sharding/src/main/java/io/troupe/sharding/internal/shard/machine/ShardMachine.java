@@ -242,13 +242,21 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   public Reply apply(Command command, long index) {
     Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
-    // If these counted as changes, a shard would never rest.
-    if (!inner.hasCheckpoint() && !inner.hasDigestReport() && !inner.hasPreface()) {
+    if (countsAsChange(inner)) {
       digest.decided(reply);
     }
     return inner.hasDropDelivery() && reply.getRefused().getReason() == Refused.Reason.NOT_NEXT
         ? Replies.DONE
         : reply;
+  }
+
+  /** Replicas compare digests after a change. If these commands counted, no shard would rest. */
+  private static boolean countsAsChange(Command command) {
+    return switch (command.getBodyCase()) {
+      case CHECKPOINT, DIGEST_REPORT, PREFACE -> false;
+      case PASS_OFFSET -> command.getPassOffset().getReserveAt() == 0;
+      default -> true;
+    };
   }
 
   private Reply carryOut(Command command, long index) {

@@ -3,11 +3,13 @@ package io.troupe.sharding.internal.shard.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.PromiseMessage;
+import io.troupe.sharding.internal.proto.store.Request;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -106,6 +108,20 @@ class LeaderPromisesTest {
     }
 
     assertThat(lastOffset()).isLessThan(OFFSET + 11 * SECOND);
+  }
+
+  @Test
+  void a_reservation_does_not_make_replicas_compare_digests() {
+    Request.Builder request = Request.newBuilder().setRun(1).setOldest(1);
+    Command checkpoint =
+        Command.newBuilder().setCheckpoint(Checkpoint.getDefaultInstance()).build();
+    shard.apply(
+        Command.newBuilder().setRequest(request.setNumber(1).setCommand(checkpoint)).build());
+    request.setNumber(2).setCommand(reserve(OFFSET + SECOND, NOW));
+
+    shard.applyAll(propose(leader, 2, Command.newBuilder().setRequest(request).build()));
+
+    assertThat(shard.status().hasChanged()).isFalse();
   }
 
   @Test
