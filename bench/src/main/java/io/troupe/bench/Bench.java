@@ -8,6 +8,7 @@ import io.troupe.bench.entity.QueriesBenchmark;
 import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
+import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.FailoverBenchmark;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Command;
       EntityBenchmark.class,
       SingletonBenchmark.class,
       EventsBenchmark.class,
+      FillBenchmark.class,
       OnceBenchmark.class,
       ViewsBenchmark.class,
       StoreBenchmark.class,

@@ -44,6 +44,14 @@ public enum Figure {
   STORED_EVENTS("events in the store", "%,.0f"),
   /** Entities that have stored an event and have left memory. */
   SLEEPING_ENTITIES("sleeping entities", "%,.0f"),
+  /** The measured time. */
+  SECONDS("s", "%.1f"),
+  /** The longest time in which no write at all was answered. */
+  SILENCE_MILLIS("silence ms", "%,.0f"),
+  /** The slowest read beside the writes. */
+  READ_MILLIS("read ms", "%,.0f"),
+  /** The size of all events that were acknowledged. */
+  GIGABYTES("GB", "%.1f"),
   /** Events that were acknowledged, read back, and compared. */
   VERIFIED("read back", "%,.0f");
 

@@ -1,9 +1,11 @@
 package io.troupe.bench.events;
 
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -25,6 +27,14 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   /** With the other fields, an event has 500 bytes. */
   private static final int TEXT_LENGTH = 469;
 
+  /** An event with such a text has 2,000 bytes. */
+  static final int LONG_TEXT_LENGTH = 1_969;
+
+  /** The number of events that one {@link PostLong} stores. */
+  static final int LONG_EVENTS = 10;
+
+  private static final int OTHER_FIELDS_BYTES = 31;
+
   /** Texts are pieces of this one, so they can be checked, and cannot be compressed away. */
   private static final String TEXTS = randomText(4 << 20);
 
@@ -40,6 +50,8 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     }
   }
 
+  record PostLong(ActorRef<Reply> replyTo) implements Command {}
+
   record Get(ActorRef<Reply> replyTo) implements Command {}
 
   record Stop(ActorRef<Reply> replyTo) implements Command {}
@@ -48,6 +60,11 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   record Reply(long count, int node) implements Cbor {}
 
   record Posted(long number, int textId, String text) implements Cbor {
+    static Posted random(long number, int length) {
+      int textId = ThreadLocalRandom.current().nextInt(TEXTS.length() - length);
+      return new Posted(number, textId, TEXTS.substring(textId, textId + length));
+    }
+
     boolean isIntact() {
       return text.length() == TEXT_LENGTH && TEXTS.startsWith(text, textId);
     }
@@ -66,6 +83,10 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     this.hasSnapshots = hasSnapshots;
     this.hash = hashOf(id);
     this.tags = Set.of(tagOf(id));
+  }
+
+  static int eventBytes(int textLength) {
+    return textLength + OTHER_FIELDS_BYTES;
   }
 
   private static int hashOf(PersistenceId id) {
@@ -97,9 +118,19 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
                 Effect()
                     .persist(new Posted(state.count() + 1, post.textId(), post.text()))
                     .thenReply(post.replyTo(), this::reply))
+        .onCommand(
+            PostLong.class,
+            (state, post) ->
+                Effect().persist(longEvents(state)).thenReply(post.replyTo(), this::reply))
         .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), reply(state)))
         .onCommand(Stop.class, stop -> Effect().stop().thenReply(stop.replyTo(), this::reply))
         .build();
+  }
+
+  private static List<Posted> longEvents(State state) {
+    return IntStream.rangeClosed(1, LONG_EVENTS)
+        .mapToObj(next -> Posted.random(state.count() + next, LONG_TEXT_LENGTH))
+        .toList();
   }
 
   private Reply reply(State state) {

@@ -48,12 +48,22 @@ final class Accounts {
 
   /** Has an entity store an event, asked at the given node. */
   CompletionStage<Reply> post(int entity, int node) {
-    sent.incrementAndGet(entity);
-    return ask(entity, node, Account.Post::random)
+    return post(entity, node, Account.Post::random, 1);
+  }
+
+  /** Has an entity store several long events. */
+  CompletionStage<Reply> postLong(int entity) {
+    return post(entity, 0, Account.PostLong::new, Account.LONG_EVENTS);
+  }
+
+  private CompletionStage<Reply> post(
+      int entity, int node, Function<ActorRef<Reply>, Command> command, int count) {
+    sent.addAndGet(entity, count);
+    return ask(entity, node, command)
         .thenApplyAsync(
             reply -> {
-              acknowledged.incrementAndGet(entity);
-              events.increment();
+              acknowledged.addAndGet(entity, count);
+              events.add(count);
               return reply;
             },
             Runnable::run);
@@ -126,7 +136,20 @@ final class Accounts {
     return read.sum();
   }
 
-  private String persistenceId(int entity) {
+  /** Fails unless each entity counts as many events as it has acknowledged. */
+  void checkCounts() {
+    forEach(
+        IntStream.range(0, sent.length()),
+        entity ->
+            askTwice(entity, Account.Get::new)
+                .thenApply(
+                    reply -> {
+                      checkCount(entity, reply.count());
+                      return reply;
+                    }));
+  }
+
+  String persistenceId(int entity) {
     return PersistenceId.of(type.name(), prefix + entity).id();
   }
 

@@ -13,6 +13,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class Application implements AutoCloseable {
   private static final String SYSTEM = "accounts";
 
+  /** Entities whose ids begin with this take no snapshots. */
+  static final String WITHOUT_SNAPSHOTS = "plain";
+
   private final Store store;
-  private final Nodes nodes;
+  private final int shards;
+  private final ClusterSpec spec;
+  private Nodes nodes;
   private final List<ClusterSharding> shardings = new ArrayList<>();
   private final @Nullable Postgres database;
 
@@ -30,9 +37,10 @@ final class Application implements AutoCloseable {
     this.store = deployment.store();
     this.database =
         store == Store.POSTGRESQL ? new Postgres(directory, deployment.standbys()) : null;
-    ClusterSpec spec = new ClusterSpec(directory, FreePorts.take(deployment.nodes()));
+    this.shards = deployment.shards();
+    this.spec = new ClusterSpec(directory, FreePorts.take(deployment.nodes()));
     try {
-      this.nodes = new Nodes(deployment.nodes(), node -> start(spec, node));
+      this.nodes = newNodes();
       if (database != null) {
         SchemaUtils.createIfNotExists(nodes.system(0)).toCompletableFuture().join();
       }
@@ -42,8 +50,27 @@ final class Application implements AutoCloseable {
     }
   }
 
-  private ActorSystem<Void> start(ClusterSpec spec, int node) {
-    ActorSystem<Void> system = Nodes.start(SYSTEM, spec.ports().get(node), settings(spec));
+  private Nodes newNodes() {
+    return new Nodes(spec.ports().size(), node -> start(node, spec.ports().get(node)));
+  }
+
+  void stopNodes() {
+    nodes.close();
+    shardings.clear();
+  }
+
+  /** Starts the stopped nodes on their data. */
+  void startNodes() {
+    nodes = newNodes();
+  }
+
+  /** Starts a further node, which the caller must stop. */
+  ActorSystem<Void> join() {
+    return start(size(), FreePorts.take(1).get(0));
+  }
+
+  private ActorSystem<Void> start(int node, int port) {
+    ActorSystem<Void> system = Nodes.start(SYSTEM, port, settings());
     ClusterSharding sharding = store.sharding(system);
     shardings.add(sharding);
     for (EntityTypeKey<Account.Command> type : List.of(Account.TYPE, Account.UNDER_LEASE)) {
@@ -54,15 +81,17 @@ final class Application implements AutoCloseable {
                   new Account(
                       PersistenceId.of(type.name(), context.getEntityId()),
                       node,
-                      store != Store.NOTHING)));
+                      store != Store.NOTHING
+                          && !context.getEntityId().startsWith(WITHOUT_SNAPSHOTS))));
     }
     return system;
   }
 
-  private String settings(ClusterSpec spec) {
+  private String settings() {
     String place =
         database == null
-            ? "troupe.data-dir = \"%s\"".formatted(spec.directory())
+            ? "troupe.data-dir = \"%s\", troupe.sharding.shards = %d"
+                .formatted(spec.directory(), shards)
             : "pekko-persistence-jdbc.shared-databases.slick.db.url = \"%s\""
                 .formatted(database.url() + "&reWriteBatchedInserts=true");
     return """
@@ -92,6 +121,16 @@ final class Application implements AutoCloseable {
 
   String databaseUrl() {
     return Objects.requireNonNull(database).url();
+  }
+
+  /** Runs a statement on the database. */
+  void execute(String sql) {
+    Objects.requireNonNull(database).execute(sql);
+  }
+
+  <J extends ReadJournal> J readJournal(Class<J> kind) {
+    return PersistenceQuery.get(system(0))
+        .getReadJournalFor(kind, store.readJournal().orElseThrow());
   }
 
   int size() {

@@ -12,6 +12,8 @@ import java.util.Optional;
 record Contestant(String option, String title, Deployment deployment) {
   static final Contestant TROUPE =
       new Contestant("troupe", "Troupe", new Deployment(Store.TROUPE, 3, 0));
+  static final Contestant MANY_SHARDS =
+      new Contestant("troupe-127", "127 shards", new Deployment(Store.TROUPE, 3, 0, 127));
   static final Contestant PG3 =
       new Contestant("postgresql-3", "PG3", new Deployment(Store.POSTGRESQL, 3, 2));
   static final Contestant PG1 =
@@ -23,6 +25,7 @@ record Contestant(String option, String title, Deployment deployment) {
   private static final List<Contestant> NAMED =
       List.of(
           TROUPE,
+          MANY_SHARDS,
           PG3,
           PG1,
           new Contestant(

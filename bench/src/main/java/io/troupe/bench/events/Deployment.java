@@ -4,5 +4,10 @@ package io.troupe.bench.events;
  * The nodes of an application, and its store.
  *
  * @param standbys of PostgreSQL's primary server
+ * @param shards of Troupe
  */
-public record Deployment(Store store, int nodes, int standbys) {}
+public record Deployment(Store store, int nodes, int standbys, int shards) {
+  public Deployment(Store store, int nodes, int standbys) {
+    this(store, nodes, standbys, 31);
+  }
+}

@@ -19,15 +19,20 @@ public final class EntityWorkload implements Workload {
   private static final int SLEEPERS_PER_ENTITY = 5;
   private static final int MAX_CREATED = 2_000_000;
 
+  /** The events of {@link Load#AFTER_HISTORY}: ten gigabytes. */
+  private static final int HISTORY_EVENTS = Integer.getInteger("bench.history-events", 5_000_000);
+
   private final Deployment deployment;
   private final int entities;
   private final Path directory;
   private final Application nodes;
   private final Accounts usual;
   private final Accounts leased;
+  private final Accounts plain;
   private final Accounts created;
   private final AtomicInteger createdCount = new AtomicInteger();
   private int sleepingCount;
+  private int historyEvents;
 
   /** The events that the last turn of {@link Load#MANY_EVENTS} stored. */
   private long eventsOfTurn;
@@ -46,6 +51,7 @@ public final class EntityWorkload implements Workload {
     this.nodes = new Application(deployment, directory);
     this.usual = new Accounts(nodes, Account.TYPE, "usual", TEN_TIMES * entities);
     this.leased = new Accounts(nodes, Account.UNDER_LEASE, "usual", entities);
+    this.plain = new Accounts(nodes, Account.TYPE, Application.WITHOUT_SNAPSHOTS, entities);
     this.created = new Accounts(nodes, Account.TYPE, "new", MAX_CREATED);
     try {
       usual.start(1);
@@ -61,6 +67,14 @@ public final class EntityWorkload implements Workload {
       case FIRST_EVENTS, CREATE, SLEEPERS, MORE_SLEEPERS -> {}
       case PERSIST_UNDER_LEASE, ANSWERS_UNDER_LEASE, LOCAL_ANSWERS_UNDER_LEASE ->
           leased.start(entities);
+      case WITHOUT_SNAPSHOTS -> plain.start(entities);
+      case AFTER_HISTORY -> {
+        if (historyEvents == 0) {
+          History.fill(nodes, HISTORY_EVENTS);
+          historyEvents = HISTORY_EVENTS;
+        }
+        usual.start(entities);
+      }
       case MANY_ENTITIES -> usual.start(TEN_TIMES * entities);
       case MANY_EVENTS -> fill((long) MANY_EVENTS_PER_ENTITY * entities);
       case FEW_EVENTS -> {
@@ -82,7 +96,10 @@ public final class EntityWorkload implements Workload {
   @Override
   public Done run(Load load, double seconds) {
     return switch (load) {
-      case FIRST_EVENTS, EVENTS -> store(seconds);
+      case FIRST_EVENTS, EVENTS, AFTER_HISTORY -> store(seconds);
+      case WITHOUT_SNAPSHOTS ->
+          ClosedLoop.run(
+              entities, seconds, (caller, number) -> plain.post(caller, nodeOf(caller + number)));
       case PERSIST -> persistAtHome(usual, seconds);
       case PERSIST_UNDER_LEASE -> persistAtHome(leased, seconds);
       case CREATE -> ClosedLoop.run(entities, seconds, this::create);
@@ -174,7 +191,7 @@ public final class EntityWorkload implements Workload {
   }
 
   private long events() {
-    return usual.events() + leased.events() + created.events();
+    return usual.events() + leased.events() + plain.events() + created.events() + historyEvents;
   }
 
   @Override
@@ -183,7 +200,11 @@ public final class EntityWorkload implements Workload {
         + nodes
             .store()
             .readJournal()
-            .map(id -> Stream.of(usual, leased, created).mapToLong(all -> all.readBack(id)).sum())
+            .map(
+                id ->
+                    Stream.of(usual, leased, plain, created)
+                        .mapToLong(all -> all.readBack(id))
+                        .sum())
             .orElse(0L);
   }
 

@@ -32,8 +32,11 @@ public final class EventsBenchmark extends ForkingBenchmark {
               + " Default: the usual rivals of each phase.")
   private List<String> stores = List.of();
 
-  @Option(names = "--phases", split = ",", description = "What is measured.")
-  private List<Phase> phases = List.of(Phase.values());
+  @Option(
+      names = "--phases",
+      split = ",",
+      description = "What is measured; there are also MINUTE and LARGE.")
+  private List<Phase> phases = Phase.USUAL;
 
   @Option(names = "--entities", split = ",", description = "How many; each has one caller.")
   private List<Integer> entities = List.of(1000);

@@ -27,6 +27,10 @@ public enum Load {
   MANY_EVENTS("with ten times the events"),
   /** {@link #EVENTS} on a new cluster in the same JVM, which has a tenth of those events. */
   FEW_EVENTS(""),
+  /** {@link #EVENTS} with entities that take no snapshots. */
+  WITHOUT_SNAPSHOTS("without snapshots"),
+  /** {@link #EVENTS} on a store with gigabytes of {@link History}. */
+  AFTER_HISTORY("on a large store"),
   /** Creates five entities for each usual one, stops them, and measures the heap. */
   SLEEPERS(""),
   /** The same with ten times as many on top. */
@@ -57,7 +61,8 @@ public enum Load {
   Optional<Load> warmUp() {
     return switch (this) {
       case FIRST_EVENTS, SLEEPERS, MORE_SLEEPERS -> Optional.empty();
-      case MANY_ENTITIES, MANY_EVENTS, FEW_EVENTS -> Optional.of(EVENTS);
+      case MANY_ENTITIES, MANY_EVENTS, FEW_EVENTS, WITHOUT_SNAPSHOTS, AFTER_HISTORY ->
+          Optional.of(EVENTS);
       case LOCAL_ANSWERS -> Optional.of(ANSWERS);
       case LOCAL_ANSWERS_UNDER_LEASE -> Optional.of(ANSWERS_UNDER_LEASE);
       default -> Optional.of(this);

@@ -7,8 +7,10 @@ import static io.troupe.bench.events.Contestant.TROUPE;
 
 import io.troupe.bench.driver.Figure;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /** The comparisons of {@link EventsBenchmark}, in the order in which they are made. */
 enum Phase {
@@ -21,6 +23,9 @@ enum Phase {
   ENTITIES("µs of CPU for an event", Figure.CPU_MICROS, Load.EVENTS),
   SLEEPING("MiB of heap", Figure.USED_MEBIBYTES, Load.SLEEPERS),
   STORED("µs of CPU for an event", Figure.CPU_MICROS, Load.FEW_EVENTS),
+  SHARDS("µs of CPU for an event with 127 shards", Figure.CPU_MICROS, Load.EVENTS),
+  MINUTE("events/s in turns of a minute", Figure.RATE, Load.WITHOUT_SNAPSHOTS),
+  LARGE("events/s", Figure.RATE, Load.AFTER_HISTORY),
   GROUPS("100 groups, writes/s", Figure.RATE, Load.GROUPS),
   GROUP("one group, writes/s", Figure.RATE, Load.GROUP),
   SINGLE("one group, one write at a time, p50 ms", Figure.P50_MILLIS, Load.SINGLE_WRITE);
@@ -40,6 +45,9 @@ enum Phase {
       return (contestant.title() + " " + load.remark()).strip();
     }
   }
+
+  /** The phases that run unless the user chooses. The others take long, or much of the disk. */
+  static final List<Phase> USUAL = List.copyOf(EnumSet.complementOf(EnumSet.of(MINUTE, LARGE)));
 
   private static final double START_SECONDS = 10;
 
@@ -75,7 +83,11 @@ enum Phase {
 
   /** Returns who takes part unless the user chooses. */
   List<Contestant> usualContestants() {
-    return stage() == Stage.ENTITIES ? List.of(TROUPE, PG3, PG1) : List.of(TROUPE, RELEASE);
+    return switch (this) {
+      case SHARDS -> List.of(TROUPE);
+      case MINUTE, LARGE -> List.of(TROUPE, PG3);
+      default -> stage() == Stage.ENTITIES ? List.of(TROUPE, PG3, PG1) : List.of(TROUPE, RELEASE);
+    };
   }
 
   /** Returns Troupe's entries, whose figures are divided by those of the {@link #references}. */
@@ -91,7 +103,9 @@ enum Phase {
           default -> List.of(load);
         };
     return contestants.contains(TROUPE)
-        ? loads.stream().map(own -> new Entry(TROUPE, own)).toList()
+        ? loads.stream()
+            .map(own -> new Entry(this == SHARDS ? Contestant.MANY_SHARDS : TROUPE, own))
+            .toList()
         : List.of();
   }
 
@@ -101,7 +115,7 @@ enum Phase {
         .filter(
             contestant ->
                 switch (this) {
-                  case ENTITIES, SLEEPING, STORED -> contestant.equals(TROUPE);
+                  case ENTITIES, SLEEPING, STORED, SHARDS -> contestant.equals(TROUPE);
                   case GROUPS, GROUP, SINGLE -> contestant.isRelease();
                   default -> !contestant.equals(TROUPE);
                 })
@@ -128,6 +142,7 @@ enum Phase {
   double secondsOfTurn(double seconds) {
     return switch (this) {
       case START -> START_SECONDS;
+      case MINUTE -> TimeUnit.MINUTES.toSeconds(1);
       case SINGLE -> seconds / SINGLE_TURNS_PER_ROUND;
       default -> seconds;
     };
