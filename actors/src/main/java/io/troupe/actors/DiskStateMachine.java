@@ -1,6 +1,7 @@
 package io.troupe.actors;
 
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -35,6 +36,16 @@ public interface DiskStateMachine<C, Q, R> extends StateMachine<C, Q, R> {
    * @param index the index of the last command that was applied
    */
   void commit(long index);
+
+  /**
+   * Returns how long a leader should wait between two batches of commands, because the disk is
+   * behind. Queries are answered meanwhile, which they are not while a call blocks. Called after
+   * each {@link #commit}. A small batch is followed by a part of the pause, and no pause is longer
+   * than a fifth of {@code troupe.client.request-timeout}.
+   */
+  default Duration writePause() {
+    return Duration.ZERO;
+  }
 
   /** Returns an index up to which the state would survive a crash now. */
   long durableIndex();

@@ -220,6 +220,7 @@ final class Mover {
       Puts numbers =
           new Puts().putNumbers(LAST_ENTRY, last).putNumbers(CommitLog.NEWEST_ENTRY, recent.last());
       database.write(List.of(entries, numbers));
+      LockSupport.parkNanos(database.writePause().toNanos());
     }
   }
 

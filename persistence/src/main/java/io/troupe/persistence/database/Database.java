@@ -4,6 +4,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,8 @@ public final class Database implements AutoCloseable {
 
   private final Path path;
   private final Opener opener;
+  private final LiveManifest manifest;
+  private final WritePace pace;
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
   private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
   private final RecentEntries recent = new RecentEntries();
@@ -62,6 +65,8 @@ public final class Database implements AutoCloseable {
     this.path = path;
     this.opener = opener;
     this.db = opener.open();
+    this.manifest = new LiveManifest(path);
+    this.pace = new WritePace(db.writeBufferBytes(), manifest::levels, System::nanoTime);
   }
 
   public Path path() {
@@ -273,6 +278,12 @@ public final class Database implements AutoCloseable {
           }
           return true;
         });
+    pace.written(changes.stream().mapToLong(Puts::bytes).sum());
+  }
+
+  /** Returns how long a writer should pause, so that LevelDB need not stop all writers later. */
+  public Duration writePause() {
+    return pace.pause();
   }
 
   private void fill(Leveldb.Batch batch, List<Puts> changes) {
@@ -321,9 +332,14 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Returns how many tables LevelDB has not merged yet. */
-  int newTables() {
-    return using(Leveldb::newTables);
+  /** Returns about how many bytes LevelDB's due compactions have to write. Reads a file. */
+  public long compactionDebtBytes() {
+    return manifest.levels().debtBytes();
+  }
+
+  /** Returns the tables by their numbers. */
+  Map<Long, Manifest.Table> tables() throws IOException {
+    return manifest.tables();
   }
 
   /** Fails if {@link #close} has begun. */

@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +27,6 @@ import org.slf4j.LoggerFactory;
 final class LeveldbStateDatabase implements StateDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(LeveldbStateDatabase.class);
   private static final Map<String, String> OWNER = Map.of("holds", "replicated state in LevelDB");
-
-  /** At eight LevelDB slows writers down, at twelve it stops them. */
-  private static final int MANY_NEW_TABLES = 7;
-
-  private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-  private static final int MAX_PAUSES = 1_000;
-  private static final long WAIT_FOR_TABLE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** A replica that meets damage still leads while the file is looked for. */
   private static final long MAX_SEARCHED_BYTES = 32 << 20;
@@ -50,12 +41,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private final Compactor compactor;
   private final Scrub scrub;
   private final TableScan tableScan;
-
-  /** LevelDB may hang. Then no second thread waits for it. */
-  private final AtomicBoolean isMakingTable = new AtomicBoolean();
-
-  private long awaitedMark = -1;
-  private long awaitedSinceNanos;
+  private final DurableMarks marks;
 
   private LeveldbStateDatabase(DataDirectory directory, Database database) {
     this.directory = directory;
@@ -65,6 +51,7 @@ final class LeveldbStateDatabase implements StateDatabase {
     this.scrub = new Scrub(database, compaction, directory.resolve(CUT));
     database.searchAtMost(MAX_SEARCHED_BYTES);
     this.tableScan = new TableScan(database);
+    this.marks = new DurableMarks(database, System::nanoTime);
   }
 
   /** See {@link StateDatabase#open}. */
@@ -165,13 +152,13 @@ final class LeveldbStateDatabase implements StateDatabase {
   }
 
   @Override
-  public void writePatiently(Changes changes) {
-    write(changes);
-    int pauses = 0;
-    while (pauses < MAX_PAUSES && database.newTables() >= MANY_NEW_TABLES) {
-      LockSupport.parkNanos(PAUSE_NANOS);
-      pauses++;
-    }
+  public Duration writePause() {
+    return database.writePause();
+  }
+
+  @Override
+  public long compactionDebtBytes() {
+    return database.compactionDebtBytes();
   }
 
   @Override
@@ -187,7 +174,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
     try {
-      return Manifest.read(Manifest.fileOf(database.path())).tables().values().stream()
+      return database.tables().values().stream()
           .filter(table -> table.beginsBetween(from, to))
           .mapToLong(Manifest.Table::bytes)
           .sum();
@@ -237,59 +224,12 @@ final class LeveldbStateDatabase implements StateDatabase {
 
   @Override
   public long mark() throws IOException {
-    return Manifest.logsIn(database.path()).lastKey();
+    return marks.mark();
   }
 
-  /**
-   * LevelDB deletes a log when the tables that replace it are synced; their names are synced here.
-   *
-   * <p>It makes a table when its write buffer is full. Whoever waits for that may have to refuse
-   * all changes meanwhile, and the buffer would never fill. So it is told to make one after a
-   * while.
-   */
   @Override
   public boolean isDurable(long mark) throws IOException {
-    if (isInLog(mark)) {
-      if (hasWaitedLong(mark) && isMakingTable.compareAndSet(false, true)) {
-        // Whoever asks is a state machine, which others wait for.
-        Thread thread = new Thread(this::makeTable, "troupe-state-table");
-        thread.setDaemon(true);
-        thread.start();
-      }
-      return false;
-    }
-    Directories.sync(database.path());
-    database.requireOpen(); // a later opening deletes the logs, and their changes with them
-    return true;
-  }
-
-  private void makeTable() {
-    try {
-      database.makeTable();
-    } catch (RuntimeException e) {
-      LOG.debug("LevelDB could not flush the state in {} to a table", database.path(), e);
-    } finally {
-      isMakingTable.set(false);
-    }
-  }
-
-  /** Each shard asks every second, and the directory has a file for every 2 MB of state. */
-  private boolean isInLog(long mark) throws IOException {
-    return Files.exists(Manifest.logFile(database.path(), mark))
-        || Manifest.logsIn(database.path()).firstKey() <= mark;
-  }
-
-  private synchronized boolean hasWaitedLong(long mark) {
-    long now = System.nanoTime();
-    if (mark != awaitedMark) {
-      awaitedMark = mark;
-      awaitedSinceNanos = now;
-    }
-    boolean isLong = now - awaitedSinceNanos >= WAIT_FOR_TABLE_NANOS;
-    if (isLong) {
-      awaitedSinceNanos = now;
-    }
-    return isLong;
+    return marks.isDurable(mark);
   }
 
   @Override

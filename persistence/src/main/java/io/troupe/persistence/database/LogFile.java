@@ -82,13 +82,21 @@ public final class LogFile {
    * @param number that the checksums cover, or {@link #UNNUMBERED}
    */
   public static Scan scan(Path file, long number, Records records) throws IOException {
+    return scan(file, number, 0, records);
+  }
+
+  /** Does the same from a place at which a record has ended. */
+  static Scan scan(Path file, long number, long from, Records records) throws IOException {
     LogFile scan = new LogFile(number, records);
+    scan.goodEnd = from;
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-      for (long at = 0; at < channel.size() && !scan.goodAfterBad; at += BLOCK_BYTES) {
+      for (long at = from - from % BLOCK_BYTES;
+          at < channel.size() && !scan.goodAfterBad;
+          at += BLOCK_BYTES) {
         block.clear();
         while (block.hasRemaining() && channel.read(block, at + block.position()) > 0) {}
-        scan.block(block.flip(), at);
+        scan.block(block.flip(), at, (int) Math.max(0, from - at));
       }
     }
     return new Scan(
@@ -125,8 +133,8 @@ public final class LogFile {
     return (byte) (begins ? (ends ? FULL : FIRST) : (ends ? LAST : MIDDLE));
   }
 
-  private void block(ByteBuffer block, long blockAt) {
-    int at = 0;
+  private void block(ByteBuffer block, long blockAt, int from) {
+    int at = from;
     while (block.limit() - at >= HEADER_BYTES) {
       if (!isFragment(block, at)) {
         bad(blockAt + at, !isZero(block, at, at + HEADER_BYTES));

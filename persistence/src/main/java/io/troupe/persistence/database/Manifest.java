@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads from a LevelDB manifest which files must exist: the tables, with their sizes and first
@@ -28,8 +30,12 @@ public final class Manifest {
   private static final int LEVELS = 7;
 
   private final Map<Long, Table> tables = new HashMap<>();
-  private final LogFile.Scan scan;
+  private final long[] bytesByLevel = new long[LEVELS];
+  private final Path file;
   private final int mostEdits;
+  private LogFile.Scan scan;
+  private int newTables;
+  private long compactedBytes;
   private int edits;
   private long end;
   private long logNumber;
@@ -37,9 +43,15 @@ public final class Manifest {
   private long lastWrite;
 
   private Manifest(Path file, int mostEdits) throws IOException {
+    this.file = file;
     this.mostEdits = mostEdits;
+    readNewEntries();
+  }
+
+  /** Reads the entries behind those that were read. */
+  void readNewEntries() throws IOException {
     try {
-      scan = LogFile.scan(file, LogFile.UNNUMBERED, this::edit);
+      scan = LogFile.scan(file, LogFile.UNNUMBERED, end, this::edit);
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw JournalDamage.of(file, "has an unreadable entry (" + e + ")");
     }
@@ -106,6 +118,14 @@ public final class Manifest {
   /** Returns a number of a write that no entry of a table exceeds. */
   long lastWrite() {
     return lastWrite;
+  }
+
+  Path file() {
+    return file;
+  }
+
+  LevelSizes levels() {
+    return new LevelSizes(newTables, LongStream.of(bytesByLevel).boxed().toList(), compactedBytes);
   }
 
   LogFile.Scan scan() {
@@ -211,19 +231,34 @@ public final class Manifest {
         }
         case 6 -> { // deleted table
           Varints.get(in);
-          tables.remove(Varints.get(in));
+          count(tables.remove(Varints.get(in)), -1);
         }
         case 7 -> { // new table
           int level = (int) Varints.get(in);
           long number = Varints.get(in);
           long bytes = Varints.get(in);
           ByteBuffer firstKey = ByteBuffer.wrap(Varints.getSized(in));
-          tables.put(
-              number, new Table(level, bytes, firstKey, ByteBuffer.wrap(Varints.getSized(in))));
+          add(number, new Table(level, bytes, firstKey, ByteBuffer.wrap(Varints.getSized(in))));
         }
         case 9 -> previousLogNumber = Varints.get(in);
         default -> throw new IllegalArgumentException("unknown tag " + tag);
       }
+    }
+  }
+
+  private void add(long number, Table table) {
+    if (table.level() < 0 || table.level() >= LEVELS) {
+      throw new IllegalArgumentException("unknown level " + table.level());
+    }
+    count(tables.put(number, table), -1);
+    count(table, 1);
+    compactedBytes += table.level() > 0 ? table.bytes() : 0;
+  }
+
+  private void count(@Nullable Table table, int change) {
+    if (table != null) {
+      bytesByLevel[table.level()] += change * table.bytes();
+      newTables += table.level() == 0 ? change : 0;
     }
   }
 

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
 /** LevelDB itself, through JNI. */
 final class NativeLeveldb implements Leveldb {
   private final DB db;
+  private final int writeBufferBytes;
   private final boolean verifyChecksums;
 
-  private NativeLeveldb(DB db, boolean verifyChecksums) {
+  private NativeLeveldb(DB db, int writeBufferBytes, boolean verifyChecksums) {
     this.db = db;
+    this.writeBufferBytes = writeBufferBytes;
     this.verifyChecksums = verifyChecksums;
   }
 
@@ -34,7 +36,9 @@ final class NativeLeveldb implements Leveldb {
             .compressionType(options.compresses() ? CompressionType.SNAPPY : CompressionType.NONE)
             .writeBufferSize(options.writeBufferBytes());
     return new NativeLeveldb(
-        JniDBFactory.factory.open(directory.toFile(), own), options.verifyChecksums());
+        JniDBFactory.factory.open(directory.toFile(), own),
+        options.writeBufferBytes(),
+        options.verifyChecksums());
   }
 
   @Override
@@ -91,8 +95,8 @@ final class NativeLeveldb implements Leveldb {
   }
 
   @Override
-  public int newTables() {
-    return Integer.parseInt(db.getProperty("leveldb.num-files-at-level0"));
+  public int writeBufferBytes() {
+    return writeBufferBytes;
   }
 
   @Override

@@ -62,7 +62,7 @@ final class RangeCompaction {
 
   private NavigableSet<byte[]> tableStarts(Predicate<byte[]> mayBeginStep) throws IOException {
     NavigableSet<byte[]> starts = new TreeSet<>(Arrays::compareUnsigned);
-    for (Manifest.Table table : Manifest.read(Manifest.fileOf(database.path())).tables().values()) {
+    for (Manifest.Table table : database.tables().values()) {
       byte[] key = Manifest.Table.asWritten(table.firstKey());
       if (mayBeginStep.test(key)) {
         starts.add(key);

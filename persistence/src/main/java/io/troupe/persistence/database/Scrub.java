@@ -109,7 +109,7 @@ public final class Scrub {
     while (hasMissedOne) {
       database.requireOpen();
       hasMissedOne = false;
-      Map<Long, Manifest.Table> named = Manifest.read(Manifest.fileOf(database.path())).tables();
+      Map<Long, Manifest.Table> named = database.tables();
       Map<Long, Path> files = Manifest.tablesIn(database.path());
       for (Map.Entry<Long, Manifest.Table> table : named.entrySet()) {
         if (ranges.stream().anyMatch(table.getValue()::overlaps) && read.add(table.getKey())) {

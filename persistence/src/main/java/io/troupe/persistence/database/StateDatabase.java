@@ -3,6 +3,7 @@ package io.troupe.persistence.database;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,10 +140,17 @@ public interface StateDatabase extends AutoCloseable {
   void write(Changes changes);
 
   /**
-   * Makes the changes, and then waits for up to ten seconds while so much was written that all who
-   * write are slowed down. For those who write much, and have time.
+   * Returns how long a writer should pause before its next write, two seconds at most. If writers
+   * do not pause, the database stops them all for a long time when its compactions are far behind.
    */
-  void writePatiently(Changes changes);
+  default Duration writePause() {
+    return Duration.ZERO;
+  }
+
+  /** Returns about how many bytes the due compactions have to write. This may read a file. */
+  default long compactionDebtBytes() {
+    return 0;
+  }
 
   /**
    * Asks that the space of deleted entries between two keys, both included, is given back. Returns
@@ -214,7 +222,7 @@ public interface StateDatabase extends AutoCloseable {
 
   /**
    * Returns whether all changes before a mark would survive a crash. They will some seconds after
-   * the first question, if this is asked again and again.
+   * the first question and after the due compactions, if this is asked again and again.
    */
   boolean isDurable(long mark) throws IOException;
 

@@ -32,6 +32,7 @@ final class TableFile {
   private static final int BLOCK_TRAILER_BYTES = 5;
   private static final byte UNCOMPRESSED = 0;
   static final byte DELETION = 0;
+  private static final int PIECE_BYTES = 64 << 10;
   private static final int READ_ATTEMPTS = 2;
 
   /** The name of a file that is written to see whether the disk works. */
@@ -53,7 +54,31 @@ final class TableFile {
 
   /** Returns whether the index of a table that ends at {@code end} is as it was written. */
   static boolean hasIntactIndex(Path file, long end) throws IOException {
-    return passes(file, channel -> new TableFile(channel, end).index().hasRemaining());
+    return passes(file, channel -> new TableFile(channel, end).hasIntactIndex());
+  }
+
+  private boolean hasIntactIndex() throws IOException {
+    ByteBuffer footer = footer();
+    return isIntact(readBlock(footer)) && isIntactAt(Varints.get(footer), Varints.get(footer));
+  }
+
+  /** Reads in pieces: the index of a new table has a megabyte, and is verified again and again. */
+  private boolean isIntactAt(long at, long length) throws IOException {
+    long checksumAt = at + length + BLOCK_TRAILER_BYTES - Integer.BYTES;
+    int checksum = read(checksumAt, Integer.BYTES).getInt();
+    CRC32C crc = new CRC32C();
+    for (long next = at; next < checksumAt; next += PIECE_BYTES) {
+      crc.update(read(next, Math.min(PIECE_BYTES, checksumAt - next)));
+    }
+    return checksum == LogFile.mask((int) crc.getValue());
+  }
+
+  private ByteBuffer footer() throws IOException {
+    ByteBuffer footer = read(end - FOOTER_BYTES, FOOTER_BYTES);
+    if (footer.getLong(FOOTER_BYTES - Long.BYTES) != MAGIC) {
+      throw new IllegalArgumentException("the footer of the table is missing");
+    }
+    return footer;
   }
 
   private interface Check {
@@ -224,10 +249,7 @@ final class TableFile {
    * @throws IllegalArgumentException if it is altered, or no table ends here
    */
   ByteBuffer index() throws IOException {
-    ByteBuffer footer = read(end - FOOTER_BYTES, FOOTER_BYTES);
-    if (footer.getLong(FOOTER_BYTES - Long.BYTES) != MAGIC) {
-      throw new IllegalArgumentException("the footer of the table is missing");
-    }
+    ByteBuffer footer = footer();
     ByteBuffer metaIndex = readBlock(footer);
     ByteBuffer index = readBlock(footer);
     if (!isIntact(metaIndex) || !isIntact(index)) {

@@ -49,7 +49,7 @@ final class TableScan {
   private void begin() throws IOException {
     Map<Long, Path> tables = Manifest.tablesIn(database.path());
     try {
-      tables.keySet().retainAll(Manifest.read(Manifest.fileOf(database.path())).tables().keySet());
+      tables.keySet().retainAll(database.tables().keySet());
     } catch (JournalException.Damaged torn) {
       // LevelDB writes to it meanwhile. The next opening tells whether it is damaged.
       throw new IOException("the manifest of " + database.path() + " cannot be read now", torn);

@@ -39,9 +39,8 @@ final class TablesByKey {
     }
   }
 
-  /** Reads them from a database's manifest. */
-  static TablesByKey of(Path database) throws IOException {
-    Map<Long, Manifest.Table> named = Manifest.read(Manifest.fileOf(database)).tables();
+  /** Finds the files of the tables that a database's manifest names. */
+  static TablesByKey of(Path database, Map<Long, Manifest.Table> named) throws IOException {
     List<Table> tables = new ArrayList<>();
     Manifest.tablesIn(database)
         .forEach(

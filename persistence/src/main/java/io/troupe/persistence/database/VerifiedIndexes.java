@@ -39,13 +39,13 @@ final class VerifiedIndexes implements Leveldb {
   private static final Duration MAX_LISTING_PAUSE = Duration.ofSeconds(10);
 
   /**
-   * A manifest grows while the database is open. The pause grows too, so that reading it takes this
-   * share of the time.
+   * The pause grows with the number of tables, so that listing them takes this share of the time.
    */
   private static final int LISTING_PERCENT = 1;
 
   private final Leveldb db;
   private final Path directory;
+  private final LiveManifest manifest;
   private final LongSupplier clock;
 
   /** The time at which each table was verified last; emptied by each listing. */
@@ -58,6 +58,7 @@ final class VerifiedIndexes implements Leveldb {
   VerifiedIndexes(Leveldb db, Path directory, LongSupplier clock) {
     this.db = db;
     this.directory = directory;
+    this.manifest = new LiveManifest(directory);
     this.clock = clock;
     this.nextListingNanos = clock.getAsLong();
   }
@@ -169,7 +170,7 @@ final class VerifiedIndexes implements Leveldb {
 
   private void list() {
     try {
-      tables = TablesByKey.of(directory);
+      tables = TablesByKey.of(directory, manifest.tables());
       verifiedNanos.clear();
     } catch (IOException | JournalException failed) { // LevelDB may be writing the manifest
       LOG.debug("The tables in {} could not be listed", directory, failed);
@@ -187,8 +188,8 @@ final class VerifiedIndexes implements Leveldb {
   }
 
   @Override
-  public int newTables() {
-    return db.newTables();
+  public int writeBufferBytes() {
+    return db.writeBufferBytes();
   }
 
   @Override

@@ -107,6 +107,11 @@ public final class StoreMetrics implements Extension {
     return host.directory("shards").toAbsolutePath().resolveSibling("");
   }
 
+  /** Returns about how many bytes the due compactions of the shards have to write. Reads a file. */
+  public long compactionDebtBytes() {
+    return StoreNode.get(system).compactionDebtBytes();
+  }
+
   /**
    * Returns this node's levels at once, and asks no other node. Replicas report their lag in the
    * background, so it may be as old as the last call.

@@ -52,6 +52,7 @@ final class SimulatedStates {
   private int life;
   private boolean failsWrites;
   private boolean failsReads;
+  private Duration writePause = Duration.ZERO;
 
   private Consumer<StoreCase> onCase = what -> {};
   private IntConsumer onLoss = shard -> {};
@@ -70,6 +71,11 @@ final class SimulatedStates {
   /** Returns all entries as they are now: a read-only view. */
   NavigableMap<byte[], byte[]> entries() {
     return Collections.unmodifiableNavigableMap(current);
+  }
+
+  /** Has the database ask for this pause after each write. A second at most, or machines block. */
+  void askForPause(Duration pause) {
+    writePause = pause;
   }
 
   private void write(Changes changes) {
@@ -275,8 +281,8 @@ final class SimulatedStates {
     }
 
     @Override
-    public void writePatiently(Changes changes) {
-      write(changes);
+    public Duration writePause() {
+      return writePause;
     }
 
     @Override

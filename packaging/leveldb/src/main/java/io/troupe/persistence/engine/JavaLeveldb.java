@@ -19,10 +19,12 @@ public final class JavaLeveldb implements Leveldb {
   private static final int BLOCK_CACHE_BYTES = 8 << 20;
 
   private final DbImpl db;
+  private final int writeBufferBytes;
   private final boolean verifyChecksums;
 
-  private JavaLeveldb(DbImpl db, boolean verifyChecksums) {
+  private JavaLeveldb(DbImpl db, int writeBufferBytes, boolean verifyChecksums) {
     this.db = db;
+    this.writeBufferBytes = writeBufferBytes;
     this.verifyChecksums = verifyChecksums;
   }
 
@@ -42,7 +44,8 @@ public final class JavaLeveldb implements Leveldb {
             .writeBufferSize(writeBufferBytes)
             .logger(new NoOpLogger());
     String path = directory.toAbsolutePath().toString();
-    return new JavaLeveldb(new DbImpl(options, path, new DiskEnv()), verifyChecksums);
+    return new JavaLeveldb(
+        new DbImpl(options, path, new DiskEnv()), writeBufferBytes, verifyChecksums);
   }
 
   @Override
@@ -100,8 +103,8 @@ public final class JavaLeveldb implements Leveldb {
   }
 
   @Override
-  public int newTables() {
-    return Integer.parseInt(db.getProperty("leveldb.num-files-at-level0"));
+  public int writeBufferBytes() {
+    return writeBufferBytes;
   }
 
   @Override

@@ -26,8 +26,8 @@ public interface Leveldb extends AutoCloseable {
    */
   void compact(byte[] from, byte[] to);
 
-  /** Returns the number of tables in level 0. */
-  int newTables();
+  /** Returns about how many bytes are kept in memory before they become a table. */
+  int writeBufferBytes();
 
   @Override
   void close();

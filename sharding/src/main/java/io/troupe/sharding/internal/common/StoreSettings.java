@@ -46,9 +46,6 @@ public record StoreSettings(
   /** The shards' changes that wait to be written take at most the write buffer divided by this. */
   private static final int SHARE_OF_UNWRITTEN = 8;
 
-  /** More at once would not make a write cheaper. */
-  private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
-
   /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
   private static final int MAX_COMMAND_BYTES = 128 << 10;
 
@@ -98,9 +95,9 @@ public record StoreSettings(
     return (int) Math.min(Integer.MAX_VALUE, (long) MAX_LARGE_WRITES * maxObjectBytes);
   }
 
-  /** Returns how many bytes of a shard may wait in memory to be written to LevelDB together. */
-  public int maxUnwrittenBytes(int shards) {
-    return Math.min(writeBufferBytes / SHARE_OF_UNWRITTEN / shards, MAX_UNWRITTEN_BYTES);
+  /** Returns how many bytes of all shards may wait in memory to be written to LevelDB. */
+  public int unwrittenBytes() {
+    return writeBufferBytes / SHARE_OF_UNWRITTEN;
   }
 
   private static int bytes(Section store, String key) {

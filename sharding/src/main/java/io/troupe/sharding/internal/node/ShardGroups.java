@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
+import io.troupe.sharding.internal.shard.machine.ShardMemory;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
@@ -38,12 +39,14 @@ record ShardGroups(
     List<LocalReplica<?, ?, ?>> replicas = new ArrayList<>();
     List<ReplicaLink> links = new ArrayList<>();
     int count = first.table().keys().shards();
+    ShardMemory memory =
+        new ShardMemory(shared.settings().unwrittenBytes(), shared.settings().cacheBytes());
     for (int number = 0; number < count; number++) {
       ReplicaLink link = new ReplicaLink(largeItems);
       LocalReplica<Command, Query, Reply> replica =
           LocalReplica.open(
               host,
-              describe(number, count, database, link, shared),
+              describe(number, count, database, link, memory, shared),
               StoreSettings.GROUP_OPTIONS,
               first.nodesOf(number),
               /* areFirstMembers= */ !first.moved().contains(number),
@@ -56,22 +59,19 @@ record ShardGroups(
   }
 
   private static ReplicatedGroup<Command, Query, Reply> describe(
-      int number, int count, ShardDatabase database, ReplicaLink link, Shard.Shared shared) {
-    StoreSettings settings = shared.settings();
+      int number,
+      int count,
+      ShardDatabase database,
+      ReplicaLink link,
+      ShardMemory memory,
+      Shard.Shared shared) {
     return ReplicatedGroup.onDisk(
         NAME + number,
         () ->
             database.machine(
                 number,
                 (opened, durability) ->
-                    new ShardMachine(
-                        opened,
-                        number,
-                        count,
-                        durability,
-                        settings.maxUnwrittenBytes(count),
-                        settings.cacheBytes() / count,
-                        link)),
+                    new ShardMachine(opened, number, count, durability, memory, link)),
         new CommandCodec(link.promises(), shared.compatibility()),
         new ProtobufCodec<>(Query.parser()),
         new ProtobufCodec<>(Reply.parser()));

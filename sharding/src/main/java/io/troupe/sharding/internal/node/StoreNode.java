@@ -154,6 +154,11 @@ public final class StoreNode implements Extension {
     return health;
   }
 
+  /** See {@link ShardDatabase#compactionDebtBytes}. */
+  public long compactionDebtBytes() {
+    return database.compactionDebtBytes();
+  }
+
   /** Returns whether this node holds shards or may get some, and so may lead them. */
   public boolean mayHoldShards() {
     return self.holds();

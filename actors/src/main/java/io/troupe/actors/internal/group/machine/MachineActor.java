@@ -9,6 +9,7 @@ import io.troupe.protocols.LogPosition;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -29,7 +30,7 @@ final class MachineActor {
   private final SlowMachineWarning slowness;
   private final ActorRef<ReplicaCommand> replica;
   private final ActorRef<SnapshotCommand> files;
-  private final Runnable done;
+  private final LongConsumer done;
   private final StashBuffer<MachineCommand> stash;
 
   private <C, Q, R> MachineActor(
@@ -37,7 +38,7 @@ final class MachineActor {
       Set<Long> skippedIndexes,
       ActorRef<ReplicaCommand> replica,
       ActorRef<SnapshotCommand> files,
-      Runnable done,
+      LongConsumer done,
       ActorContext<MachineCommand> actor,
       StashBuffer<MachineCommand> stash) {
     StateMachine<C, Q, R> machine = group.machine().get();
@@ -55,14 +56,15 @@ final class MachineActor {
    * Makes the actor.
    *
    * @param skippedIndexes commands that are left out, on every replica alike
-   * @param done runs after every {@link MachineCommand.Apply} and {@link MachineCommand.Query}
+   * @param done gets the pause between writes, in nanoseconds, after every {@link
+   *     MachineCommand.Apply} and {@link MachineCommand.Query}
    */
   static Behavior<MachineCommand> create(
       ReplicatedGroup<?, ?, ?> group,
       Set<Long> skippedIndexes,
       ActorRef<ReplicaCommand> replica,
       ActorRef<SnapshotCommand> files,
-      Runnable done) {
+      LongConsumer done) {
     return Behaviors.setup(
         actor ->
             Behaviors.withStash(
@@ -85,7 +87,7 @@ final class MachineActor {
           Behavior<MachineCommand> next = handle(command);
           if (isBatch(command)) {
             slowness.batchTook(Duration.ofNanos(System.nanoTime() - startedNanos));
-            done.run();
+            done.accept(runner.writePauseNanos());
           }
           return next;
         });
@@ -166,7 +168,7 @@ final class MachineActor {
       files.tell(compacted.what());
     } else if (isBatch(command)) {
       command.giveUp(ReplicaMachine.DESTROYED);
-      done.run();
+      done.accept(0);
     }
     return Behaviors.same();
   }

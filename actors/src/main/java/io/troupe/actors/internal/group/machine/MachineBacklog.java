@@ -11,14 +11,16 @@ final class MachineBacklog {
   private final AtomicLong done = new AtomicLong();
   private final ArrayDeque<Long> givenNanos = new ArrayDeque<>();
   private long removed;
+  private volatile long writePauseNanos;
 
   void given(long nowNanos) {
     removeDone();
     givenNanos.add(nowNanos);
   }
 
-  /** The machine has done the oldest that it was given. */
-  void done() {
+  /** The machine has done the oldest that it was given, and asks for this pause between writes. */
+  void done(long pauseNanos) {
+    writePauseNanos = pauseNanos;
     done.incrementAndGet();
   }
 
@@ -26,6 +28,10 @@ final class MachineBacklog {
   long ageNanos(long nowNanos) {
     removeDone();
     return givenNanos.isEmpty() ? 0 : nowNanos - givenNanos.getFirst();
+  }
+
+  long writePauseNanos() {
+    return writePauseNanos;
   }
 
   private void removeDone() {

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ final class MachineRunner<C, Q, R> {
   private final Codec<C> commands;
   private final Set<Long> skippedIndexes;
   private long applied;
+  private long writePauseNanos;
   private long failedQueries;
 
   /**
@@ -57,6 +59,11 @@ final class MachineRunner<C, Q, R> {
   /** Returns the index of the last entry that the state has. */
   long applied() {
     return applied;
+  }
+
+  /** Returns the last answer of {@link DiskStateMachine#writePause}. */
+  long writePauseNanos() {
+    return writePauseNanos;
   }
 
   /** Goes on after {@code index}: the state was replaced by a snapshot. */
@@ -103,6 +110,7 @@ final class MachineRunner<C, Q, R> {
     try {
       if (onDisk != null && onDisk.appliedIndex() < applied) {
         onDisk.commit(applied);
+        writePauseNanos = TimeUnit.NANOSECONDS.convert(onDisk.writePause());
       }
     } catch (RuntimeException | Error thrown) {
       throw MachineFailure.of(machine, "storing the state at index " + applied, thrown);

@@ -19,6 +19,9 @@ public final class ReplicaMachine {
   /** The answer to callers of a group that was destroyed. */
   public static final String DESTROYED = "the group was destroyed";
 
+  /** A group that writes less in a frame is hardly slowed down by those that write much. */
+  private static final int BYTES_FOR_WHOLE_PAUSE = 16 << 10;
+
   private final GroupContext context;
   private final ActorRef<MachineCommand> actor;
   private final MachineBacklog backlog;
@@ -67,6 +70,14 @@ public final class ReplicaMachine {
   /** Returns whether more work would be done soon. */
   public boolean keepsUp() {
     return context.isShortWait(backlog.ageNanos(context.now()));
+  }
+
+  /**
+   * Returns how long a leader is to wait after a frame of this size, because the disk is behind.
+   */
+  public long pauseNanosAfter(int frameBytes) {
+    long pause = Math.min(backlog.writePauseNanos(), context.requestTimeoutNanos() / 5);
+    return Math.max(0, pause) / BYTES_FOR_WHOLE_PAUSE * Math.min(frameBytes, BYTES_FOR_WHOLE_PAUSE);
   }
 
   /** Returns whether a state on disk has not done a piece of work within the disk stall timeout. */

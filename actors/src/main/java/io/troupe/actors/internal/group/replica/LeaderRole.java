@@ -48,7 +48,12 @@ record LeaderRole(
   @Override
   public void onFlush() {
     reads.ask();
+    long pauseNanos = writes.pauseNanos();
     writes.propose();
+    pauseNanos = Math.max(pauseNanos, writes.pauseNanos()); // it may have ended, or begun, just now
+    if (pauseNanos > 0 && writes.hasQueued()) {
+      timer.wakeBy(context.now() + pauseNanos);
+    }
     if ((writes.hasQueued() || reads.hasQueued()) && !writes.hasUncommitted()) {
       timer.wakeSoon(); // they wait for the state machine, which does not say when it is done
     }

@@ -107,7 +107,8 @@ final class LeaderWrites {
         && diskHasRoom()
         && isWorthAFrame(batches.element())
         && context.isShortWait(uncommitted.ageNanos(context.now()))
-        && machine.keepsUp()) {
+        && machine.keepsUp()
+        && pauseNanos() == 0) {
       CommandBatch batch = batches.remove();
       lastCommands = batch.count();
       lastBytes = batch.sizeBytes();
@@ -127,6 +128,12 @@ final class LeaderWrites {
         ? new RaftInput.Propose(++lastId, batch.count(), batch.encoded())
         : new RaftInput.Propose(
             ++lastId, batch.count() + 1, batch.encodedAfter(commands.encode(preface.get())));
+  }
+
+  /** Returns what is left of the pause that the state machine has asked for. */
+  long pauseNanos() {
+    long pause = machine.pauseNanosAfter(lastBytes);
+    return pause == 0 || lastCommands == 0 ? 0 : Math.max(0, pause - (context.now() - lastNanos));
   }
 
   private boolean diskHasRoom() {

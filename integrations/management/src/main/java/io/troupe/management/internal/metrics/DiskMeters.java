@@ -1,6 +1,7 @@
 package io.troupe.management.internal.metrics;
 
 import io.micrometer.core.instrument.Tags;
+import io.troupe.sharding.spi.StoreMetrics;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileVisitResult;
@@ -12,20 +13,25 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The gauges of a node's data directory. They are NaN while it cannot be read. Thread-safe. */
 final class DiskMeters {
+  private final StoreMetrics store;
   private final Path directory;
   private volatile double freeBytes = Double.NaN;
   private volatile double sizeBytes = Double.NaN;
   private volatile double dataBytes = Double.NaN;
+  private volatile double debtBytes = Double.NaN;
 
-  DiskMeters(Meters meters, Path directory) {
-    this.directory = directory;
+  DiskMeters(Meters meters, StoreMetrics store) {
+    this.store = store;
+    this.directory = store.dataDirectory();
     meters.gauge(Metric.DISK_FREE, Tags.empty(), () -> freeBytes);
     meters.gauge(Metric.DISK_SIZE, Tags.empty(), () -> sizeBytes);
     meters.gauge(Metric.DATA, Tags.empty(), () -> dataBytes);
+    meters.gauge(Metric.COMPACTION_DEBT, Tags.empty(), () -> debtBytes);
   }
 
   /** Looks at the disk and at every file. Blocks. */
   void update() {
+    debtBytes = (double) store.compactionDebtBytes();
     try {
       FileStore disk = Files.getFileStore(directory);
       freeBytes = (double) disk.getUsableSpace();

@@ -43,6 +43,8 @@ public enum Metric {
   DISK_FREE("disk.free.bytes", "Free space on the disk of the data directory"),
   DISK_SIZE("disk.size.bytes", "Size of the disk of the data directory"),
   DATA("data.bytes", "Size of the files in the data directory"),
+  COMPACTION_DEBT(
+      "compaction.debt.bytes", "Bytes that due compactions of the shards have to write"),
   PROBLEMS("health.problems", "Problems that this node's health names"),
   READY("ready", "1 if this node is ready, else 0"),
   BACKUP_AGE("backup.age.seconds", "Age of the last good backup; NaN if there was none");

@@ -89,7 +89,7 @@ public final class NodeMeters {
     Sample now = new Sample(admin.self(), store.read(), admin.health(), admin.readiness());
     if (meters == null) {
       meters = new Meters(registry, admin.self());
-      every(DISK_INTERVAL, new DiskMeters(meters, store.dataDirectory())::update);
+      every(DISK_INTERVAL, new DiskMeters(meters, store)::update);
       every(
           READS_INTERVAL,
           new ProjectionMeters(

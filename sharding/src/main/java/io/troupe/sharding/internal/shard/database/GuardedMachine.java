@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -60,6 +61,11 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   @Override
   public void commit(long index) {
     run(() -> machine.commit(index));
+  }
+
+  @Override
+  public Duration writePause() {
+    return machine.writePause();
   }
 
   @Override

@@ -170,6 +170,11 @@ public final class ShardDatabase implements AutoCloseable {
     return Optional.ofNullable(opening).filter(now -> now.failure().isEmpty());
   }
 
+  /** Returns about how many bytes the due compactions have to write. Reads a file. */
+  public long compactionDebtBytes() {
+    return inUse().map(now -> now.database().compactionDebtBytes()).orElse(0L);
+  }
+
   /** Returns whether the database has anything of a shard; false if it cannot be read now. */
   public boolean hasState(int shard) {
     try {

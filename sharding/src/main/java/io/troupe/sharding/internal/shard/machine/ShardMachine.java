@@ -44,6 +44,8 @@ import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The state machine of a shard's group. Its state lies in a database that all shards of the node
@@ -62,6 +64,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private static final Reply NOT_WAITING =
       Replies.refused(Refused.Reason.NOT_NEXT, "no such send or timer waits");
 
+  /**
+   * Leaders pause between their frames, but other nodes' leaders do not know this disk. So if the
+   * writers are further ahead than this, the machine itself waits.
+   */
+  private static final Duration MAX_AHEAD = Duration.ofSeconds(1);
+
+  private final StateDatabase database;
   private final ShardKeys keys;
   private final Overlay overlay;
   private final Counters counters;
@@ -89,7 +98,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Sessions sessions;
   private final Digest digest;
   private final ReplicaLink link;
-  private final int maxUnwrittenBytes;
+  private final ShardMemory memory;
   private long announcedOffset;
   private long applied;
   private long written;
@@ -100,21 +109,20 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
    * @param shard from 0
    * @param shards how many there are in all
    * @param durability of this shard, the same for all its machines
-   * @param maxUnwrittenBytes when so many bytes are in memory only, they are written
-   * @param cacheBytes of memory for what is known of persistence ids
    */
   public ShardMachine(
       StateDatabase database,
       int shard,
       int shards,
       Durability durability,
-      int maxUnwrittenBytes,
-      int cacheBytes,
+      ShardMemory memory,
       ReplicaLink link) {
+    memory.add(shard);
+    this.database = database;
     this.keys = new ShardKeys(shard);
     this.overlay = new Overlay(database);
     this.counters = new Counters(keys, shards, overlay);
-    this.streams = new Streams(keys, database, overlay, cacheBytes);
+    this.streams = new Streams(keys, database, overlay, counters, memory::cacheBytes);
     this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
@@ -130,7 +138,16 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.views = new ShardViews(keys, overlay, digest, streams);
     this.rows =
         new ShardRows(
-            keys, shards, database, overlay, counters, digest, streams, changes, views, cacheBytes);
+            keys,
+            shards,
+            database,
+            overlay,
+            counters,
+            digest,
+            streams,
+            changes,
+            views,
+            memory::cacheBytes);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
@@ -171,9 +188,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.transfer = new Transfer(keys, database);
     this.durability = durability;
     this.link = link;
-    this.maxUnwrittenBytes = maxUnwrittenBytes;
+    this.memory = memory;
     if (storedIndex() == 0) {
-      transfer.deleteAll(); // what a deletion or a restoration that was interrupted has left
+      transfer.discard(); // what a deletion or a restoration that was interrupted has left
     }
     readState();
   }
@@ -387,6 +404,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     } else {
       purge.step(this::write);
     }
+    waitIfFarAhead();
     publishStatus();
     return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
   }
@@ -399,12 +417,22 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   @Override
   public void commit(long index) {
     applied = index;
-    if (overlay.bytes() >= maxUnwrittenBytes) {
+    if (overlay.bytes() >= memory.unwrittenBytes()) {
       write();
+      waitIfFarAhead();
     }
     announceChanges();
     publishStatus();
     publishRows();
+  }
+
+  @Override
+  public Duration writePause() {
+    return database.writePause();
+  }
+
+  private void waitIfFarAhead() {
+    LockSupport.parkNanos(writePause().minus(MAX_AHEAD).toNanos());
   }
 
   private void announceChanges() {
@@ -424,6 +452,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       overlay.putLongs(keys.applied(), applied);
       overlay.write();
       written = applied;
+      streams.afterWrite();
       rows.afterWrite();
     }
   }
@@ -436,12 +465,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   @Override
   public void destroy() {
+    memory.remove(keys.shard());
     link.cuts().endAll();
     overlay.forget();
     streams.reset();
     offsetIndex.reset();
     durability.begin();
-    transfer.deleteAll();
+    transfer.discard();
     rows.read();
     views.read();
     publishNoRows();

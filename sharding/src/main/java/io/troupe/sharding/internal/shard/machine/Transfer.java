@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A shard's whole state on its way to another replica: all its keys, without the shard's number,
@@ -19,6 +20,7 @@ import java.util.Arrays;
  */
 public final class Transfer {
   private static final int BATCH_BYTES = 1 << 20;
+  private static final int MIN_BYTES_TO_COMPACT = 1 << 20;
   private static final int END = -1;
 
   private final ShardKeys keys;
@@ -95,8 +97,19 @@ public final class Transfer {
     return found[0];
   }
 
-  /** Deletes the state. */
-  void deleteAll() {
+  /**
+   * Deletes the state, and has its space given back. LevelDB would keep it, as nobody writes among
+   * these keys any more, and scans that end there would have to pass over all of them.
+   */
+  void discard() {
+    if (deleteAll() >= MIN_BYTES_TO_COMPACT) {
+      database.compact(keys.all(), new ShardKeys(keys.shard() + 1).all());
+    }
+  }
+
+  /** Deletes the state, and returns how many bytes it had. */
+  private long deleteAll() {
+    long[] bytes = {0};
     database.write(new Changes().delete(keys.applied()));
     Changes[] batch = {new Changes()};
     database.scan(
@@ -104,18 +117,21 @@ public final class Transfer {
         (key, value) -> {
           boolean belongs = ShardKeys.hasPrefix(key, keys.all());
           if (belongs) {
+            bytes[0] += key.length + value.remaining();
             batch[0] = writeIfLarge(batch[0].delete(key));
           }
           return belongs;
         });
     database.write(batch[0]);
+    return bytes[0];
   }
 
   private Changes writeIfLarge(Changes batch) {
     if (batch.bytes() < BATCH_BYTES) {
       return batch;
     }
-    database.writePatiently(batch);
+    database.write(batch);
+    LockSupport.parkNanos(database.writePause().toNanos());
     return new Changes();
   }
 }

@@ -62,7 +62,12 @@ public final class OneShard implements AutoCloseable {
 
   private ShardMachine newMachine() {
     return new ShardMachine(
-        metered(), number, SHARDS, durability, MOST_UNWRITTEN_BYTES, cacheBytes, link);
+        metered(),
+        number,
+        SHARDS,
+        durability,
+        new ShardMemory(MOST_UNWRITTEN_BYTES, cacheBytes),
+        link);
   }
 
   /** Starts the machine anew, as a replica does whose journal has failed. */

@@ -95,6 +95,11 @@ public final class Counters {
     return inEntry;
   }
 
+  /** Returns how many persistence ids have got a number. */
+  long streams() {
+    return stream;
+  }
+
   /** Returns a number for a new persistence id, from 1. */
   public long nextStream() {
     stream++;

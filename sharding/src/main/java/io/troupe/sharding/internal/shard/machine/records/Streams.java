@@ -3,14 +3,15 @@ package io.troupe.sharding.internal.shard.machine.records;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.proto.views.RowKeyList;
-import io.troupe.sharding.internal.shard.machine.storage.KeyFilter;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.RenewedFilter;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Streams {
-  /** Each of the two filters takes one part in so many of the memory. */
-  private static final int SHARE_OF_FILTER = 8;
+  /** A new filter has so many bytes for each id. With half as many, it errs once in a hundred. */
+  private static final int FILTER_BYTES_FOR_ID = 4;
+
+  private static final int MIN_FILTER_BYTES = 32 << 10;
 
   /** About how many bytes of memory a cached record takes beyond its texts. */
   private static final int CACHED_BYTES = 300;
@@ -40,7 +43,6 @@ public final class Streams {
 
   private static final class Cached extends Overlay.Entry {
     private StreamRecord record;
-    private boolean isInFilter;
 
     /** No snapshot of the id has a higher sequence number. */
     private long highestSnapshot = UNKNOWN;
@@ -75,31 +77,55 @@ public final class Streams {
 
   private final ShardKeys keys;
   private final Overlay overlay;
-  private final KeyFilter stored;
-  private final KeyFilter withSnapshots;
+  private final Counters counters;
+  private final RenewedFilter stored;
+  private final RenewedFilter withSnapshots;
   private final Map<String, Cached> cache = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-  private final int maxCachedBytes;
+  private final IntSupplier maxBytes;
   private long cachedBytes;
+  private int filterBytes;
 
   /**
-   * @param maxBytes of memory, for the cache and the filters together
+   * @param maxBytes of memory for the cache, and for each of the two filters
    */
-  public Streams(ShardKeys keys, StateDatabase database, Overlay overlay, int maxBytes) {
-    int filterBytes = maxBytes / SHARE_OF_FILTER;
+  public Streams(
+      ShardKeys keys,
+      StateDatabase database,
+      Overlay overlay,
+      Counters counters,
+      IntSupplier maxBytes) {
     this.keys = keys;
     this.overlay = overlay;
-    this.stored = new KeyFilter(database, keys.allStreams(), key -> key, filterBytes);
-    this.withSnapshots =
-        new KeyFilter(database, keys.allSnapshots(), ShardKeys::snapshotsOf, filterBytes);
-    this.maxCachedBytes = maxBytes - 2 * filterBytes;
+    this.counters = counters;
+    this.maxBytes = maxBytes;
+    this.stored = new RenewedFilter(database, keys.allStreams(), key -> key);
+    this.withSnapshots = new RenewedFilter(database, keys.allSnapshots(), ShardKeys::snapshotsOf);
   }
 
   /** Forgets everything, because the state is replaced. The overlay must be empty. */
   public void reset() {
     cache.clear();
     cachedBytes = 0;
-    stored.reset();
-    withSnapshots.reset();
+    filterBytes = wantedFilterBytes();
+    stored.reset(filterBytes);
+    withSnapshots.reset(filterBytes);
+  }
+
+  /** Fits the filters to the number of ids, and to the shard's share. The overlay must be empty. */
+  public void afterWrite() {
+    int wanted = wantedFilterBytes();
+    boolean reachesShare = wanted == maxBytes.getAsInt() && wanted - wanted / 4 > filterBytes;
+    if (reachesShare || wanted > 2L * filterBytes || filterBytes > 2L * wanted) {
+      filterBytes = wanted;
+      stored.renew(wanted);
+      withSnapshots.renew(wanted);
+    }
+    evict();
+  }
+
+  private int wantedFilterBytes() {
+    long bytes = Math.max(MIN_FILTER_BYTES, counters.streams() * FILTER_BYTES_FOR_ID);
+    return (int) Math.min(bytes, maxBytes.getAsInt());
   }
 
   /** Returns the record of a persistence id; the default instance if there is none. */
@@ -110,9 +136,8 @@ public final class Streams {
   /** Replaces the record of a persistence id. The default instance deletes it. */
   public void put(String persistenceId, StreamRecord record) {
     Cached entry = cached(persistenceId);
-    if (!entry.isInFilter) {
+    if (entry.record.equals(ABSENT)) {
       stored.add(entry.key());
-      entry.isInFilter = true;
     }
     cachedBytes -= entry.memoryBytes();
     entry.record = record;
@@ -201,7 +226,7 @@ public final class Streams {
 
   private void evict() {
     Iterator<Cached> oldestFirst = cache.values().iterator();
-    while (cachedBytes > maxCachedBytes && oldestFirst.hasNext()) {
+    while (cachedBytes > maxBytes.getAsInt() && oldestFirst.hasNext()) {
       cachedBytes -= oldestFirst.next().memoryBytes();
       oldestFirst.remove();
     }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** The receipts of a shard. A receipt counts until a command deletes it, whatever the time is. */
@@ -51,7 +52,7 @@ final class Receipts {
       Overlay overlay,
       Digest digest,
       RowCounts counts,
-      int filterBytes) {
+      IntSupplier filterBytes) {
     this.keys = keys;
     this.shards = shards;
     this.overlay = overlay;

@@ -38,6 +38,7 @@ import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /** Carries out the commands and answers the queries of {@code rows.proto}. */
 public final class ShardRows implements RowWriter {
@@ -75,7 +76,7 @@ public final class ShardRows implements RowWriter {
       Streams streams,
       ChangeIndex changes,
       ShardViews views,
-      int cacheBytes) {
+      IntSupplier cacheBytes) {
     RowKeys keys = new RowKeys(shardKeys);
     this.shard = shardKeys.shard();
     this.counters = counters;
@@ -85,7 +86,13 @@ public final class ShardRows implements RowWriter {
     this.counts = new RowCounts(keys, overlay);
     this.receipts =
         new Receipts(
-            keys, shards, database, overlay, digest, counts, cacheBytes / SHARE_OF_RECEIPTS);
+            keys,
+            shards,
+            database,
+            overlay,
+            digest,
+            counts,
+            () -> cacheBytes.getAsInt() / SHARE_OF_RECEIPTS);
     this.due = new DueIndex(keys, overlay, counts);
     this.waiting =
         new WaitingRows(
@@ -96,7 +103,7 @@ public final class ShardRows implements RowWriter {
             digest,
             counts,
             due,
-            cacheBytes / SHARE_OF_DELIVERIES);
+            () -> cacheBytes.getAsInt() / SHARE_OF_DELIVERIES);
     this.imported = new ImportedRows(shardKeys, overlay, streams, counters, receipts, waiting);
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 
 /** The sends and timers of a shard. */
 final class WaitingRows {
@@ -50,7 +51,7 @@ final class WaitingRows {
       Digest digest,
       RowCounts counts,
       DueIndex due,
-      int filterBytes) {
+      IntSupplier filterBytes) {
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;

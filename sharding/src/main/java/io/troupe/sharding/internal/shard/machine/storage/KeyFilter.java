@@ -44,14 +44,6 @@ public final class KeyFilter {
     this.nextKey = prefix;
   }
 
-  /** Begins again. Call it only when the database has all keys that were added and still exist. */
-  public void reset() {
-    words = new long[0];
-    nextKey = prefix;
-    isReading = true;
-    isComplete = false;
-  }
-
   /** Notes a key that is going to be written. */
   public void add(byte[] key) {
     if (words.length == 0) {

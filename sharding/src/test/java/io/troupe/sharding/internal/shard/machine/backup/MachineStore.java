@@ -50,6 +50,7 @@ import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Durability;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
+import io.troupe.sharding.internal.shard.machine.ShardMemory;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
@@ -103,8 +104,7 @@ final class MachineStore implements Destination, AutoCloseable {
         shard,
         shards(),
         Durability.atOpening(database, shard),
-        2_000,
-        4_000,
+        new ShardMemory(2_000, 4_000),
         links.get(shard));
   }
 

@@ -50,4 +50,15 @@ class FreedSpaceTest {
       }
     }
   }
+
+  @Test
+  void the_space_of_a_shard_that_has_moved_away_is_given_back() throws IOException {
+    try (OneShard shard = new OneShard(directory, 7)) {
+      shard.apply(saveSnapshot("a", 1, 1, "x".repeat(1_200 * KIB)));
+
+      shard.machine().destroy();
+
+      assertThat(shard.compactions()).isOne();
+    }
+  }
 }

@@ -111,6 +111,27 @@ class CacheTest {
     assertThat(large.reads() - before).isZero();
   }
 
+  /** As many ids for each byte of the cache as ten million have with the default settings. */
+  @Test
+  void the_filter_grows_with_the_ids_and_loses_none(@TempDir Path directory) throws IOException {
+    int ids = 60_000;
+    try (OneShard shard = new OneShard(directory, 3, 96 << 10)) {
+      long before = 0;
+      for (int first = 0; first < ids; first += 2_000) {
+        before = shard.reads();
+        shard.applyAll(
+            IntStream.range(first, first + 2_000)
+                .mapToObj(id -> numbered(WRITER.append("id " + id, 1, 1)))
+                .toList());
+      }
+
+      assertThat(shard.reads() - before).as("reads for the last 2,000 new ids").isLessThan(100);
+      for (int id = 0; id < ids; id += 37) {
+        assertThat(shard.newest("id " + id, 0).getDone().getNewest()).isOne();
+      }
+    }
+  }
+
   @Test
   void after_a_start_all_stored_ids_are_found_and_new_ones_soon_cost_no_read() {
     for (int entity = 0; entity < IDS; entity++) {

@@ -1,0 +1,152 @@
+package io.troupe.persistence.database;
+
+import io.troupe.persistence.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells which changes of a {@link StateDatabase} would survive a crash. LevelDB deletes a log when
+ * the tables that replace it are synced; their names are synced here.
+ *
+ * <p>Only the directory tells which log is the newest. Each shard asks every second, and the
+ * directory has a file for every 2 MB, so a slow listing serves all marks that came before it.
+ *
+ * <p>Threads: any.
+ */
+final class DurableMarks {
+  private static final Logger LOG = LoggerFactory.getLogger(DurableMarks.class);
+
+  private static final long WAIT_FOR_TABLE_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /** A listing that takes longer is followed by a pause. */
+  private static final long QUICK_LISTING_NANOS = Duration.ofMillis(1).toNanos();
+
+  private static final long LISTING_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+
+  private final Database database;
+  private final LongSupplier clock;
+
+  /** LevelDB may hang. Then no second thread waits for it. */
+  private final AtomicBoolean isMakingTable = new AtomicBoolean();
+
+  /** For each log that was the newest in a listing, the last mark before that listing. */
+  private final NavigableMap<Long, Long> marksByLog = new TreeMap<>();
+
+  private long lastMark;
+  private long listedMark;
+
+  /** The changes before this mark are in tables. */
+  private long flushedMark;
+
+  /** The names of those tables are synced, too. */
+  private final AtomicLong durableMark = new AtomicLong();
+
+  private long nextListingNanos;
+  private OptionalLong awaitedSinceNanos = OptionalLong.empty();
+
+  DurableMarks(Database database, LongSupplier clock) {
+    this.database = database;
+    this.clock = clock;
+    this.nextListingNanos = clock.getAsLong();
+  }
+
+  /** See {@link StateDatabase#mark}. */
+  synchronized long mark() throws IOException {
+    lastMark++;
+    listIfDue();
+    return lastMark;
+  }
+
+  /** See {@link StateDatabase#isDurable}. */
+  boolean isDurable(long mark) throws IOException {
+    if (mark > durableMark.get()) {
+      long flushed = flushedMark();
+      if (mark > flushed) {
+        makeTableIfDue();
+        return false;
+      }
+      Directories.sync(database.path());
+      durableMark.accumulateAndGet(flushed, Math::max);
+    }
+    database.requireOpen(); // a later opening deletes the logs, and their changes with them
+    return true;
+  }
+
+  private synchronized long flushedMark() throws IOException {
+    if (!marksByLog.isEmpty()
+        && !Files.exists(Manifest.logFile(database.path(), marksByLog.firstKey()))) {
+      list();
+    } else {
+      listIfDue();
+    }
+    return flushedMark;
+  }
+
+  private void listIfDue() throws IOException {
+    if (listedMark < lastMark && clock.getAsLong() - nextListingNanos >= 0) {
+      list();
+    }
+  }
+
+  private void list() throws IOException {
+    long began = clock.getAsLong();
+    SortedMap<Long, Path> logs = Manifest.logsIn(database.path());
+    long ended = clock.getAsLong();
+    nextListingNanos = ended + (ended - began > QUICK_LISTING_NANOS ? LISTING_PAUSE_NANOS : 0);
+    if (logs.isEmpty()) { // one log has replaced the other during the listing
+      return;
+    }
+    marksByLog.put(logs.lastKey(), lastMark);
+    listedMark = lastMark;
+    while (marksByLog.firstKey() < logs.firstKey()) {
+      flushedMark = marksByLog.pollFirstEntry().getValue();
+      awaitedSinceNanos = OptionalLong.empty();
+    }
+  }
+
+  /**
+   * LevelDB makes a table when its write buffer is full. Whoever waits for that may have to refuse
+   * all changes meanwhile, and the buffer would never fill. So it is told to make one after a
+   * while, but not while it compacts: a small table takes as much room in level 0 as a full one.
+   */
+  private void makeTableIfDue() {
+    if (hasWaitedLong()
+        && database.compactionDebtBytes() == 0
+        && isMakingTable.compareAndSet(false, true)) {
+      // Whoever asks is a state machine, which others wait for.
+      Thread thread = new Thread(this::makeTable, "troupe-state-table");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  private synchronized boolean hasWaitedLong() {
+    long now = clock.getAsLong();
+    boolean isLong = now - awaitedSinceNanos.orElse(now) >= WAIT_FOR_TABLE_NANOS;
+    if (isLong || awaitedSinceNanos.isEmpty()) {
+      awaitedSinceNanos = OptionalLong.of(now);
+    }
+    return isLong;
+  }
+
+  private void makeTable() {
+    try {
+      database.makeTable();
+    } catch (RuntimeException e) {
+      LOG.debug("LevelDB could not flush the state in {} to a table", database.path(), e);
+    } finally {
+      isMakingTable.set(false);
+    }
+  }
+}

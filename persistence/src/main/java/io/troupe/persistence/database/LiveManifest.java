@@ -1,0 +1,51 @@
+package io.troupe.persistence.database;
+
+import io.troupe.persistence.JournalException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The manifest of an open database. It grows with each compaction until the database is opened
+ * again, so only its new entries are read.
+ *
+ * <p>Threads: any.
+ */
+final class LiveManifest {
+  private static final Logger LOG = LoggerFactory.getLogger(LiveManifest.class);
+
+  private final Path database;
+  private @Nullable Manifest known;
+
+  LiveManifest(Path database) {
+    this.database = database;
+  }
+
+  /** Returns the tables by their numbers. */
+  synchronized Map<Long, Manifest.Table> tables() throws IOException {
+    return now().tables();
+  }
+
+  /** Returns the sizes of the levels, or {@link LevelSizes#UNKNOWN}. */
+  synchronized LevelSizes levels() {
+    try {
+      return now().levels();
+    } catch (IOException | JournalException e) { // LevelDB may be writing the file
+      LOG.debug("The manifest of {} could not be read", database, e);
+      return LevelSizes.UNKNOWN;
+    }
+  }
+
+  private Manifest now() throws IOException {
+    Path file = Manifest.fileOf(database);
+    if (known == null || !known.file().equals(file)) {
+      known = Manifest.read(file);
+    } else {
+      known.readNewEntries();
+    }
+    return known;
+  }
+}
