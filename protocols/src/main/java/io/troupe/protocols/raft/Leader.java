@@ -300,7 +300,9 @@ final class Leader implements RaftRole {
 
   void read(RaftInput.Read read, long nowNanos) {
     boolean isAlone = nowNanos < transfer.leaseUntilNanos(nowNanos);
-    if (context.hasCommittedInTerm() && isAlone && !read.byQuorum()) {
+    if (context.hasCommittedInTerm()
+        && isAlone
+        && (!read.byQuorum() || replication.isConfirmedBy(read.support()))) {
       context.outbox.emit(
           new Output.ReadReady(
               List.of(read.id()), context.commitIndex(), transfer.claimLease(nowNanos)));

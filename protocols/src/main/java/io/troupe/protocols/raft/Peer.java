@@ -193,6 +193,11 @@ final class Peer {
     return counts ? support : 0;
   }
 
+  /** Returns whether the follower has accepted something under the support of this number. */
+  boolean followsUnder(long number) {
+    return number != 0 && number == support();
+  }
+
   void supports(long number) {
     support = Math.max(support, number);
   }

@@ -5,6 +5,7 @@ import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One thing that can happen to a replica. */
@@ -109,8 +110,18 @@ public sealed interface RaftInput {
    *
    * @param id the shell's name for the read, or for a batch of reads
    * @param byQuorum whether a quorum must be asked also by a leader with a lease
+   * @param support the numbers under which other nodes have said that they support this one. They
+   *     must have been asked after the read came. Then a quorum of them need not be asked again
    */
-  record Read(long id, boolean byQuorum) implements RaftInput {
+  record Read(long id, boolean byQuorum, Map<NodeId, Long> support) implements RaftInput {
+    public Read {
+      support = Map.copyOf(support);
+    }
+
+    public Read(long id, boolean byQuorum) {
+      this(id, byQuorum, Map.of());
+    }
+
     public Read(long id) {
       this(id, false);
     }

@@ -347,8 +347,8 @@ public final class RaftLog {
   private int find(long index) {
     int low = 0;
     int high = frames.size() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
+    // Most look-ups are for the last frame.
+    for (int middle = high; low <= high; middle = (low + high) >>> 1) {
       Frame frame = frames.get(middle);
       if (index < frame.firstIndex()) {
         high = middle - 1;

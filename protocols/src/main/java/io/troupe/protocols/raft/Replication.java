@@ -27,6 +27,9 @@ final class Replication {
   /** A disk may take long to make a large snapshot durable. */
   private static final int STALLS_UNTIL_FORGOTTEN = 6;
 
+  /** The further time for the first chunk, before which a state on disk is read once. */
+  private static final int STALLS_UNTIL_FIRST_CHUNK = 54;
+
   /** Election timeouts for which a node that is no member any more gets the log. */
   private static final int LINGERING_TIMEOUTS = 10;
 
@@ -135,6 +138,23 @@ final class Replication {
                 id.equals(context.self)
                     ? Long.MAX_VALUE
                     : context.promises.receivedUntil(id, peer(id).support()));
+  }
+
+  /**
+   * Returns whether a quorum still followed this leader when their nodes gave this support. No
+   * clock is needed: before a follower helps another replica to lead, its node's support gets a new
+   * number. The exception is a transfer, so ask this only if none has begun in this term.
+   */
+  boolean isConfirmedBy(Map<NodeId, Long> support) {
+    return context
+            .membership
+            .quorums()
+            .reachedByQuorum(
+                id ->
+                    id.equals(context.self) || peer(id).followsUnder(support.getOrDefault(id, 0L))
+                        ? 1
+                        : 0)
+        > 0;
   }
 
   /** Returns the latest round that a quorum has answered. */
@@ -428,7 +448,14 @@ final class Replication {
 
   private Optional<LogPosition> needed(Peer peer, long sinceNanos) {
     if (peer.progress() instanceof Snapshotting sent) {
-      return Optional.of(sent.position()).filter(at -> sent.grownNanos() - sinceNanos > 0);
+      boolean isBeingRead =
+          sent.offset() == 0
+              && peer.heardNanos() - sinceNanos > 0
+              && !context.compaction.isEmptying();
+      long further =
+          isBeingRead ? STALLS_UNTIL_FIRST_CHUNK * context.settings.diskStallTimeoutNanos() : 0;
+      return Optional.of(sent.position())
+          .filter(at -> sent.grownNanos() + further - sinceNanos > 0);
     }
     boolean isHeard = peer.log() != 0 && peer.heardNanos() - sinceNanos > 0;
     return Optional.of(peer.heldIndex())

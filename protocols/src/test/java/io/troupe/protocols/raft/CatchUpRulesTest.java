@@ -57,4 +57,14 @@ class CatchUpRulesTest {
     assertThat(lost.receive(B, HEARTBEAT))
         .containsExactly(send(B, new AppendRejected(1, 0, 0, at(3, 1))));
   }
+
+  @Test
+  void an_empty_log_renews_its_permit_while_the_leader_prepares_the_snapshot() {
+    ReplicaFixture empty = ReplicaFixture.follower(new LogEvent.TermStarted(1));
+    empty.receive(B, HEARTBEAT);
+
+    empty.receive(B, append(1, LogPosition.ORIGIN, 5));
+
+    assertThat(empty.permitsAsked).isEqualTo(2);
+  }
 }

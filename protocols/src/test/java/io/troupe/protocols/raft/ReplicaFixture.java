@@ -35,6 +35,9 @@ final class ReplicaFixture {
   /** The answer of its {@link CatchUpPermit}. */
   boolean mayCatchUp = true;
 
+  /** How often it has asked for that permit, which renews it. */
+  int permitsAsked;
+
   private final List<Output> all = new ArrayList<>();
   private long nowNanos;
   private long issued;
@@ -49,7 +52,17 @@ final class ReplicaFixture {
     journal.forEach(state::apply);
     this.replica =
         new RaftReplica(
-            settings, A, Members.of(voters), true, state, () -> 0L, promises, now -> mayCatchUp);
+            settings,
+            A,
+            Members.of(voters),
+            true,
+            state,
+            () -> 0L,
+            promises,
+            now -> {
+              permitsAsked++;
+              return mayCatchUp;
+            });
     record(replica.start(state.incarnation() + 1, 0));
   }
 

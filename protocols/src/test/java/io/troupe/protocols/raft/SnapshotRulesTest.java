@@ -27,6 +27,8 @@ import io.troupe.protocols.raft.Vote.VotedFor;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("Raft-7")
 class SnapshotRulesTest {
@@ -105,6 +107,18 @@ class SnapshotRulesTest {
     compactToFive(leader);
 
     assertThat(leader.replica.log().start()).isEqualTo(FIVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"120000, 3", "300000, 5"})
+  void it_is_kept_for_minutes_while_a_large_state_is_read_for_a_follower_that_answers(
+      long waitedMs, long start) {
+    ReplicaFixture leader = leaderSendingSnapshot();
+    leader.pass(waitedMs);
+    leader.accept(B, 0);
+    compactToFive(leader);
+
+    assertThat(leader.replica.log().start().index()).isEqualTo(start);
   }
 
   /** Else a replica that was just filled would need the next snapshot at once. */

@@ -7,15 +7,21 @@ import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.protocols.NodeId;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** Packs the items for each peer into envelopes, and unpacks those that arrive. */
 final class Envelopes {
+  private static final int LEVEL_OF_SHARED_ROUNDS = 3;
+
   private final GatewaySetup setup;
   private final Peers peers;
   private final Recipients recipients;
   private final Runnable flushLater;
   private boolean isFlushDue;
+  private long lastRound;
 
   /**
    * @param flushLater has {@link #flush} called at the end of the node's cycle
@@ -34,10 +40,35 @@ final class Envelopes {
       deliver(to, rejection(request, Reason.NOT_LEADER, "node " + to + " cannot be reached"));
     } else if (peer != null) {
       peer.add(item);
-      if (!isFlushDue) {
-        isFlushDue = true;
-        flushLater.run();
-      }
+      flushSoon();
+    }
+  }
+
+  /** Sends the question with the next flush. */
+  void ask(GatewayCommand.AskSupport question) {
+    if (setup.level().level() < LEVEL_OF_SHARED_ROUNDS) {
+      question.onAnswers().accept(Map.of());
+      return;
+    }
+    lastRound++;
+    Map<NodeId, Long> answers = new HashMap<>();
+    for (NodeId node : question.nodes()) {
+      LongConsumer onAnswer =
+          support -> {
+            answers.put(node, support);
+            if (answers.size() == question.enough()) {
+              question.onAnswers().accept(Map.copyOf(answers));
+            }
+          };
+      peers.get(node).ifPresent(peer -> peer.rounds().ask(lastRound, onAnswer));
+    }
+    flushSoon();
+  }
+
+  private void flushSoon() {
+    if (!isFlushDue) {
+      isFlushDue = true;
+      flushLater.run();
     }
   }
 
@@ -53,7 +84,7 @@ final class Envelopes {
   boolean receiveBeat(Envelope envelope) {
     Optional<Peer> sender = sender(envelope);
     sender.ifPresent(peer -> onBeat(peer, envelope));
-    return sender.isEmpty() || !envelope.items().isEmpty();
+    return sender.isEmpty() || !envelope.items().isEmpty() || !envelope.round().isEmpty();
   }
 
   void receive(Envelope envelope) {
@@ -63,6 +94,10 @@ final class Envelopes {
               peer.heard();
               onBeat(peer, envelope);
               envelope.items().forEach(item -> deliver(envelope.from(), item));
+              peer.rounds().receive(envelope.round());
+              if (peer.rounds().hasSomethingToSend()) {
+                flushSoon();
+              }
             });
   }
 

@@ -62,6 +62,7 @@ public final class GatewayActor extends AbstractBehavior<Object> {
     return newReceiveBuilder()
         .onMessage(Send.class, by(send -> envelopes.send(send.to(), send.item())))
         .onMessage(Envelope.class, by(envelopes::receive))
+        .onMessage(GatewayCommand.AskSupport.class, by(envelopes::ask))
         .onMessage(Flush.class, by(flush -> envelopes.flush()))
         .onMessage(Hello.class, by(handshake::onHello))
         .onMessage(OtherVersion.class, by(handshake::onOtherVersion))

@@ -5,6 +5,9 @@ import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.protocols.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.DeadLetterSuppression;
 
 /**
@@ -14,6 +17,15 @@ import org.apache.pekko.actor.DeadLetterSuppression;
 public sealed interface GatewayCommand extends DeadLetterSuppression {
   /** Send an item to a node; losing it is allowed. */
   record Send(NodeId to, Item item) implements GatewayCommand {}
+
+  /**
+   * Ask nodes under which number they support this one. All who ask in one cycle share a question.
+   *
+   * @param onAnswers is called once if {@code enough} nodes answer, on the gateway's thread. It
+   *     gets no answers if the nodes cannot be asked
+   */
+  record AskSupport(List<NodeId> nodes, int enough, Consumer<Map<NodeId, Long>> onAnswers)
+      implements GatewayCommand {}
 
   /** Deliver what comes for {@code addressee} to {@code recipient} from now on. */
   record Register(Addressee addressee, Recipient recipient) implements GatewayCommand {}

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.transport;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Item;
+import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.Beat;
 import io.troupe.protocols.support.Reachability;
@@ -36,6 +37,7 @@ final class Peer {
   private final SupportTiming timing;
   private final Support support;
   private final Reachability reachability;
+  private final PeerRounds rounds = new PeerRounds();
   private List<Item> items = new ArrayList<>();
   private int bytes;
   private volatile long heardNanos;
@@ -91,7 +93,7 @@ final class Peer {
 
   /** Sends a heartbeat, which asks for support. */
   void beat(long nowNanos) {
-    send(List.of(), Optional.of(support.beat(nowNanos)));
+    send(List.of(), Optional.of(support.beat(nowNanos)), rounds.repeated());
   }
 
   /**
@@ -183,20 +185,28 @@ final class Peer {
     bytes += size;
   }
 
+  PeerRounds rounds() {
+    return rounds;
+  }
+
   void flush() {
-    if (!items.isEmpty()) {
-      send(items, Optional.empty());
+    if (!items.isEmpty() || rounds.hasSomethingToSend()) {
+      send(items, Optional.empty(), rounds.take(this::givenSupport));
       items = new ArrayList<>();
       bytes = 0;
     }
   }
 
-  private void send(List<Item> what, Optional<Beat> beat) {
+  private long givenSupport() {
+    return setup.support().given(node(), setup.surroundings().nanoTime());
+  }
+
+  private void send(List<Item> what, Optional<Beat> beat, SharedRound round) {
     int level = setup.level().level();
     // The level may have risen while the node was lost.
     if (understands(level)) {
       long incarnation = setup.identity().incarnation();
-      links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level));
+      links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round));
     }
   }
 

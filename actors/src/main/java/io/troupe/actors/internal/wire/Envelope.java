@@ -17,12 +17,30 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param items possibly none; the sender bounds their bytes with {@link Item#encodedBytesAtMost}
  * @param beat asks the receiver's node for support, now and then
  * @param level the compatibility level that the sender uses, and that the items may be of
+ * @param round confirms leaders
  */
 public record Envelope(
-    NodeId from, long fromIncarnation, NodeId to, List<Item> items, Optional<Beat> beat, int level)
+    NodeId from,
+    long fromIncarnation,
+    NodeId to,
+    List<Item> items,
+    Optional<Beat> beat,
+    int level,
+    SharedRound round)
     implements DeadLetterSuppression {
   /** Bytes that an envelope takes beyond its items, at most. */
-  public static final int OVERHEAD_BYTES = 192;
+  public static final int OVERHEAD_BYTES = 224;
+
+  /** Makes one without a round. */
+  public Envelope(
+      NodeId from,
+      long fromIncarnation,
+      NodeId to,
+      List<Item> items,
+      Optional<Beat> beat,
+      int level) {
+    this(from, fromIncarnation, to, items, beat, level, SharedRound.NONE);
+  }
 
   /** Makes one of level 1. */
   public Envelope(

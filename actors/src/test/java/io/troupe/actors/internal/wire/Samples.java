@@ -101,6 +101,9 @@ public final class Samples {
             Optional.empty(),
             new Levels(3, 3),
             new SupportTiming(500, 3_000)));
+    all.put(
+        "Envelope-with-round",
+        new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 3, new SharedRound(12, 34, 56)));
     all.put("Envelope-level-2", new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2));
     all.put(
         "Hello-guest",

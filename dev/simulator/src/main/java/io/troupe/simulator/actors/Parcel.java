@@ -87,7 +87,14 @@ final class Parcel {
     List<Item> kept =
         all.items().stream().filter(item -> !item.addressee().name().equals(group)).toList();
     Envelope rest =
-        new Envelope(all.from(), all.fromIncarnation(), all.to(), kept, all.beat(), all.level());
+        new Envelope(
+            all.from(),
+            all.fromIncarnation(),
+            all.to(),
+            kept,
+            all.beat(),
+            all.level(),
+            all.round());
     return new Parcel(sender, path, rest, number);
   }
 

@@ -1,12 +1,15 @@
 package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.client.ClientCommand;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.protocols.Bytes;
+import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
@@ -16,24 +19,48 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Gathers a leader's reads, and the questions whether it still leads, so that one round with a
- * quorum serves all that came together.
+ * quorum serves all that came together. A leader with a lease shares that round with all other
+ * leaders of its node, and asks its followers itself only if that does not confirm it.
  */
 final class LeaderReads {
+  /** The other nodes have answered the shared round for the read with this id. */
+  record Supported(long id, Map<NodeId, Long> support) implements ReplicaCommand {}
+
+  private final GroupContext context;
+  private final ActorRef<ReplicaCommand> replica;
+  private final PeerSender peers;
   private final RaftReplica raft;
   private final Consumer<RaftInput> step;
   private final RequestRouter router;
   private final ReplicaMachine machine;
   private final Map<Long, Round> asked = new HashMap<>();
+
+  /** The ids of the rounds that wait for {@link Supported}, and when each began. */
+  private final NavigableMap<Long, Long> sharedNanos = new TreeMap<>();
+
   private Round queued = new Round();
   private long lastId;
 
   LeaderReads(
-      RaftReplica raft, Consumer<RaftInput> step, RequestRouter router, ReplicaMachine machine) {
+      GroupContext context,
+      ActorRef<ReplicaCommand> replica,
+      PeerSender peers,
+      RaftReplica raft,
+      Consumer<RaftInput> step,
+      RequestRouter router,
+      ReplicaMachine machine) {
+    this.context = context;
+    this.replica = replica;
+    this.peers = peers;
     this.raft = raft;
     this.step = step;
     this.router = router;
@@ -63,8 +90,36 @@ final class LeaderReads {
     if (hasQueued() && (!queued.confirms.isEmpty() || machine.keepsUp())) {
       Round round = queued;
       queued = new Round();
-      asked.put(++lastId, round);
-      step.accept(new RaftInput.Read(lastId, round.byQuorum));
+      long id = ++lastId;
+      long now = context.now();
+      asked.put(id, round);
+      if (round.byQuorum
+          && peers.askSupport(
+              context.self(), now, support -> replica.tell(new Supported(id, support)))) {
+        sharedNanos.put(id, now);
+      } else {
+        step.accept(new RaftInput.Read(id, round.byQuorum));
+      }
+    }
+  }
+
+  void onSupported(Supported answer) {
+    if (sharedNanos.remove(answer.id()) != null) {
+      step.accept(new RaftInput.Read(answer.id(), /* byQuorum= */ true, answer.support()));
+    }
+  }
+
+  /** Returns when the oldest shared round is given up; empty if none is under way. */
+  OptionalLong sharedUntilNanos() {
+    return sharedNanos.isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(sharedNanos.firstEntry().getValue() + context.electionTimeoutNanos());
+  }
+
+  /** Asks the followers themselves for the shared rounds that have had no answer in time. */
+  void giveUpLateRounds(long nowNanos) {
+    while (sharedUntilNanos().orElse(nowNanos + 1) - nowNanos <= 0) {
+      onSupported(new Supported(sharedNanos.firstKey(), Map.of()));
     }
   }
 
@@ -122,6 +177,7 @@ final class LeaderReads {
     queued = new Round();
     asked.values().forEach(this::giveBack);
     asked.clear();
+    sharedNanos.clear();
   }
 
   private void giveBack(Round round) {

@@ -48,6 +48,7 @@ record LeaderRole(
   @Override
   public void onFlush() {
     reads.ask();
+    reads.sharedUntilNanos().ifPresent(timer::wakeBy);
     long pauseNanos = writes.pauseNanos();
     writes.propose();
     pauseNanos = Math.max(pauseNanos, writes.pauseNanos()); // it may have ended, or begun, just now
@@ -80,6 +81,7 @@ record LeaderRole(
   public void onTick() {
     long now = context.now();
     long timeout = context.requestTimeoutNanos();
+    reads.giveUpLateRounds(now);
     reads.expire(now - timeout);
     membersChange.tick(now - timeout);
     writes.refuseQueued(now - timeout / 2, LeaderRole::refuseLate);

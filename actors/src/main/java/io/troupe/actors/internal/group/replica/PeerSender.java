@@ -6,8 +6,11 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RaftReplica;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Sends the protocol's messages to the other replicas. Belongs to the replica actor. */
@@ -25,6 +28,22 @@ final class PeerSender {
 
   void send(NodeId to, RaftMessage message) {
     gateway.tell(new GatewayCommand.Send(to, new RaftItem(group, raft.header(), message)));
+  }
+
+  /**
+   * Asks the other voters' nodes for their support, together with the other leaders of this node.
+   *
+   * @param onAnswers is called on another thread, when half of them have answered
+   * @return false if this leader has no lease, or no other voter. Then nobody is asked
+   */
+  boolean askSupport(NodeId self, long nowNanos, Consumer<Map<NodeId, Long>> onAnswers) {
+    List<NodeId> others = new ArrayList<>(raft.members().voters());
+    boolean isAsked =
+        others.remove(self) && !others.isEmpty() && nowNanos < raft.leaseUntilNanos(nowNanos);
+    if (isAsked) {
+      gateway.tell(new GatewayCommand.AskSupport(others, (others.size() + 1) / 2, onAnswers));
+    }
+    return isAsked;
   }
 
   void sendChunk(NodeId to, RaftMessage.InstallSnapshot chunk) {

@@ -55,6 +55,7 @@ final class Replica {
   private final MemberCheck memberCheck;
   private final MembersChange membersChange;
   private final HandOver handOver;
+  private final LeaderReads reads;
   private final ReplicaOutputs outputs;
   private final Role follower;
   private final Role candidate;
@@ -91,7 +92,7 @@ final class Replica {
     this.handOver = new HandOver(context, raft, step, users, self);
 
     FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine());
-    LeaderReads reads = new LeaderReads(raft, step, router, data.machine());
+    this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine());
     LeaderWrites writes =
         new LeaderWrites(
             context, setup.group().commands(), raft, step, router, data.log(), data.machine());
@@ -147,6 +148,9 @@ final class Replica {
       if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().hangs())) {
         progress(new RaftInput.Received(message.from(), message.header(), message.message()));
       }
+    } else if (command instanceof LeaderReads.Supported supported) {
+      reads.onSupported(supported);
+      role.onProgress();
     } else if (command instanceof PeerMessage.Forwarded forwarded) {
       received.decode(forwarded).ifPresent(this::take);
     } else if (command instanceof PeerMessage.Reply reply) {

@@ -18,6 +18,7 @@ import io.troupe.actors.internal.wire.OtherVersion;
 import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.actors.internal.wire.RegisterItem;
+import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.actors.internal.wire.format.Fields;
 import io.troupe.actors.internal.wire.format.FormatVersion;
 import io.troupe.actors.internal.wire.format.WireFormatException;
@@ -133,6 +134,14 @@ final class GatewayCodec {
                         .setCount(beat.count())
                         .setHeard(beat.heard())
                         .setNumber(beat.number())));
+    SharedRound round = envelope.round();
+    if (!round.isEmpty()) {
+      builder.setRound(
+          GatewayProto.SharedRound.newBuilder()
+              .setAsked(round.asked())
+              .setAnswered(round.answered())
+              .setSupport(round.support()));
+    }
     return builder.build();
   }
 
@@ -144,7 +153,17 @@ final class GatewayCodec {
         Fields.nodeId(envelope.getTo()),
         envelope.getItemsList().stream().map(GatewayCodec::decode).toList(),
         envelope.hasBeat() ? Optional.of(decode(envelope.getBeat())) : Optional.empty(),
-        decodeLevel(envelope.getLevel()));
+        decodeLevel(envelope.getLevel()),
+        decode(envelope.getRound()));
+  }
+
+  private static SharedRound decode(GatewayProto.SharedRound round) {
+    SharedRound decoded =
+        new SharedRound(
+            natural("asked", round.getAsked()),
+            natural("answered", round.getAnswered()),
+            natural("support", round.getSupport()));
+    return decoded.isEmpty() ? SharedRound.NONE : decoded;
   }
 
   private static Beat decode(GatewayProto.Beat beat) {
