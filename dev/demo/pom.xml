@@ -49,6 +49,8 @@
   </dependencies>
 
   <build>
+    <!-- The name by which ./troupe finds the jar. -->
+    <finalName>troupe-demo</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -203,6 +203,21 @@
               </execution>
             </executions>
           </plugin>
+          <!-- The class data archive needs the libraries in a fixed order, which lib/* does not have. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <version>3.4.2</version>
+            <configuration>
+              <archive>
+                <manifest>
+                  <addClasspath>true</addClasspath>
+                  <classpathPrefix>lib/</classpathPrefix>
+                  <useUniqueVersions>false</useUniqueVersions>
+                </manifest>
+              </archive>
+            </configuration>
+          </plugin>
           <!-- The tests run the files of the image, so they come after the phase package. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

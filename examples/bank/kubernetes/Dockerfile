@@ -9,7 +9,11 @@ COPY target/kubernetes/troupe.jar /usr/local/lib/troupe.jar
 
 COPY target/kubernetes/lib /app/lib
 COPY target/kubernetes/bank-1.jar /app/bank-1.jar
+
+# A class data archive makes each start quicker. It fits only this JDK and these jars, so it is made here.
+RUN ["java", "-XX:DumpLoadedClassList=/app/bank.classes", "-cp", "/app/bank-1.jar", "bank.Training"]
+RUN ["java", "-Xshare:dump", "-XX:SharedClassListFile=/app/bank.classes", "-XX:SharedArchiveFile=/app/bank.jsa", "-Xlog:cds=error", "-cp", "/app/bank-1.jar"]
 USER 10001:10001
 
 # No shell in between, so that the JVM gets SIGTERM. Half of the memory is left to LevelDB and the page cache.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+ExitOnOutOfMemoryError", "-cp", "/app/bank-1.jar:/app/lib/*", "bank.Pod"]
+ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/app/bank.jsa", "-XX:+VerifySharedSpaces", "-Xlog:cds*=off", "-cp", "/app/bank-1.jar", "bank.Pod"]

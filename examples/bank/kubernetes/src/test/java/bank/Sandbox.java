@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
  * Stands in for a container runtime, for one pod. A directory is its root, with links to its
- * volumes and to what the Dockerfile copies. A loopback address is its whole network.
+ * volumes. Its programs are those of the {@link Image}. A loopback address is its whole network.
  */
 final class Sandbox {
   private static final String ZONE = "topology.kubernetes.io/zone";
@@ -42,7 +41,7 @@ final class Sandbox {
   private final Path log;
   private final String address;
   private final JsonNode container;
-  private final List<String> entrypoint = new ArrayList<>();
+  private final Image image = Image.get();
   private final Map<String, String> environment = new HashMap<>();
 
   Sandbox(Programs programs, ControlPlane api, JsonNode pod, String address, String jvmOptions)
@@ -52,7 +51,6 @@ final class Sandbox {
     this.root = programs.file("pods/" + address);
     this.log = programs.file(pod.at("/metadata/name").asText() + ".log");
     this.container = pod.at("/spec/containers/0");
-    readDockerfile();
     mountVolumes(api, pod);
     readEnvironment(api, pod);
     environment.put("JAVA_TOOL_OPTIONS", jvmOptions);
@@ -64,7 +62,7 @@ final class Sandbox {
 
   /** Starts the entry point, with {@link LoadedPod} in the place of {@link Pod}. */
   Process start() throws Exception {
-    List<String> command = new ArrayList<>(entrypoint);
+    List<String> command = new ArrayList<>(image.entrypoint());
     command.set(command.indexOf(Pod.class.getName()), LoadedPod.class.getName());
     URI tests = LoadedPod.class.getProtectionDomain().getCodeSource().getLocation().toURI();
     int classPath = command.indexOf("-cp") + 1;
@@ -81,7 +79,8 @@ final class Sandbox {
 
   /** Runs a program of the image as {@code kubectl exec} does, and returns its output. */
   String exec(String line) throws Exception {
-    return programs.run(Programs.words(rooted("/usr/local/bin/" + line)), environment);
+    return programs.run(
+        Programs.words(image.root() + "/usr/local/bin/" + rooted(line)), environment);
   }
 
   /** Returns the body of the answer to a probe's {@code httpGet}; empty if that fails. */
@@ -105,18 +104,6 @@ final class Sandbox {
     }
   }
 
-  private void readDockerfile() throws IOException {
-    for (String line : Files.readAllLines(Path.of("kubernetes/Dockerfile"))) {
-      List<String> words = Programs.words(line);
-      if (words.get(0).equals("COPY")) {
-        link(words.get(2), Path.of(words.get(1)));
-      } else if (words.get(0).equals("ENTRYPOINT")) {
-        JsonNode command = ControlPlane.JSON.readTree(line.substring(line.indexOf('[')));
-        command.forEach(word -> entrypoint.add(rooted(word.asText())));
-      }
-    }
-  }
-
   private void mountVolumes(ControlPlane api, JsonNode pod) throws Exception {
     for (JsonNode mount : container.path("volumeMounts")) {
       String path = mount.path("mountPath").asText();
@@ -130,7 +117,7 @@ final class Sandbox {
       } else {
         String name = volume.at("/persistentVolumeClaim/claimName").asText();
         JsonNode claim = api.get(ControlPlane.NAMESPACE + "/persistentvolumeclaims/" + name);
-        link(path, programs.file(claim.requiredAt("/spec/volumeName").asText()));
+        Image.link(root, path, programs.file(claim.requiredAt("/spec/volumeName").asText()));
       }
     }
   }
@@ -179,14 +166,7 @@ final class Sandbox {
     return api.get(ControlPlane.NAMESPACE + "/secrets/" + name.asText()).required("data");
   }
 
-  private void link(String path, Path target) throws IOException {
-    Path link = Path.of(rooted(path));
-    Files.createDirectories(link.getParent());
-    Files.createSymbolicLink(link, target.toRealPath());
-  }
-
-  /** Moves each absolute path in a value, an option or a class path below the root. */
   private String rooted(String text) {
-    return text.replaceAll("(?<=^|[:=])/(?=\\w)", Matcher.quoteReplacement(root + "/"));
+    return Image.rooted(root, text);
   }
 }

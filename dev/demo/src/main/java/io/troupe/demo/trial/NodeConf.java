@@ -4,11 +4,14 @@ import io.troupe.app.Main;
 import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.ProxiedNetwork.Endpoint;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The configuration file of a node: {@code conf/common.conf} of this project, with ports and
@@ -18,6 +21,10 @@ import java.util.stream.Collectors;
  * @param directory of all nodes of the cluster
  */
 record NodeConf(Endpoint endpoint, int httpPort, Path directory) {
+  /** The options by which {@code ./troupe} gives a JVM its class data archive. */
+  private static final Pattern ARCHIVE_OPTION =
+      Pattern.compile("^(-XX:SharedArchiveFile=|-XX:.VerifySharedSpaces|-Xlog:(cds|aot))");
+
   String name() {
     return endpoint.node();
   }
@@ -26,7 +33,7 @@ record NodeConf(Endpoint endpoint, int httpPort, Path directory) {
     return URI.create("http://127.0.0.1:" + httpPort + "/");
   }
 
-  private Path file() {
+  Path file() {
     return directory.resolve(name() + ".conf");
   }
 
@@ -35,14 +42,19 @@ record NodeConf(Endpoint endpoint, int httpPort, Path directory) {
    * seconds, several on a few cores, would mostly run the slow one.
    */
   JvmSpec jvm(Path logback) {
-    return JvmSpec.of(name(), Main.class, directory.resolve(name() + ".log"))
-        .withOptions(
+    Stream<String> own =
+        Stream.of(
             "-Xmx256m",
             "-XX:+UseSerialGC",
             "-XX:MetaspaceSize=128m",
             "-XX:TieredStopAtLevel=1",
             "--add-opens=java.base/java.nio=ALL-UNNAMED",
-            "-Dlogback.configurationFile=" + logback)
+            "-Dlogback.configurationFile=" + logback);
+    Stream<String> ofArchive =
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(ARCHIVE_OPTION.asPredicate());
+    return JvmSpec.of(name(), Main.class, directory.resolve(name() + ".log"))
+        .withOptions(Stream.concat(ofArchive, own).toArray(String[]::new))
         .withArguments("node", file().toString());
   }
 
