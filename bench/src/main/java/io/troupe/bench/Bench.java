@@ -10,6 +10,7 @@ import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
+import io.troupe.bench.events.StartBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.FailoverBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Command;
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,
+      StartBenchmark.class,
       BackupBenchmark.class,
       MoveBenchmark.class
     })

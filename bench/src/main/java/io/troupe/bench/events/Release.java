@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** An earlier commit as a contestant. It is built from the git history when it is first needed. */
 final class Release {
-  private static final Path CHECKOUT = Path.of(System.getProperty("bench.checkout", "."));
+  static final Path CHECKOUT = Path.of(System.getProperty("bench.checkout", "."));
   private static final Path BUILDS =
       Path.of(System.getProperty("bench.releases", CHECKOUT + "/bench/target/releases"));
   private static final String LIBRARIES = "target/bench.classpath";
@@ -24,7 +24,7 @@ final class Release {
     Path tree = BUILDS.toAbsolutePath().resolve(commit);
     Path libraries = tree.resolve("sharding").resolve(LIBRARIES);
     if (!Files.exists(libraries)) {
-      build(commit, tree);
+      build(commit);
     }
     List<Path> entries = new ArrayList<>();
     entries.add(tree.resolve("sharding/target/classes"));
@@ -54,13 +54,22 @@ final class Release {
     return names.contains(entry.getFileName());
   }
 
-  private static void build(String commit, Path tree) throws RunFailed, IOException {
-    Files.createDirectories(tree);
+  /** Returns a directory with the sources of the release. */
+  static Path sources(String commit) throws RunFailed, IOException {
+    Path tree = BUILDS.toAbsolutePath().resolve(commit);
     Path log = tree.resolveSibling(commit + ".log");
     String tar = tree.resolveSibling(commit + ".tar").toString();
-    System.err.println("building commit " + commit + " once, in " + tree + " ...");
+    Files.createDirectories(tree);
+    // The files get the time of the commit, so a build of them stays up to date.
     run(CHECKOUT, log, "git", "archive", "--output", tar, commit);
     run(tree, log, "tar", "xf", tar);
+    return tree;
+  }
+
+  private static void build(String commit) throws RunFailed, IOException {
+    Path tree = sources(commit);
+    Path log = tree.resolveSibling(commit + ".log");
+    System.err.println("building commit " + commit + " once, in " + tree + " ...");
     // The modules find each other's test classes and shaded libraries only as jars.
     run(
         tree,
