@@ -51,7 +51,7 @@ final class Application implements AutoCloseable {
   }
 
   private Nodes newNodes() {
-    return new Nodes(spec.ports().size(), node -> start(node, spec.ports().get(node)));
+    return new Nodes(spec.ports().size(), node -> start(node, spec.ports().get(node), ""));
   }
 
   void stopNodes() {
@@ -66,11 +66,15 @@ final class Application implements AutoCloseable {
 
   /** Starts a further node, which the caller must stop. */
   ActorSystem<Void> join() {
-    return start(size(), FreePorts.take(1).get(0));
+    return start(
+        size(),
+        FreePorts.take(1).get(0),
+        "troupe { node-id = further, data-dir = \"%s\" }"
+            .formatted(spec.directory().resolve("further")));
   }
 
-  private ActorSystem<Void> start(int node, int port) {
-    ActorSystem<Void> system = Nodes.start(SYSTEM, port, settings());
+  private ActorSystem<Void> start(int node, int port, String ownSettings) {
+    ActorSystem<Void> system = Nodes.start(SYSTEM, port, settings() + ownSettings);
     ClusterSharding sharding = store.sharding(system);
     shardings.add(sharding);
     for (EntityTypeKey<Account.Command> type : List.of(Account.TYPE, Account.UNDER_LEASE)) {

@@ -41,7 +41,7 @@ final class FillMain implements ForkedJvm.Program {
   }
 
   private static final int SAMPLES = 1_000;
-  private static final Duration COPY_TIME = Duration.ofMinutes(1);
+  private static final Duration COPY_TIME = Duration.ofMinutes(2);
 
   private final Path directory;
   private final Application nodes;
@@ -167,7 +167,7 @@ final class FillMain implements ForkedJvm.Program {
     ActorSystem<?> second = nodes.join();
     try {
       Waiting.pause(COPY_TIME.toNanos());
-      return "A second node has stored %.1f GB of shards in its first minute. %s"
+      return "A second node has stored %.1f GB of shards in its first two minutes. %s"
           .formatted(gigabytesIn(ReplicaHost.get(second).directory("shards").toFile()), writers());
     } finally {
       load.stop();
