@@ -52,7 +52,7 @@ final class BeatActor {
     return Behaviors.receiveMessage(
         beat -> {
           long now = setup.surroundings().nanoTime();
-          peers.forEach(peer -> peer.beat(now));
+          peers.forEach(peer -> peer.beat(peers.size(), now));
           if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
             gateway.tell(new GatewayCommand.CheckSupport());
           }

@@ -7,6 +7,7 @@ import io.troupe.actors.spi.PeerLink;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -21,6 +22,7 @@ final class Links implements PeerLink {
   private final ActorRef<Object> gateway;
   private final @Nullable DirectConnection direct;
   private final Runnable stopWatching;
+  private final AtomicBoolean isUsed = new AtomicBoolean();
 
   /** The second connection, once it was asked for. Guarded by this. */
   private @Nullable DirectConnection forFrames;
@@ -71,6 +73,18 @@ final class Links implements PeerLink {
     if (direct == null || !direct.send(envelope)) {
       gateway.tell(envelope);
     }
+  }
+
+  /** Notes that more than heartbeats go to the node. */
+  void noteUse() {
+    if (!isUsed.get()) {
+      isUsed.set(true);
+    }
+  }
+
+  /** Returns whether a use was noted since the last call. */
+  boolean takeUse() {
+    return isUsed.getAndSet(false);
   }
 
   /** Replaces the direct connection, as nothing that is sent on it arrives. */

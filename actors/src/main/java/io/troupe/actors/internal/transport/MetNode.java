@@ -12,6 +12,14 @@ import java.util.function.BooleanSupplier;
  */
 public record MetNode(
     PeerLink link, BooleanSupplier isReachable, BooleanSupplier isHeard, int understood) {
+  /** Returns the link for sending. A node that is sent anything gets all heartbeats. */
+  public PeerLink useLink() {
+    if (link instanceof Links links) {
+      links.noteUse();
+    }
+    return link;
+  }
+
   /** Returns its address, as Pekko writes it. */
   public String address() {
     return link.address();

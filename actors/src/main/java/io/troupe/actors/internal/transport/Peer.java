@@ -38,6 +38,7 @@ final class Peer {
   private final Support support;
   private final Reachability reachability;
   private final PeerRounds rounds = new PeerRounds();
+  private final BeatPace pace;
   private List<Item> items = new ArrayList<>();
   private int bytes;
   private volatile long heardNanos;
@@ -51,6 +52,7 @@ final class Peer {
     long now = setup.surroundings().nanoTime();
     this.timing = setup.settings().timing().agreedWith(hello.timing());
     this.support = setup.support().meet(hello.node(), timing.lease().toNanos(), now);
+    this.pace = new BeatPace(timing, now);
     this.reachability = new Reachability(support, STALL_BEATS * timing.beat().toNanos(), now);
     heard();
   }
@@ -91,9 +93,11 @@ final class Peer {
     return timing;
   }
 
-  /** Sends a heartbeat, which asks for support. */
-  void beat(long nowNanos) {
-    send(List.of(), Optional.of(support.beat(nowNanos)), rounds.repeated());
+  /** Sends a heartbeat, which asks for support, unless a node with so many peers can spare it. */
+  void beat(int peers, long nowNanos) {
+    if (pace.takeBeat(peers, links.takeUse(), nowNanos)) {
+      send(List.of(), Optional.of(support.beat(nowNanos)), rounds.repeated());
+    }
   }
 
   /**
@@ -191,6 +195,7 @@ final class Peer {
 
   void flush() {
     if (!items.isEmpty() || rounds.hasSomethingToSend()) {
+      links.noteUse();
       send(items, Optional.empty(), rounds.take(this::givenSupport));
       items = new ArrayList<>();
       bytes = 0;
