@@ -93,7 +93,6 @@ public final class GatewayActor extends AbstractBehavior<Object> {
 
   private void register(Register register) {
     recipients.register(register.addressee(), register.recipient());
-    liveness.introduce(register.recipient());
   }
 
   private void seek() {

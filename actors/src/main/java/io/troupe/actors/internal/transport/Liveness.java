@@ -30,13 +30,6 @@ final class Liveness {
     this.greeter = greeter;
   }
 
-  /** Tells a new recipient which peers are reachable now. */
-  void introduce(Recipient recipient) {
-    peers.all().stream()
-        .filter(Peer::isReachable)
-        .forEach(peer -> recipient.reachable(peer.node()));
-  }
-
   /** Reports the peers whose support has begun or ended. */
   void checkSupport() {
     long now = setup.surroundings().nanoTime();

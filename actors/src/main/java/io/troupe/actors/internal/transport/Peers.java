@@ -56,6 +56,7 @@ final class Peers {
   void remove(Peer peer) {
     close(peer::equals);
     setup.met().remove(peer.node());
+    recipients.forget(peer.node());
   }
 
   private void close(Predicate<Peer> which) {

@@ -8,6 +8,11 @@ public interface Recipient {
   /** An item has arrived. */
   void receive(NodeId from, Item item);
 
+  /** The gateway has registered this recipient. It keeps {@code peers} up to date. */
+  default void registered(PeerStates peers) {
+    peers.reachable().forEach(this::reachable);
+  }
+
   /** This node and {@code node} support each other, until {@link #unreachable} is called. */
   default void reachable(NodeId node) {}
 

@@ -13,8 +13,11 @@ final class Recipients {
    */
   private final Map<Addressee, Recipient> all = new LinkedHashMap<>();
 
+  private final PeerStates peers = new PeerStates();
+
   void register(Addressee addressee, Recipient recipient) {
     all.put(addressee, recipient);
+    recipient.registered(peers);
   }
 
   void remove(Addressee addressee) {
@@ -32,11 +35,18 @@ final class Recipients {
 
   /** Tells all that this node and another support each other. */
   void reachable(NodeId node) {
+    peers.set(node, true);
     all.values().forEach(recipient -> recipient.reachable(node));
+  }
+
+  /** Forgets a guest that is gone. */
+  void forget(NodeId node) {
+    peers.forget(node);
   }
 
   /** Tells all that a node may have died. */
   void unreachable(NodeId node) {
+    peers.set(node, false);
     all.values().forEach(recipient -> recipient.unreachable(node));
   }
 }

@@ -6,17 +6,14 @@ import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LeaderSearch;
 import io.troupe.protocols.raft.RaftInput;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -51,9 +48,8 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   private final GroupContext context;
   private final Deadlines.Alarm alarm;
   private final Forwarding forwarding;
-  private final Set<NodeId> unreachable = new HashSet<>();
-  private final Set<NodeId> reachable = new LinkedHashSet<>();
-  private final LeaderSearch search = new LeaderSearch(this::candidates, unreachable::contains);
+  private final GuestRecipient recipient;
+  private final LeaderSearch search;
   private @Nullable NodeId announced;
   private boolean isAlarmSet;
 
@@ -65,8 +61,11 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
     this.alarm = setup.deadlines().newAlarm(() -> self.tell(new ReplicaCommand.Tick()));
     long firstId = context.surroundings().newRandom().nextLong();
     this.forwarding = new Forwarding(context, setup.queries(), setup.gateway(), firstId);
-    search.follow(Optional.of(setup.voters().get(0)));
-    GroupRecipient.register(context.group(), self, setup.gateway());
+    NodeId first = setup.voters().get(0);
+    this.recipient = new GuestRecipient(new GroupRecipient(self, setup.gateway()), first);
+    this.search = new LeaderSearch(this::candidates, recipient::watchIsDown);
+    search.follow(Optional.of(first));
+    setup.gateway().tell(new GatewayCommand.Register(Addressee.group(context.group()), recipient));
   }
 
   public static Behavior<ReplicaCommand> create(Setup setup) {
@@ -134,15 +133,11 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
 
   private void onInput(RaftInput input) {
     if (input instanceof RaftInput.PeerUnreachable lost) {
-      unreachable.add(lost.node());
-      reachable.remove(lost.node());
+
       forwarding.onLost(lost.node());
       if (search.lost(lost.node())) {
         forwarding.forwardHeld(target());
       }
-    } else if (input instanceof RaftInput.PeerReachable found) {
-      unreachable.remove(found.node());
-      reachable.add(found.node());
     }
   }
 
@@ -161,8 +156,8 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   /** Returns the voters, and all other nodes if no voter can be reached. */
   private List<NodeId> candidates() {
     List<NodeId> nodes = new ArrayList<>(setup.voters());
-    if (Collections.disjoint(nodes, reachable)) {
-      nodes.addAll(reachable);
+    if (nodes.stream().noneMatch(recipient.peers()::isReachable)) {
+      nodes.addAll(recipient.peers().reachable());
     }
     return nodes;
   }

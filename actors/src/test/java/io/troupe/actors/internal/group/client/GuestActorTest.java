@@ -12,12 +12,13 @@ import io.troupe.actors.internal.group.ManualScheduler;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.PeerStates;
+import io.troupe.actors.internal.transport.Recipient;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftSettings;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class GuestActorTest {
@@ -45,6 +47,15 @@ class GuestActorTest {
                   new Deadlines(new ManualScheduler(), clock::nanoTime),
                   leadership -> {},
                   gateway.getRef())));
+
+  private final PeerStates peers = new PeerStates();
+  private final Recipient recipient =
+      ((GatewayCommand.Register) gateway.receiveMessage()).recipient();
+
+  @BeforeEach
+  void register() {
+    recipient.registered(peers);
+  }
 
   @SuppressWarnings("unchecked") // nobody queries here
   private static Codec<Object> queries() {
@@ -102,7 +113,9 @@ class GuestActorTest {
     answer(sent(), notLeader(C));
     assertThat(sent().to()).isEqualTo(C);
 
-    guest.run(new ReplicaCommand.Happened(new RaftInput.PeerUnreachable(C)));
+    peers.set(C, false);
+    recipient.unreachable(C);
+    guest.runOne();
     GatewayCommand.Send next = sent();
     assertThat(next.to()).isEqualTo(A);
     answer(next, notLeader(C));
@@ -110,11 +123,22 @@ class GuestActorTest {
     assertThat(sent().to()).isEqualTo(B);
   }
 
+  @Test
+  void nodes_that_it_never_asks_come_and_go_without_waking_it() {
+    NodeId other = new NodeId("other");
+    recipient.reachable(other);
+    recipient.unreachable(other);
+    assertThat(guest.selfInbox().hasMessages()).isFalse();
+
+    recipient.unreachable(A);
+    assertThat(guest.selfInbox().hasMessages()).isTrue();
+  }
+
   /** All first voters may have left since the list was written. */
   @Test
   void a_group_that_has_moved_is_found_through_any_other_node() {
     NodeId other = new NodeId("other");
-    guest.run(new ReplicaCommand.Happened(new RaftInput.PeerReachable(other)));
+    peers.set(other, true);
     guest.run(new Request.ReadIndex(new Nobody(GROUP), clock.nanoTime()));
 
     for (NodeId voter : List.of(A, B, C)) {
