@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -67,7 +68,7 @@ public final class RingClient {
     this.replica =
         LocalReplica.open(
             host,
-            description(this::onState),
+            description(this::onState, host.compatibility()::level),
             GroupOptions.DEFAULT,
             known.hasTable() ? RingRecords.voters(known) : founders,
             /* areFirstMembers= */ !known.hasTable(),
@@ -214,12 +215,12 @@ public final class RingClient {
   }
 
   private static ReplicatedGroup<RingCommand, RingQuery, RingState> description(
-      Consumer<RingState> onChange) {
+      Consumer<RingState> onChange, IntSupplier level) {
     return ReplicatedGroup.of(
         NAME,
         () -> new RingMachine(onChange),
-        new ProtobufCodec<>(RingCommand.parser()),
+        RingCodec.ofCommands(),
         new ProtobufCodec<>(RingQuery.parser()),
-        new ProtobufCodec<>(RingState.parser()));
+        RingCodec.ofStates(level));
   }
 }

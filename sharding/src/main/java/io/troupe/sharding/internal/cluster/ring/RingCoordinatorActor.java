@@ -5,11 +5,13 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
@@ -72,7 +74,12 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       RingSettings settings,
       BiConsumer<RingState, Boolean> onState) {}
 
+  /** All that a plan depends on. */
+  private record Situation(RingState state, Set<NodeId> peers) {}
+
   private final Setup setup;
+  private final LastResult<Situation, Optional<RingCommand>> plans =
+      new LastResult<>(this::planFor);
   private final TimerScheduler<Event> timers;
   private final Founder founder;
   private final OwnMembership membership;
@@ -254,9 +261,17 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** Harmless to repeat, and at two nodes at once: every command says what it is based on. */
   private void plan() {
     if (leads() && state.hasFounding()) {
-      Planning.next(state, setup.settings().movesAtOnce(), setup.host()::isReachable)
+      plans
+          .apply(new Situation(state, setup.host().reachablePeers().keySet()))
           .ifPresent(this::write);
     }
+  }
+
+  private Optional<RingCommand> planFor(Situation now) {
+    return Planning.next(
+        now.state(),
+        setup.settings().movesAtOnce(),
+        node -> node.equals(setup.self().node()) || now.peers().contains(node));
   }
 
   private Behavior<Event> write(RingCommand command) {

@@ -14,7 +14,10 @@ import io.troupe.sharding.internal.proto.ring.Row;
 import io.troupe.sharding.internal.proto.ring.Table;
 import io.troupe.sharding.ring.Placement;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -113,9 +116,13 @@ public final class RingRecords {
 
   /** Returns a table as nodes use it. */
   static ShardTable table(Founding founding, Table table) {
+    Map<String, NodeId> ids = new HashMap<>();
+    Function<String, NodeId> shared = name -> ids.computeIfAbsent(name, NodeId::new);
     return new ShardTable(
         table.getEpoch(),
         keys(founding),
-        table.getRowsList().stream().map(RingRecords::nodes).toList());
+        table.getRowsList().stream()
+            .map(row -> row.getNodesList().stream().map(shared).toList())
+            .toList());
   }
 }
