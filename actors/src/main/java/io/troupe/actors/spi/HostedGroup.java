@@ -67,6 +67,13 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   CompletionStage<Optional<ReplicaReport>> report();
 
   /**
+   * Returns the last {@link #report} if it is still true, as the replica has done nothing since.
+   * Sends no message, and so does not show that the replica would answer. Empty while a report is
+   * awaited.
+   */
+  Optional<ReplicaReport> unchangedReport();
+
+  /**
    * Has this node's replica drop its log up to {@code index}, and the snapshots before it. Call it
    * until the answer is true: then the journal has deleted those entries. Fails without a replica.
    */

@@ -143,6 +143,9 @@ public interface ReplicaHost {
   /** Returns all groups that were started or called here, also the application's, by name. */
   List<HostedGroup<?, ?, ?>> hostedGroups();
 
+  /** Returns the {@link #hostedGroups} without those that are only called, by name. */
+  List<HostedGroup<?, ?, ?>> groupsWithReplica();
+
   /**
    * Returns whether this node has stored a replica of a group that was not {@linkplain
    * #deleteReplica deleted}. Other members may rely on it, so start it.

@@ -3,11 +3,11 @@ package io.troupe.sharding.ring;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardTable;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The nodes that hold each shard, as the ring group has decided. Shards are numbered from 0.
@@ -70,11 +70,10 @@ public record Placement(
 
   /** Returns the members, and all other nodes that still hold a shard, sorted by id. */
   public List<NodeId> nodes() {
-    return Stream.concat(
-            members.stream().map(RingMember::node), table.replicas().stream().flatMap(List::stream))
-        .distinct()
-        .sorted()
-        .toList();
+    Set<NodeId> nodes = new HashSet<>();
+    members.forEach(member -> nodes.add(member.node()));
+    table.replicas().forEach(nodes::addAll);
+    return nodes.stream().sorted().toList();
   }
 
   /** Returns the number of shards that a node holds, or that are moving to it. */

@@ -10,6 +10,7 @@ import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.Members;
 import java.nio.file.Files;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ final class LocalGroups {
   private final ByteBudget requestBytes;
   private final PendingRequests pending;
   private final Map<GroupId, GroupHandle<?, ?, ?>> groups = new HashMap<>();
+  private final Map<GroupId, GroupHandle<?, ?, ?>> withReplica = new ConcurrentSkipListMap<>();
 
   LocalGroups(
       GroupActors actors,
@@ -56,7 +59,10 @@ final class LocalGroups {
           node.self(),
           Members.of(settings.voters()));
     }
-    return add(node, group, settings.replica(), replica(node, group, settings));
+    GroupHandle<C, Q, R> handle =
+        add(node, group, settings.replica(), replica(node, group, settings));
+    withReplica.put(group.id(), handle);
+    return handle;
   }
 
   synchronized <C, Q, R> HostedGroup<C, Q, R> call(
@@ -70,7 +76,12 @@ final class LocalGroups {
       RunningNode node, GroupId id, GroupSettings settings) {
     GroupHandle<?, ?, ?> group = known(id);
     GroupActors.Factory next = replica(node, group.description(), settings);
-    return end(node, group).thenApply(ended -> begin(node, group, next));
+    return end(node, group)
+        .thenApply(
+            ended -> {
+              withReplica.put(id, group);
+              return begin(node, group, next);
+            });
   }
 
   /** Calls a group from now on, and keeps what its replica has stored here. */
@@ -126,6 +137,11 @@ final class LocalGroups {
         .toList();
   }
 
+  /** Returns a view of the groups that are not only called, sorted by name. */
+  Collection<GroupHandle<?, ?, ?>> withReplica() {
+    return withReplica.values();
+  }
+
   private GroupActors.Factory replica(
       RunningNode node, ReplicatedGroup<?, ?, ?> group, GroupSettings settings) {
     return actors.replica(node, group, Members.of(settings.voters()), settings.replica());
@@ -137,7 +153,7 @@ final class LocalGroups {
     return actors.caller(node, group, settings.voters(), settings.replica());
   }
 
-  private <C, Q, R> HostedGroup<C, Q, R> add(
+  private <C, Q, R> GroupHandle<C, Q, R> add(
       RunningNode node,
       ReplicatedGroup<C, Q, R> group,
       ReplicaSettings replicaSettings,
@@ -173,6 +189,7 @@ final class LocalGroups {
             })
         .thenApply(
             done -> {
+              withReplica.remove(group.id());
               group.replaced();
               return done;
             });

@@ -172,7 +172,7 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public Optional<PeerLink> linkTo(NodeId node) {
     MetNode peer = met.get(node);
-    return peer == null ? Optional.empty() : Optional.of(peer.link());
+    return peer == null ? Optional.empty() : Optional.of(peer.useLink());
   }
 
   @Override
@@ -306,6 +306,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public List<HostedGroup<?, ?, ?>> hostedGroups() {
     return List.copyOf(groups.all());
+  }
+
+  @Override
+  public List<HostedGroup<?, ?, ?>> groupsWithReplica() {
+    return List.copyOf(groups.withReplica());
   }
 
   /** Stops a group on this node. */

@@ -7,6 +7,7 @@ import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,6 +36,32 @@ class RestTest {
               assertThat(trace).isEmpty();
             })
         .run();
+  }
+
+  @Test
+  void a_report_stays_at_hand_until_its_replica_does_anything_or_stops() {
+    GroupWorld.run(
+        "",
+        world -> {
+          HostedGroup<?, ?, ?> group = (HostedGroup<?, ?, ?>) world.group("n1");
+          world.pass(SECOND);
+          ReplicaReport first = world.get(group.report()).orElseThrow();
+          world.status("n1");
+          world.pass(SECOND);
+          assertThat(group.unchangedReport()).contains(first);
+
+          world.write("n2");
+          world.pass(SECOND);
+          assertThat(group.unchangedReport()).isEmpty();
+          assertThat(world.get(group.report()).orElseThrow().storedIndex())
+              .isGreaterThan(first.storedIndex());
+
+          world
+              .replicaAt(0)
+              .tell(new ReplicaCommand.Failed("a test", new IllegalStateException(), false));
+          world.runAll();
+          assertThat(group.unchangedReport()).isEmpty();
+        });
   }
 
   @Test

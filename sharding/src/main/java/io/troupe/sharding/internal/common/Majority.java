@@ -10,6 +10,10 @@ public final class Majority {
 
   /** Returns whether more than half of the nodes pass the test. */
   public static boolean of(List<NodeId> nodes, Predicate<NodeId> test) {
-    return nodes.stream().filter(test).count() > nodes.size() / 2;
+    int count = 0;
+    for (NodeId node : nodes) {
+      count += test.test(node) ? 1 : 0;
+    }
+    return count > nodes.size() / 2;
   }
 }

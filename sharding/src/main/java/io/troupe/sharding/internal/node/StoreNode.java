@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.downing.OutsideNodes;
 import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
@@ -25,9 +24,7 @@ import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -174,7 +171,7 @@ public final class StoreNode implements Extension {
   }
 
   private void followCluster() {
-    LocalStore.get(Adapter.toClassic(system)).setStore(ring::placement, this::nodesNotCounting);
+    LocalStore.get(Adapter.toClassic(system)).setStore(ring::placement, health::nodesNotCounting);
     health
         .problems()
         .add("Pekko Cluster", OutsideNodes.problems(Adapter.toClassic(system), run.clock()));
@@ -182,13 +179,6 @@ public final class StoreNode implements Extension {
       ProviderRisk.of(system.settings().config())
           .ifPresent(LoggerFactory.getLogger(ProviderRisk.class)::warn);
     }
-  }
-
-  private Set<NodeId> nodesNotCounting() {
-    return health.nodes().stream()
-        .filter(node -> node.notCounting() > 0)
-        .map(node -> node.node())
-        .collect(Collectors.toSet());
   }
 
   private void startRing(LocalNode.Joined joined) {

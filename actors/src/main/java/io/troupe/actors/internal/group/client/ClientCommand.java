@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
 
 /** A message from a {@link GroupHandle} on this node. */
 public sealed interface ClientCommand extends ReplicaCommand
@@ -55,7 +57,10 @@ public sealed interface ClientCommand extends ReplicaCommand
     }
   }
 
-  record GetReport(CompletableFuture<Optional<ReplicaReport>> result) implements ClientCommand {
+  record GetReport(
+      CompletableFuture<Optional<ReplicaReport>> result,
+      AtomicReference<@Nullable ReplicaReport> unchanged)
+      implements ClientCommand {
     @Override
     public void giveUp(String why) {
       result.complete(Optional.empty());

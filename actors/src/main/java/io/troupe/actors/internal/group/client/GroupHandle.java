@@ -32,11 +32,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group as its users see it. Encodes on the caller's thread, admits or refuses, and tells the
@@ -52,6 +54,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   private final Callers<ReplicaCommand, Outcome<R>> callers;
   private final Surroundings surroundings;
   private final LeadershipUsers users;
+  private final AtomicReference<@Nullable ReplicaReport> unchanged = new AtomicReference<>();
 
   public GroupHandle(
       ReplicatedGroup<C, Q, R> group,
@@ -157,8 +160,14 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   @Override
   public CompletionStage<Optional<ReplicaReport>> report() {
     CompletableFuture<Optional<ReplicaReport>> result = new CompletableFuture<>();
-    callers.tell(new ClientCommand.GetReport(result));
+    unchanged.set(null);
+    callers.tell(new ClientCommand.GetReport(result, unchanged));
     return result;
+  }
+
+  @Override
+  public Optional<ReplicaReport> unchangedReport() {
+    return Optional.ofNullable(unchanged.get());
   }
 
   @Override

@@ -34,6 +34,11 @@ final class MachineBacklog {
     return writePauseNanos;
   }
 
+  boolean isEmpty() {
+    removeDone();
+    return givenNanos.isEmpty();
+  }
+
   private void removeDone() {
     for (long all = done.get(); removed < all; removed++) {
       givenNanos.remove();

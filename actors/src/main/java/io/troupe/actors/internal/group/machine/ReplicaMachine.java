@@ -67,6 +67,11 @@ public final class ReplicaMachine {
     actor.tell(new MachineCommand.Query(questions));
   }
 
+  /** Returns whether all work is done. */
+  public boolean isIdle() {
+    return backlog.isEmpty();
+  }
+
   /** Returns whether more work would be done soon. */
   public boolean keepsUp() {
     return context.isShortWait(backlog.ageNanos(context.now()));

@@ -60,6 +60,7 @@ final class Replica {
   private final Role follower;
   private final Role candidate;
   private final Role leader;
+  private final ReplicaReports reports = new ReplicaReports();
 
   /** The protocol's role at the end of the last message. */
   private Role role;
@@ -133,6 +134,7 @@ final class Replica {
    * @throws BrokenReplicaException if the protocol fails a safety check
    */
   void handle(ReplicaCommand command) {
+    reports.before(command);
     if (command instanceof Request request) {
       take(request);
     } else if (command instanceof ReplicaTimer.Flush) {
@@ -180,7 +182,7 @@ final class Replica {
     } else if (command instanceof ClientCommand.GetLag get) {
       get.result().complete(raft.lag());
     } else if (command instanceof ClientCommand.GetReport get) {
-      get.result().complete(ReplicaReports.of(context.self(), raft, data.machine().keepsUp()));
+      reports.answer(get, context.self(), raft, data.machine());
     } else if (command instanceof ClientCommand.DropLog drop) {
       if (raft.log().start().index() < drop.index()) {
         step(new RaftInput.ShortenLog(0));
@@ -349,6 +351,7 @@ final class Replica {
 
   /** Answers everyone who waits, and stops the protocol. May be called again. */
   void stop() {
+    reports.withdraw();
     role.leave();
     handOver.end();
     outputs.giveUp();

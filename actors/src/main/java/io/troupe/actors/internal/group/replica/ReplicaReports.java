@@ -1,5 +1,8 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.client.ClientCommand;
+import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
@@ -8,14 +11,50 @@ import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Derives a {@link ReplicaReport} from the protocol's state. */
+/**
+ * Derives a {@link ReplicaReport} from the protocol's state, and shows it to other threads for as
+ * long as it is true. Belongs to the replica.
+ */
 final class ReplicaReports {
-  private ReplicaReports() {}
+  private record Shown(ReplicaReport report, AtomicReference<@Nullable ReplicaReport> place) {}
+
+  private @Nullable Shown shown;
+
+  /** A report is not shown while the machine has work, as it may fall behind without a message. */
+  void answer(ClientCommand.GetReport get, NodeId self, RaftReplica raft, ReplicaMachine machine) {
+    boolean isIdle = machine.isIdle();
+    Optional<ReplicaReport> report =
+        shown == null ? of(self, raft, machine.keepsUp()) : Optional.of(shown.report());
+    if (isIdle && report.isPresent()) {
+      shown = new Shown(report.get(), get.unchanged());
+      get.unchanged().set(report.get());
+    }
+    get.result().complete(report);
+  }
+
+  /** Call it before each message: all but questions may change the replica. */
+  void before(ReplicaCommand command) {
+    if (shown != null
+        && !(command instanceof ClientCommand.GetReport
+            || command instanceof ClientCommand.GetStatus
+            || command instanceof ClientCommand.GetLag)) {
+      withdraw();
+    }
+  }
+
+  void withdraw() {
+    if (shown != null) {
+      shown.place().set(null);
+      shown = null;
+    }
+  }
 
   /** Returns empty if the group was destroyed. */
-  static Optional<ReplicaReport> of(NodeId self, RaftReplica raft, boolean keepsUp) {
+  private static Optional<ReplicaReport> of(NodeId self, RaftReplica raft, boolean keepsUp) {
     Members latest = raft.members();
     if (latest.isDestroyed()) {
       return Optional.empty();

@@ -120,9 +120,12 @@ final class Departure {
     // The reservation has the other nodes look at this node at once.
     Question first =
         new Question(surveyor.newQuestion(), Optional.of(new NodeReport.Stop(self, setup.run())));
-    return surveyor
-        .survey(placement().orElseThrow(), first, SHORT_SURVEY)
-        .thenCompose(this::awaitSafety)
+    return storedBytes()
+        .thenCompose(
+            bytes ->
+                surveyor
+                    .survey(setup.placement().get().orElseThrow(), first, SHORT_SURVEY)
+                    .thenCompose(now -> awaitSafety(now, bytes)))
         .thenApply(done -> endWait());
   }
 
@@ -140,11 +143,11 @@ final class Departure {
     return Done.getInstance();
   }
 
-  private CompletionStage<Boolean> awaitSafety(Survey first) {
+  private CompletionStage<Boolean> awaitSafety(Survey first, long storedBytes) {
     Leaving leaving =
         new Leaving(
             setup.ring().get().newestState().getFounding().getReplicas(),
-            storedBytes() / Math.max(1, first.placement().heldBy(self)),
+            storedBytes / Math.max(1, first.placement().heldBy(self)),
             settings.waitsForAbsentNodes());
     Supplier<CompletionStage<Boolean>> again =
         () ->
@@ -156,7 +159,13 @@ final class Departure {
             waits -> waits ? steps.repeat(again) : CompletableFuture.completedStage(false));
   }
 
-  private long storedBytes() {
+  /** A disk that hangs must not hold up the decision, so its size then counts as 0. */
+  private CompletionStage<Long> storedBytes() {
+    CompletableFuture<Long> size = steps.blocking(this::sizeOfFiles).toCompletableFuture();
+    return steps.atMost(Surveyor.TIMEOUT, size).thenApply(ended -> size.getNow(0L));
+  }
+
+  private long sizeOfFiles() {
     File[] files = ReplicaHost.get(system).directory("shards").resolve("db").toFile().listFiles();
     return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
   }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,20 +79,23 @@ record Evacuation(boolean joins, List<NodeId> removed, Map<GroupId, List<NodeId>
 
   /** Returns the nodes whose disks have no room for the replicas that this plan gives them. */
   List<NodeId> withoutRoom(Survey now, long replicaBytes) {
+    Map<NodeId, Long> newShards = newShards(now);
     return now.reports().stream()
         .filter(report -> report.disk().totalBytes() > 0)
         .filter(
             report ->
-                ROOM_FOR_REPLICA * replicaBytes * newShards(now, report.node())
+                ROOM_FOR_REPLICA * replicaBytes * newShards.getOrDefault(report.node(), 0L)
                     > report.disk().freeBytes())
         .map(NodeReport::node)
         .toList();
   }
 
-  private long newShards(Survey now, NodeId node) {
-    return now.groups().stream()
-        .filter(group -> !group.id().equals(Survey.RING) && !group.holders().contains(node))
-        .filter(group -> voters.getOrDefault(group.id(), List.of()).contains(node))
-        .count();
+  private Map<NodeId, Long> newShards(Survey now) {
+    return now.shards().stream()
+        .flatMap(
+            group ->
+                voters.getOrDefault(group.id(), List.of()).stream()
+                    .filter(node -> !group.holders().contains(node)))
+        .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
   }
 }

@@ -22,6 +22,8 @@ final class GroupView {
   private final Map<NodeId, ReplicaReport> replicas;
   private final List<NodeId> damaged;
   private final @Nullable NodeId leader;
+  private final boolean isLed;
+  private final long committedIndex;
 
   /** The leader's report, or else that of the replica with the newest log. */
   private final @Nullable ReplicaReport newest;
@@ -42,12 +44,22 @@ final class GroupView {
     this.holders = holders;
     this.target = target;
     this.replicas = replicas;
-    this.leader =
-        replicas.entrySet().stream()
-            .filter(each -> each.getValue().leader().equals(Optional.of(each.getKey())))
-            .max(Comparator.comparingLong(each -> each.getValue().term()))
-            .map(Map.Entry::getKey)
-            .orElse(null);
+    NodeId leading = null;
+    long leadingTerm = -1;
+    boolean knowsLeader = false;
+    long committed = 0;
+    for (Map.Entry<NodeId, ReplicaReport> each : replicas.entrySet()) {
+      ReplicaReport replica = each.getValue();
+      knowsLeader |= replica.leader().isPresent();
+      committed = Math.max(committed, replica.storedIndex());
+      if (each.getKey().equals(replica.leader().orElse(null)) && replica.term() > leadingTerm) {
+        leading = each.getKey();
+        leadingTerm = replica.term();
+      }
+    }
+    this.leader = leading;
+    this.isLed = knowsLeader;
+    this.committedIndex = committed;
     this.newest =
         leader != null
             ? replicas.get(leader)
@@ -80,7 +92,7 @@ final class GroupView {
 
   /** Returns whether any replica knows a leader, which may be on a node that was not asked. */
   boolean isLed() {
-    return replicas.values().stream().anyMatch(replica -> replica.leader().isPresent());
+    return isLed;
   }
 
   /** Returns whether holders have reported, and no replica knows a leader. */
@@ -126,7 +138,12 @@ final class GroupView {
   }
 
   boolean isVoter(NodeId node) {
-    return majorities().stream().anyMatch(voters -> voters.contains(node));
+    for (List<NodeId> voters : majorities()) {
+      if (voters.contains(node)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the placement has a node hold this group, and go on holding it. */
@@ -135,7 +152,7 @@ final class GroupView {
   }
 
   long committedIndex() {
-    return replicas.values().stream().mapToLong(ReplicaReport::storedIndex).max().orElse(0);
+    return committedIndex;
   }
 
   /** Returns why the group cannot rely on a node that has reported, apart from any lag. */

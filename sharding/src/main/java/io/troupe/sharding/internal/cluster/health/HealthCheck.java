@@ -10,9 +10,12 @@ import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,7 +40,7 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
     Map<Remedy, List<Integer>> remedies = new EnumMap<>(Remedy.class);
     List<Integer> degraded = new ArrayList<>();
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
-      GroupView group = now.group(Survey.shard(shard)).orElseThrow();
+      GroupView group = now.shards().get(shard);
       if (!isServed(group)) {
         unavailable.add(shard);
         remedies.computeIfAbsent(remedy(group.id()), it -> new ArrayList<>()).add(shard);
@@ -47,6 +50,7 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
     }
     ShardPlanner planner = new ShardPlanner(placement.table().keys(), placement.nodesOf(0).size());
     List<NodeId> nodes = placement.nodes();
+    Map<NodeId, List<GroupView>> held = groupsByNode();
     Stream<NodeId> reported = placement.refilled().stream().filter(nodes::contains);
     return new Health(
         nodes.stream().filter(isReachable.negate()).toList(),
@@ -59,7 +63,11 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
             : reported.toList(),
         problemsHere,
         Stream.of(
-                nodes.stream().flatMap(node -> problemsOf(node, problemsHere).stream()),
+                nodes.stream()
+                    .flatMap(
+                        node ->
+                            problemsOf(node, held.getOrDefault(node, List.of()), problemsHere)
+                                .stream()),
                 remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())),
                 remedies.isEmpty() ? remedyOfRing().stream() : Stream.<String>of())
             .flatMap(lines -> lines)
@@ -145,13 +153,24 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
         .isPresent();
   }
 
-  private List<String> problemsOf(NodeId node, List<String> problemsHere) {
+  /** Returns the groups that need each node. */
+  private Map<NodeId, List<GroupView>> groupsByNode() {
+    Map<NodeId, List<GroupView>> held = new HashMap<>();
+    for (GroupView group : now.groups()) {
+      for (NodeId node : group.holders()) {
+        if (needs(group, node)) {
+          held.computeIfAbsent(node, first -> new ArrayList<>()).add(group);
+        }
+      }
+    }
+    return held;
+  }
+
+  private List<String> problemsOf(NodeId node, List<GroupView> held, List<String> problemsHere) {
     List<String> problems = new ArrayList<>();
-    now.groups().stream()
-        .flatMap(group -> trouble(group, node).stream())
-        .distinct()
-        .sorted()
-        .forEach(trouble -> problems.add(trouble.of(node)));
+    Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
+    held.forEach(group -> trouble(group, node).ifPresent(troubles::add));
+    troubles.forEach(trouble -> problems.add(trouble.of(node)));
     reportOf(node)
         .ifPresent(
             report -> {
@@ -175,12 +194,15 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
 
   /** Returns each node that the placement names. */
   List<NodeHealth> nodes() {
-    return Survey.nodesOf(now.placement()).stream().map(this::node).toList();
+    Map<NodeId, List<GroupView>> held = groupsByNode();
+    return Survey.nodesOf(now.placement()).stream()
+        .map(node -> node(node, held.getOrDefault(node, List.of())))
+        .toList();
   }
 
-  private NodeHealth node(NodeId node) {
+  private NodeHealth node(NodeId node, List<GroupView> held) {
     Optional<NodeReport> report = reportOf(node);
-    List<GroupView> held = now.groups().stream().filter(group -> needs(group, node)).toList();
+
     Predicate<GroupView> counts =
         group -> isWell(group, node) && now.trouble(group, node).isEmpty();
     NodeReport.Disk disk = report.map(NodeReport::disk).orElse(new NodeReport.Disk(0, 0));
@@ -198,7 +220,7 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
         report.isEmpty() ? 0 : held.stream().mapToLong(group -> lag(group, node)).max().orElse(0),
         disk.freeBytes(),
         disk.totalBytes(),
-        problemsOf(node, List.of()));
+        problemsOf(node, held, List.of()));
   }
 
   private static long lag(GroupView group, NodeId node) {

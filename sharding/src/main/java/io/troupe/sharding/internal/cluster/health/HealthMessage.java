@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.pekko.actor.DeadLetterSuppression;
 
 /** A message between the health actors of two nodes. Any of them may be lost. */
@@ -9,15 +10,31 @@ sealed interface HealthMessage extends DeadLetterSuppression {
   /** Identifies a question among those of all nodes. */
   record Origin(NodeId node, long run, long number) {}
 
-  /** Asks for a report, which is made after the stop is reserved. */
-  record Question(Origin origin, Optional<NodeReport.Stop> reserve) implements HealthMessage {}
+  /**
+   * Asks for a report, which is made after the stop is reserved.
+   *
+   * @param edition makes it a routine question: the number of the {@link Edition} that the asker
+   *     has. From compatibility level 3
+   */
+  record Question(Origin origin, Optional<NodeReport.Stop> reserve, OptionalLong edition)
+      implements HealthMessage {
+    Question(Origin origin, Optional<NodeReport.Stop> reserve) {
+      this(origin, reserve, OptionalLong.empty());
+    }
+  }
 
   /**
    * A report, or one of its {@linkplain ReportParts parts}.
    *
    * @param otherReplicas the number of replicas in the other parts
+   * @param edition answers a routine question. If the asker has it, the report has no replicas
    */
-  record Answer(long number, NodeReport report, int otherReplicas) implements HealthMessage {}
+  record Answer(long number, NodeReport report, int otherReplicas, OptionalLong edition)
+      implements HealthMessage {
+    Answer(long number, NodeReport report, int otherReplicas) {
+      this(number, report, otherReplicas, OptionalLong.empty());
+    }
+  }
 
   /** Ends the reservation that a question has made. */
   record Release(Origin origin) implements HealthMessage {}

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
@@ -85,7 +86,13 @@ public final class HealthMonitor {
 
   private record View(Survey now, Optional<Survey> earlier) {}
 
+  private record Problems(List<String> lines, long nanos) {}
+
   private final Setup setup;
+  private final LastResult<Placement, Survey> noSurvey = new LastResult<>(Survey::none);
+  private final LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
+  private final LastResult<Survey, Boolean> areGroupsAtRest =
+      new LastResult<>(last -> last.groups().stream().allMatch(group -> isAtRest(last, group)));
   private final ProblemSources ownProblems = new ProblemSources();
   private final ReplicaHost host;
   private final NodeId self;
@@ -104,6 +111,8 @@ public final class HealthMonitor {
   private long waitsSinceNanos;
 
   private volatile @Nullable View view;
+  private volatile @Nullable Verdicts verdicts;
+  private volatile @Nullable Problems reportedProblems;
   private volatile long tickNanos;
   private volatile boolean hasNews;
   private volatile boolean isReady;
@@ -194,7 +203,11 @@ public final class HealthMonitor {
     }
     idleTicks = 0;
     hasNews = false;
-    return surveyor.survey(placement.get(), Surveyor.TIMEOUT).thenAccept(this::onSurvey);
+    boolean asksOthers = surveyor.asksOthers();
+    Survey last = recent.newest().orElseGet(() -> noSurvey.apply(placement.get()));
+    return surveyor
+        .askRoutinely(nodesOf.apply(placement.get()))
+        .thenAccept(reports -> onSurvey(last.next(placement.get(), asksOthers, reports)));
   }
 
   /** Returns whether the last survey found all as it shall be, and nothing has changed since. */
@@ -204,12 +217,12 @@ public final class HealthMonitor {
         && !hasNews
         && last.asksOthers() == surveyor.asksOthers()
         && last.placement().equals(placement)
-        && Survey.nodesOf(placement).stream()
+        && nodesOf.apply(placement).stream()
             .allMatch(
                 node ->
                     !last.asksOthers() || host.isReachable(node) == last.report(node).isPresent())
         && last.reports().stream().allMatch(it -> it.phase() == Phase.READY && !it.isDamaged())
-        && last.groups().stream().allMatch(group -> isAtRest(last, group));
+        && areGroupsAtRest.apply(last);
   }
 
   private static boolean isAtRest(Survey last, GroupView group) {
@@ -244,8 +257,10 @@ public final class HealthMonitor {
   }
 
   private NodeReport report(
-      List<NodeReport.Stop> reserved, SortedMap<GroupId, ReplicaReport> replicas) {
-    List<NodeId> nodes = setup.placement().get().map(Survey::nodesOf).orElse(List.of());
+      List<NodeReport.Stop> reserved,
+      SortedMap<GroupId, ReplicaReport> replicas,
+      boolean isRoutine) {
+    List<NodeId> nodes = setup.placement().get().map(nodesOf).orElse(List.of());
     boolean isDamaged = setup.isDamaged().getAsBoolean();
     return new NodeReport(
         self,
@@ -257,13 +272,24 @@ public final class HealthMonitor {
         nodes.stream().filter(node -> !host.isReachable(node)).toList(),
         entityTypes.stream().sorted().toList(),
         reserved,
-        ownProblems.now().stream()
+        problemsToReport(isRoutine).stream()
             .limit(MAX_PROBLEMS)
             .map(line -> line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS)))
             .toList(),
         survivors.shown(),
         host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS && setup.lacksRing().getAsBoolean(),
         replicas);
+  }
+
+  /** Some sources go over all shards. The lines are for people, and no decision rests on them. */
+  private List<String> problemsToReport(boolean isRoutine) {
+    Problems known = reportedProblems;
+    long now = clock.getAsLong();
+    if (known == null || !isRoutine || now - known.nanos() >= INTERVAL.toNanos()) {
+      known = new Problems(ownProblems.now(), now);
+      reportedProblems = known;
+    }
+    return known.lines();
   }
 
   private List<Integer> wholeShards() {
@@ -308,20 +334,36 @@ public final class HealthMonitor {
 
   private HealthCheck check(Placement placement) {
     View known = view;
-    return check(known == null ? Survey.none(placement) : known.now().with(placement));
+    return check(known == null ? noSurvey.apply(placement) : known.now().with(placement));
   }
 
   private HealthCheck check(Survey now) {
     Survey earlier =
         Optional.ofNullable(view)
             .flatMap(View::earlier)
-            .orElseGet(() -> Survey.none(now.placement()));
+            .orElseGet(() -> noSurvey.apply(now.placement()));
     return new HealthCheck(self, now, earlier, host::isReachable);
+  }
+
+  private Verdicts verdicts(Placement placement) {
+    HealthCheck facts = check(placement);
+    Set<NodeId> peers = host.reachablePeers().keySet();
+    Verdicts known = verdicts;
+    if (known == null || !known.holdFor(facts.now(), facts.earlier(), peers)) {
+      known = new Verdicts(self, facts.now(), facts.earlier(), peers);
+      verdicts = known;
+    }
+    return known;
+  }
+
+  /** Returns the nodes with replicas on which their groups cannot rely, by the last reports. */
+  public Set<NodeId> nodesNotCounting() {
+    return setup.placement().get().map(now -> verdicts(now).notCounting()).orElse(Set.of());
   }
 
   /** Returns what is degraded in a placement, by the last reports. */
   public Health of(Placement placement) {
-    return check(placement).health(setup.isRefilling().getAsBoolean(), ownProblems.now());
+    return verdicts(placement).health(setup.isRefilling().getAsBoolean(), ownProblems.now());
   }
 
   /** Returns the nodes of the store, by the last reports; none before they are known. */
@@ -358,8 +400,7 @@ public final class HealthMonitor {
     }
     List<String> closed = setup.whyClosed().get();
     List<String> open = closed.isEmpty() ? awaited : closed;
-    return HealthAnswer.unless(
-        open.isEmpty() ? ReadinessCheck.ofRunning(check(placement.get())) : open);
+    return HealthAnswer.unless(open.isEmpty() ? verdicts(placement.get()).whyNotReady() : open);
   }
 
   private List<String> whyBroken() {

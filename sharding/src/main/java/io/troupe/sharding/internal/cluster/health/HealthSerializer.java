@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
+import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.proto.health.HealthEnvelope;
 import io.troupe.sharding.internal.proto.health.NodeRecord;
 import io.troupe.sharding.internal.proto.health.NodeSet;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
@@ -27,6 +29,10 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
 /** The messages about health as bytes. Pekko creates it. */
 public final class HealthSerializer extends SerializerWithStringManifest {
   private static final int IDENTIFIER = 1742008;
+
+  /** All nodes get the same replicas, one after the other. */
+  private final LastResult<SortedMap<GroupId, ReplicaReport>, NodeRecord> replicas =
+      new LastResult<>(HealthSerializer::ofReplicas);
 
   @Override
   public int identifier() {
@@ -49,12 +55,14 @@ public final class HealthSerializer extends SerializerWithStringManifest {
     if (message instanceof Question question) {
       envelope = envelope(question.origin());
       question.reserve().map(HealthSerializer::record).ifPresent(envelope::setReserve);
+      question.edition().ifPresent(envelope::setEdition);
     } else if (message instanceof Answer answer) {
       NodeReport report = answer.report();
       envelope =
           envelope(new Origin(report.node(), report.run(), answer.number()))
               .setReport(record(report))
               .setOtherReplicas(answer.otherReplicas());
+      answer.edition().ifPresent(envelope::setEdition);
     } else if (message instanceof Note note) {
       envelope =
           envelope(new Origin(note.sender(), 0, 0)).setTopic(note.topic()).setText(note.text());
@@ -75,10 +83,11 @@ public final class HealthSerializer extends SerializerWithStringManifest {
     return StopRecord.newBuilder().setNode(stop.node().value()).setRun(stop.run()).build();
   }
 
-  /** Names each node and each set once, so that a replica takes few bytes. */
-  private static NodeRecord record(NodeReport report) {
+  private NodeRecord record(NodeReport report) {
     NodeRecord.Builder record =
-        NodeRecord.newBuilder()
+        (report.replicas().isEmpty()
+                ? NodeRecord.newBuilder()
+                : replicas.apply(report.replicas()).toBuilder())
             .setPhase(NodeRecord.Phase.valueOf(report.phase().name()))
             .setIsDamaged(report.isDamaged())
             .setLacksRing(report.lacksRing())
@@ -90,23 +99,27 @@ public final class HealthSerializer extends SerializerWithStringManifest {
     report.unreachable().forEach(node -> record.addUnreachable(node.value()));
     report.survivors().forEach(node -> record.addSurvivors(node.value()));
     report.reserved().forEach(stop -> record.addReserved(record(stop)));
+    return record.build();
+  }
+
+  /** Names each node and each set once, so that a replica takes few bytes. */
+  private static NodeRecord ofReplicas(SortedMap<GroupId, ReplicaReport> replicas) {
+    NodeRecord.Builder record = NodeRecord.newBuilder();
     Map<NodeId, Integer> nodes = new LinkedHashMap<>();
     Map<List<NodeId>, Integer> sets = new LinkedHashMap<>();
-    report
-        .replicas()
-        .forEach(
-            (group, replica) ->
-                record
-                    .addReplicasBuilder()
-                    .setGroup(group.value())
-                    .setCondition(ReplicaRecord.Condition.valueOf(replica.condition().name()))
-                    .setTerm(replica.term())
-                    .setLeader(replica.leader().map(node -> place(node, nodes) + 1).orElse(0))
-                    .setStoredIndex(replica.storedIndex())
-                    .setKeepsUp(replica.keepsUp())
-                    .addAllMajorities(
-                        replica.majorities().stream().map(set -> place(set, sets)).toList())
-                    .setNext(place(replica.next(), sets)));
+    replicas.forEach(
+        (group, replica) ->
+            record
+                .addReplicasBuilder()
+                .setGroup(group.value())
+                .setCondition(ReplicaRecord.Condition.valueOf(replica.condition().name()))
+                .setTerm(replica.term())
+                .setLeader(replica.leader().map(node -> place(node, nodes) + 1).orElse(0))
+                .setStoredIndex(replica.storedIndex())
+                .setKeepsUp(replica.keepsUp())
+                .addAllMajorities(
+                    replica.majorities().stream().map(set -> place(set, sets)).toList())
+                .setNext(place(replica.next(), sets)));
     for (List<NodeId> set : sets.keySet()) {
       record.addSetsBuilder().addAllNodes(set.stream().map(node -> place(node, nodes)).toList());
     }
@@ -124,13 +137,20 @@ public final class HealthSerializer extends SerializerWithStringManifest {
     try {
       HealthEnvelope read = HealthEnvelope.parseFrom(bytes);
       Origin origin = new Origin(new NodeId(read.getNode()), read.getRun(), read.getNumber());
+      OptionalLong edition =
+          read.hasEdition() ? OptionalLong.of(read.getEdition()) : OptionalLong.empty();
       return switch (manifest) {
         case "Q" ->
             new Question(
                 origin,
-                read.hasReserve() ? Optional.of(stop(read.getReserve())) : Optional.empty());
+                read.hasReserve() ? Optional.of(stop(read.getReserve())) : Optional.empty(),
+                edition);
         case "A" ->
-            new Answer(origin.number(), report(origin, read.getReport()), read.getOtherReplicas());
+            new Answer(
+                origin.number(),
+                report(origin, read.getReport()),
+                read.getOtherReplicas(),
+                edition);
         case "N" -> new Note(origin.node(), read.getTopic(), read.getText());
         case "R" -> new Release(origin);
         default ->

@@ -57,6 +57,16 @@ record NodeReport(
     return !isDamaged || wholeShards.contains(shard);
   }
 
+  boolean hasSameReplicas(NodeReport other) {
+    return isDamaged == other.isDamaged
+        && wholeShards.equals(other.wholeShards)
+        && replicas.equals(other.replicas);
+  }
+
+  boolean hasSameProblems(NodeReport other) {
+    return disk.isShort() == other.disk.isShort() && problems.equals(other.problems);
+  }
+
   boolean isUnfitToLead() {
     return phase.isShuttingDown() || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
   }

@@ -51,14 +51,13 @@ final class ReadinessCheck {
    * than the connections of the groups, and drops messages to entities meanwhile.
    */
   private static List<String> unreached(NodeId self, Survey now, Predicate<NodeId> isReachable) {
-    List<NodeId> heardByOthers = new ArrayList<>();
+
     List<NodeId> nodes = Survey.nodesOf(now.placement());
-    for (NodeReport report : now.reports()) {
-      nodes.stream().filter(it -> !report.unreachable().contains(it)).forEach(heardByOthers::add);
-    }
+    Predicate<NodeId> isHeardByOthers =
+        node -> now.reports().stream().anyMatch(it -> !it.unreachable().contains(node));
     List<NodeId> missing =
         nodes.stream()
-            .filter(isReachable.or(heardByOthers::contains))
+            .filter(isReachable.or(isHeardByOthers))
             .filter(
                 node -> now.report(node).filter(it -> !it.unreachable().contains(self)).isEmpty())
             .toList();

@@ -3,8 +3,10 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Answer;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -19,8 +21,25 @@ final class ReportParts {
   private final SortedMap<GroupId, ReplicaReport> replicas = new TreeMap<>();
   private final CompletableFuture<NodeReport> whole = new CompletableFuture<>();
 
-  /** Returns the answers that carry a report; at least one. */
-  static List<Answer> split(long number, NodeReport report) {
+  private Edition edition;
+
+  /**
+   * @param known the edition that the question names
+   */
+  ReportParts(Edition known) {
+    this.edition = known;
+  }
+
+  /** Returns the answers that carry a report, whose replicas are of an edition; at least one. */
+  static List<Answer> split(Question question, NodeReport report, long edition) {
+    long number = question.origin().number();
+    OptionalLong told =
+        question.edition().isPresent() ? OptionalLong.of(edition) : OptionalLong.empty();
+    if (told.isPresent() && told.equals(question.edition())) {
+      return List.of(new Answer(number, report.with(Edition.NONE.replicas()), 0, told));
+    } else if (report.replicas().size() <= REPLICAS_IN_PART) {
+      return List.of(new Answer(number, report, 0, told));
+    }
     List<SortedMap<GroupId, ReplicaReport>> parts = new ArrayList<>(List.of(new TreeMap<>()));
     report
         .replicas()
@@ -32,15 +51,28 @@ final class ReportParts {
               parts.get(parts.size() - 1).put(group, replica);
             });
     return parts.stream()
-        .map(part -> new Answer(number, report.with(part), report.replicas().size() - part.size()))
+        .map(
+            part ->
+                new Answer(number, report.with(part), report.replicas().size() - part.size(), told))
         .toList();
   }
 
   synchronized void add(Answer part) {
+    if (part.edition().equals(OptionalLong.of(edition.number()))) {
+      whole.complete(part.report().with(edition.replicas()));
+      return;
+    }
     replicas.putAll(part.report().replicas());
     if (replicas.size() == part.report().replicas().size() + part.otherReplicas()) {
-      whole.complete(part.report().with(new TreeMap<>(replicas)));
+      NodeReport report = part.report().with(new TreeMap<>(replicas));
+      part.edition().ifPresent(number -> edition = new Edition(number, report.replicas()));
+      whole.complete(report);
     }
+  }
+
+  /** Returns the edition that has come, or else the one that was known. */
+  synchronized Edition edition() {
+    return edition;
   }
 
   /** Completes when all parts have come. */

@@ -9,14 +9,15 @@ import io.troupe.protocols.ring.ShardTable;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,8 +29,9 @@ final class Survey {
 
   private final Placement placement;
   private final boolean asksOthers;
-  private final SortedMap<NodeId, NodeReport> reports = new TreeMap<>();
-  private final Map<GroupId, GroupView> groups = new LinkedHashMap<>();
+  private final Map<NodeId, NodeReport> reports;
+  private final Map<GroupId, GroupView> groups;
+  private final List<GroupView> shards;
 
   /**
    * @param asksOthers false if the other nodes were not asked, so that their silence means nothing
@@ -37,8 +39,9 @@ final class Survey {
   Survey(Placement placement, boolean asksOthers, Collection<NodeReport> answers) {
     this.placement = placement;
     this.asksOthers = asksOthers;
-    answers.forEach(report -> reports.put(report.node(), report));
-    SortedMap<GroupId, Map<NodeId, ReplicaReport>> replicas = new TreeMap<>();
+    this.reports = byNode(answers);
+    this.groups = new LinkedHashMap<>();
+    Map<GroupId, Map<NodeId, ReplicaReport>> replicas = new HashMap<>();
     for (NodeReport report : reports.values()) {
       report
           .replicas()
@@ -48,6 +51,7 @@ final class Survey {
                       .computeIfAbsent(group, id -> new TreeMap<>())
                       .put(report.node(), replica));
     }
+    List<NodeReport> damaged = reports.values().stream().filter(NodeReport::isDamaged).toList();
     add(RING, placement.ringVoters(), placement.ringVoters(), List.of(), replicas);
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
       List<NodeId> holders = placement.nodesOf(shard);
@@ -55,12 +59,51 @@ final class Survey {
           shard(shard),
           holders,
           placement.moves().getOrDefault(shard, holders),
-          damagedIn(shard),
+          damaged.isEmpty() ? List.of() : damagedIn(shard, damaged),
           replicas);
     }
-    for (GroupId group : List.copyOf(replicas.keySet())) {
+    this.shards = groups.values().stream().skip(1).toList();
+    for (GroupId group : new TreeSet<>(replicas.keySet())) {
       add(group, List.of(), List.of(), List.of(), replicas);
     }
+  }
+
+  private Survey(
+      Survey withSameGroups,
+      Placement placement,
+      boolean asksOthers,
+      Collection<NodeReport> answers) {
+    this.placement = placement;
+    this.asksOthers = asksOthers;
+    this.reports = byNode(answers);
+    this.groups = withSameGroups.groups;
+    this.shards = withSameGroups.shards;
+  }
+
+  private static Map<NodeId, NodeReport> byNode(Collection<NodeReport> answers) {
+    Map<NodeId, NodeReport> sorted = new LinkedHashMap<>();
+    answers.stream()
+        .sorted(Comparator.comparing(NodeReport::node))
+        .forEachOrdered(it -> sorted.put(it.node(), it));
+    return sorted;
+  }
+
+  /** Returns a later survey, which shares the groups of this one if nothing has changed them. */
+  Survey next(Placement now, boolean nowAsksOthers, Collection<NodeReport> answers) {
+    boolean hasSameGroups =
+        now.equals(placement)
+            && answers.size() == reports.size()
+            && answers.stream()
+                .allMatch(it -> report(it.node()).filter(it::hasSameReplicas).isPresent());
+    return hasSameGroups
+        ? new Survey(this, now, nowAsksOthers, answers)
+        : new Survey(now, nowAsksOthers, answers);
+  }
+
+  /** Returns whether two surveys are known to have the same placement, nodes and replicas. */
+  @SuppressWarnings("ReferenceEquality") // only next shares them
+  boolean sharesGroupsWith(Survey other) {
+    return asksOthers == other.asksOthers && groups == other.groups;
   }
 
   private void add(
@@ -73,11 +116,8 @@ final class Survey {
     groups.put(group, new GroupView(group, holders, target, found, damaged));
   }
 
-  private List<NodeId> damagedIn(int shard) {
-    return reports.values().stream()
-        .filter(it -> !it.isWhole(shard))
-        .map(NodeReport::node)
-        .toList();
+  private static List<NodeId> damagedIn(int shard, List<NodeReport> damaged) {
+    return damaged.stream().filter(it -> !it.isWhole(shard)).map(NodeReport::node).toList();
   }
 
   /** Returns a survey in which nobody was asked. */
@@ -151,6 +191,11 @@ final class Survey {
   /** Returns the ring group, the shards by number, and then the application's groups. */
   Collection<GroupView> groups() {
     return groups.values();
+  }
+
+  /** Returns the groups of the shards, by number. */
+  List<GroupView> shards() {
+    return shards;
   }
 
   Optional<GroupView> group(GroupId id) {

@@ -14,10 +14,10 @@ import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -40,15 +41,17 @@ final class Surveyor {
   /** The time for which other nodes are waited for. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** A replica that has not answered in this time is reading its log, or is stuck. */
-  private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(1);
+  private static final int LEVEL_OF_EDITIONS = 3;
 
   /** Bounds the surveys that this node makes at a time, and the questions that it works on. */
   private static final int MAX_OPEN = 256;
 
   /** Completes a node's report. */
   interface Reporter {
-    NodeReport report(List<NodeReport.Stop> reserved, SortedMap<GroupId, ReplicaReport> replicas);
+    NodeReport report(
+        List<NodeReport.Stop> reserved,
+        SortedMap<GroupId, ReplicaReport> replicas,
+        boolean isRoutine);
   }
 
   private final NodeId self;
@@ -62,6 +65,10 @@ final class Surveyor {
   private final AtomicLong lastNumber;
   private final Semaphore answering = new Semaphore(MAX_OPEN);
   private final Map<Long, Map<NodeId, ReportParts>> open = new ConcurrentHashMap<>();
+  private final OwnReplicas replicas;
+
+  /** The answers to the last routine survey. */
+  private volatile Map<NodeId, ReportParts> lastRoutine = Map.of();
 
   /**
    * @param onQuestion hears of each question, and must return at once
@@ -73,6 +80,7 @@ final class Surveyor {
     this.host = host;
     this.notes = new Notes(host, this::send);
     this.steps = steps;
+    this.replicas = new OwnReplicas(run, host, steps);
     this.reporter = reporter;
     this.onQuestion = onQuestion;
     this.reservations = new Reservations(host.surroundings()::nanoTime);
@@ -112,23 +120,54 @@ final class Surveyor {
 
   CompletionStage<Survey> survey(Placement placement, Question question, Duration limit) {
     boolean asksOthers = asksOthers();
-    return ask(addressees(placement), question, limit)
+    return ask(addressees(Survey.nodesOf(placement)), question, limit)
         .thenApply(reports -> new Survey(placement, asksOthers, reports));
+  }
+
+  /**
+   * Returns the reports as {@link #survey} does, and as fresh. A node whose replicas have not
+   * changed since the last call only says so.
+   */
+  CompletionStage<List<NodeReport>> askRoutinely(List<NodeId> nodes) {
+    Origin origin = newQuestion();
+    if (host.compatibility().level() < LEVEL_OF_EDITIONS) {
+      return ask(addressees(nodes), new Question(origin, Optional.empty()), TIMEOUT);
+    }
+    Map<NodeId, ReportParts> answers = new TreeMap<>();
+    for (NodeId node : addressees(nodes)) {
+      ReportParts last = lastRoutine.get(node);
+      answers.put(node, new ReportParts(last == null ? Edition.NONE : last.edition()));
+    }
+    lastRoutine = answers;
+    return collect(
+        answers,
+        origin.number(),
+        known -> new Question(origin, Optional.empty(), OptionalLong.of(known.number())),
+        TIMEOUT);
   }
 
   /** Returns the reports of these nodes that come in time. */
   CompletionStage<List<NodeReport>> ask(List<NodeId> nodes, Question question, Duration limit) {
+    Map<NodeId, ReportParts> answers = new TreeMap<>();
+    nodes.forEach(node -> answers.put(node, new ReportParts(Edition.NONE)));
+    return collect(answers, question.origin().number(), known -> question, limit);
+  }
+
+  private CompletionStage<List<NodeReport>> collect(
+      Map<NodeId, ReportParts> answers,
+      long number,
+      Function<Edition, Question> question,
+      Duration limit) {
     if (open.size() >= MAX_OPEN) {
       return CompletableFuture.failedStage(
           new IllegalStateException("node " + self + " has too many questions to answer"));
     }
-    Map<NodeId, ReportParts> answers = new TreeMap<>();
-    nodes.forEach(node -> answers.put(node, new ReportParts()));
+
     List<CompletableFuture<NodeReport>> reports =
         answers.values().stream().map(ReportParts::whole).toList();
-    long number = question.origin().number();
+
     open.put(number, answers);
-    answers.keySet().forEach(node -> send(node, question));
+    answers.forEach((node, awaited) -> send(node, question.apply(awaited.edition())));
     return steps
         .atMost(limit, CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new)))
         .whenComplete((ended, failure) -> open.remove(number))
@@ -142,11 +181,11 @@ final class Surveyor {
 
   /** Ends the reservation that a question has made. One that this misses ends by itself. */
   void release(Placement placement, Origin question) {
-    addressees(placement).forEach(node -> send(node, new Release(question)));
+    addressees(Survey.nodesOf(placement)).forEach(node -> send(node, new Release(question)));
   }
 
-  private List<NodeId> addressees(Placement placement) {
-    Stream<NodeId> others = asksOthers() ? Survey.nodesOf(placement).stream() : Stream.of();
+  private List<NodeId> addressees(List<NodeId> nodes) {
+    Stream<NodeId> others = asksOthers() ? nodes.stream() : Stream.of();
     return Stream.concat(Stream.of(self), others.filter(host::isReachable)).distinct().toList();
   }
 
@@ -179,30 +218,18 @@ final class Surveyor {
     onQuestion.accept(question);
     if (question.reserve().map(stop -> reservations.add(origin, stop)).orElse(true)
         && answering.tryAcquire()) {
+      boolean isRoutine = question.edition().isPresent() && !origin.node().equals(self);
       CompletionStage<List<Answer>> answer =
-          replicas()
-              .whenComplete((replicas, failure) -> answering.release())
+          replicas
+              .collect(/* asksAll= */ !isRoutine)
+              .whenComplete((now, failure) -> answering.release())
               .thenApply(
-                  all ->
-                      ReportParts.split(origin.number(), reporter.report(reservations.now(), all)));
+                  now ->
+                      ReportParts.split(
+                          question,
+                          reporter.report(reservations.now(), now.replicas(), isRoutine),
+                          now.number()));
       answer.thenAccept(parts -> parts.forEach(part -> send(origin.node(), part)));
     }
-  }
-
-  private CompletionStage<SortedMap<GroupId, ReplicaReport>> replicas() {
-    Map<GroupId, CompletableFuture<Optional<ReplicaReport>>> asked = new LinkedHashMap<>();
-    host.hostedGroups().forEach(it -> asked.put(it.id(), it.report().toCompletableFuture()));
-    return steps
-        .atMost(
-            REPLICA_TIMEOUT,
-            CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new)))
-        .thenApply(
-            ended -> {
-              SortedMap<GroupId, ReplicaReport> replicas = new TreeMap<>();
-              asked.forEach(
-                  (group, report) ->
-                      report.getNow(Optional.empty()).ifPresent(it -> replicas.put(group, it)));
-              return replicas;
-            });
   }
 }

@@ -5,6 +5,7 @@ import static io.troupe.sharding.internal.cluster.health.Reports.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
 import io.troupe.sharding.ring.Health;
@@ -14,7 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HealthCheckTest {
@@ -129,6 +134,32 @@ class HealthCheckTest {
             "node c has not started the entity types [Account] yet");
     assertThat(ReadinessCheck.ofStart(id("c"), reports.survey(), WELL, node -> true, false))
         .containsExactly(Trouble.BEHIND.of(id("c")));
+  }
+
+  @Test
+  void verdicts_are_kept_only_while_their_facts_are_the_same() {
+    Set<NodeId> peers = Set.copyOf(ids("bc"));
+    Verdicts verdicts = new Verdicts(id("a"), WELL, WELL, peers);
+    Function<Reports, Survey> next =
+        it -> WELL.next(it.survey().placement(), true, it.survey().reports());
+    Reports moving = new Reports();
+    moving.moves = Map.of(0, ids("abd"));
+    Survey same =
+        next.apply(new Reports().with("b", b -> b.disk = new Disk(49L << 30, 100L << 30)));
+
+    assertThat(verdicts.holdFor(same, same, peers)).isTrue();
+    assertThat(verdicts.holdFor(same, same, Set.of(id("b")))).isFalse();
+    assertThat(verdicts.holdFor(same, next.apply(moving), peers)).isFalse();
+    assertThat(
+            Stream.of(
+                    moving,
+                    new Reports().without("b"),
+                    new Reports().with("b", b -> b.index--),
+                    new Reports().with("b", b -> b.isDamaged = true),
+                    new Reports().with("b", b -> b.problems = List.of("late")),
+                    new Reports().with("b", b -> b.disk = new Disk(1, 100L << 30)))
+                .map(next))
+        .noneMatch(now -> verdicts.holdFor(now, WELL, peers));
   }
 
   @Test

@@ -1,0 +1,63 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.LastResult;
+import io.troupe.sharding.ring.Health;
+import io.troupe.sharding.spi.NodeHealth;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The results of a {@link HealthCheck} that are asked for every second. Each goes over all shards,
+ * so it is kept for as long as the facts stay the same. Thread-safe.
+ */
+final class Verdicts {
+  private record Own(boolean isRefilling, List<String> problems) {}
+
+  private final HealthCheck check;
+  private final Set<NodeId> peers;
+  private final LastResult<Own, Health> health;
+  private final LastResult<HealthCheck, List<String>> whyNotReady =
+      new LastResult<>(ReadinessCheck::ofRunning);
+  private final LastResult<HealthCheck, Set<NodeId>> notCounting =
+      new LastResult<>(Verdicts::notCountingIn);
+
+  /**
+   * @param peers the other nodes that are reachable
+   */
+  Verdicts(NodeId self, Survey now, Survey earlier, Set<NodeId> peers) {
+    this.check =
+        new HealthCheck(self, now, earlier, node -> peers.contains(node) || node.equals(self));
+    this.peers = peers;
+    this.health = new LastResult<>(own -> check.health(own.isRefilling(), own.problems()));
+  }
+
+  /** Returns whether these facts would give the same results. */
+  boolean holdFor(Survey now, Survey earlier, Set<NodeId> peersNow) {
+    return peersNow.equals(peers)
+        && earlier.sharesGroupsWith(check.earlier())
+        && now.sharesGroupsWith(check.now())
+        && now.reports().stream()
+            .allMatch(it -> check.now().report(it.node()).filter(it::hasSameProblems).isPresent());
+  }
+
+  Health health(boolean isRefilling, List<String> problemsHere) {
+    return health.apply(new Own(isRefilling, problemsHere));
+  }
+
+  List<String> whyNotReady() {
+    return whyNotReady.apply(check);
+  }
+
+  Set<NodeId> notCounting() {
+    return notCounting.apply(check);
+  }
+
+  private static Set<NodeId> notCountingIn(HealthCheck check) {
+    return check.nodes().stream()
+        .filter(node -> node.notCounting() > 0)
+        .map(NodeHealth::node)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+}
