@@ -134,10 +134,11 @@ final class ClusterFigures {
         reports.stream().map(Report::latencies).reduce(Latencies.NONE, Latencies::plus);
     Map<String, Long> lag = new TreeMap<>();
     if (nodes.size() > 1) {
-      for (Node node : nodes) {
-        lag.put(
-            node.name(),
-            reports.stream().mapToLong(it -> it.lag().getOrDefault(node.name(), 0L)).sum());
+      nodes.forEach(node -> lag.put(node.name(), 0L));
+      for (Report report : reports) {
+        report
+            .lag()
+            .forEach((node, entries) -> lag.computeIfPresent(node, (same, sum) -> sum + entries));
       }
     }
     return new Point(

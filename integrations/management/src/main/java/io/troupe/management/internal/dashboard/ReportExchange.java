@@ -3,6 +3,8 @@ package io.troupe.management.internal.dashboard;
 import io.troupe.management.internal.metrics.Sample;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.spi.NodeNotes;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * open, so that a page that is opened after a failure shows it. One thread at a time may send.
  */
 final class ReportExchange {
+  /** Each so many nodes add a second between two reports. */
+  private static final int NODES_IN_SECOND = 16;
+
   private final NodeNotes notes;
   private final ClusterFigures figures;
   private @Nullable Report sent;
@@ -22,16 +27,28 @@ final class ReportExchange {
     Report.TOPIC.listen(notes, (node, it) -> figures.add(node.value(), it, System.nanoTime()));
   }
 
+  /** Returns the least time between two reports. Samples come a little over a second apart. */
+  static Duration pause(int nodes, boolean hasChanged) {
+    if (!hasChanged) {
+      return ClusterFigures.REPEAT;
+    }
+    return nodes <= NODES_IN_SECOND
+        ? Duration.ZERO
+        : Duration.ofSeconds(
+            Math.min((nodes - 1) / NODES_IN_SECOND + 1, ClusterFigures.REPEAT.toSeconds()));
+  }
+
   /** A node that holds no shards is not in the ring, and is known by its own reports. */
   void send(Sample sample, Report report, long nanos) {
     figures.add(sample.self().value(), report, nanos);
-    if (report.equals(sent) && nanos - sentNanos < ClusterFigures.REPEAT.toNanos()) {
+    List<NodeId> nodes = sample.nodes();
+    if (sent != null && nanos - sentNanos < pause(nodes.size(), !report.equals(sent)).toNanos()) {
       return;
     }
     sent = report;
     sentNanos = nanos;
     String text = Report.TOPIC.encode(report);
-    Stream.concat(sample.nodes().stream(), figures.fresh(nanos).keySet().stream().map(NodeId::new))
+    Stream.concat(nodes.stream(), figures.fresh(nanos).keySet().stream().map(NodeId::new))
         .distinct()
         .filter(node -> !node.equals(sample.self()))
         .forEach(node -> notes.send(node, Report.TOPIC.name(), text));

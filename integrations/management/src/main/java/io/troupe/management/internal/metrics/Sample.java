@@ -44,6 +44,9 @@ public record Sample(
 
   /** Returns the shards that were on other nodes in an earlier sample. */
   public List<Integer> movedSince(Sample earlier) {
+    if (placement().equals(earlier.placement())) {
+      return List.of();
+    }
     return IntStream.range(0, Math.min(shards(), earlier.shards()))
         .filter(shard -> !holdersOf(shard).equals(earlier.holdersOf(shard)))
         .boxed()

@@ -5,9 +5,10 @@ import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,6 +74,16 @@ public record StatusView(
   public static StatusView of(
       Placement placement, ShardingStatus status, List<NodeHealth> reports) {
     int shards = placement.table().keys().shards();
+    Map<NodeId, Integer> holds = new HashMap<>();
+    for (int shard = 0; shard < shards; shard++) {
+      Stream.concat(
+              placement.nodesOf(shard).stream(),
+              placement.moves().getOrDefault(shard, List.of()).stream())
+          .distinct()
+          .forEach(node -> holds.merge(node, 1, Integer::sum));
+    }
+    Map<NodeId, Integer> leads = new HashMap<>();
+    status.leaders().values().forEach(node -> leads.merge(node, 1, Integer::sum));
     return new StatusView(
         status.self().value(),
         shards,
@@ -83,16 +94,28 @@ public record StatusView(
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()
             .sorted()
-            .map(node -> node(node, placement, status, reports))
+            .map(
+                node ->
+                    node(
+                        node,
+                        holds.getOrDefault(node, 0),
+                        leads.getOrDefault(node, 0),
+                        placement,
+                        status,
+                        reports))
             .toList(),
         IntStream.range(0, shards).mapToObj(shard -> shard(shard, placement, status)).toList(),
         status.replicas().stream().map(GroupView::of).toList());
   }
 
   private static NodeView node(
-      NodeId node, Placement placement, ShardingStatus status, List<NodeHealth> reports) {
+      NodeId node,
+      int holds,
+      int leads,
+      Placement placement,
+      ShardingStatus status,
+      List<NodeHealth> reports) {
     // A node that has just joined has no report yet, and none of its replicas is known to count.
-    int holds = placement.heldBy(node);
     NodeHealth report =
         reports.stream()
             .filter(it -> it.node().equals(node))
@@ -109,7 +132,7 @@ public record StatusView(
         member.weight(),
         member.rack().value(),
         holds,
-        Collections.frequency(status.leaders().values(), node),
+        leads,
         placement.drained().contains(node),
         !status.unreachable().contains(node),
         report.state().name().toLowerCase(Locale.ROOT),

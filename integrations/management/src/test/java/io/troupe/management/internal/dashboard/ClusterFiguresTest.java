@@ -16,10 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ClusterFiguresTest {
   private final ClusterFigures figures = new ClusterFigures();
+
+  @Test
+  void the_nodes_of_a_larger_store_report_less_often_and_still_count() {
+    assertThat(
+            Stream.of(3, 16, 17, 48, 100, 1000)
+                .map(nodes -> ReportExchange.pause(nodes, true).toSeconds()))
+        .containsExactly(0L, 0L, 2L, 3L, 5L, 5L);
+  }
 
   @Test
   void rates_are_sums_and_quantiles_are_of_the_asks_of_all_nodes() {
