@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -112,6 +113,8 @@ abstract class ActorWorld<P> implements FaultyWorld {
   private final Path directory;
   private final List<NodeId> ids;
   private final List<ActorNode<P>> nodes = new ArrayList<>();
+  private final Map<NodeId, ActorNode<P>> byId = new HashMap<>();
+  private final Map<String, NodeId> byAddress = new HashMap<>();
   private final SimulatedNetwork<Parcel> network;
   private final Map<Term, NodeId> leaders = new HashMap<>();
 
@@ -155,6 +158,8 @@ abstract class ActorWorld<P> implements FaultyWorld {
                   seed.stream("random numbers of " + id)),
               this));
     }
+    nodes.forEach(node -> byId.put(node.id(), node));
+    ids.forEach(id -> byAddress.put(addressOf(id).toString(), id));
   }
 
   /** A process has started: starts what it is for. */
@@ -288,9 +293,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** Returns the node that is reached at {@code address}. */
   final NodeId nodeAt(String address) {
-    return ids.stream()
-        .filter(id -> addressOf(id).toString().equals(address))
-        .findFirst()
+    return Optional.ofNullable(byAddress.get(address))
         .orElseThrow(() -> new IllegalArgumentException("there is no node at " + address));
   }
 
@@ -441,7 +444,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   }
 
   final ActorNode<P> node(NodeId id) {
-    return nodes.get(ids.indexOf(id));
+    return Objects.requireNonNull(byId.get(id));
   }
 
   private InvariantViolation.Place place() {

@@ -1,6 +1,8 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.protocols.NodeId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.DynamicAccess;
@@ -20,6 +22,9 @@ public final class AddressedProvider extends LocalActorRefProvider {
 
   private final String ownRoot;
 
+  /** Nearly all parcels go to the gateway, and parsing its path would take most of their time. */
+  private final Map<String, ActorRef> gateways = new ConcurrentHashMap<>();
+
   /** Made by Pekko, with this signature. */
   public AddressedProvider(
       String name, ActorSystem.Settings settings, EventStream events, DynamicAccess access) {
@@ -30,7 +35,16 @@ public final class AddressedProvider extends LocalActorRefProvider {
 
   @Override
   public ActorRef resolveActorRef(String path) {
-    return super.resolveActorRef(
-        path.startsWith(ownRoot) ? rootPath() + path.substring(ownRoot.length()) : path);
+    ActorRef known = gateways.get(path);
+    if (known != null) {
+      return known;
+    }
+    ActorRef found =
+        super.resolveActorRef(
+            path.startsWith(ownRoot) ? rootPath() + path.substring(ownRoot.length()) : path);
+    if (found.path().name().equals("gateway")) {
+      gateways.put(path, found);
+    }
+    return found;
   }
 }

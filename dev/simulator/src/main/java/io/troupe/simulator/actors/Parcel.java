@@ -65,6 +65,11 @@ final class Parcel {
         .tell(copy);
   }
 
+  /** Returns the size of the message, without the headers of a transport. */
+  int sizeBytes() {
+    return bytes.size();
+  }
+
   long number() {
     return number;
   }
