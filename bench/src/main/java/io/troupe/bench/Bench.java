@@ -9,6 +9,7 @@ import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
+import io.troupe.bench.events.IdleBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
 import io.troupe.bench.events.StartBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Command;
       FillBenchmark.class,
       OnceBenchmark.class,
       ViewsBenchmark.class,
+      IdleBenchmark.class,
       StoreBenchmark.class,
       OverloadBenchmark.class,
       QueriesBenchmark.class,
