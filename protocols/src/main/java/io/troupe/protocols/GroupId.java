@@ -1,5 +1,7 @@
 package io.troupe.protocols;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The fixed name of a group, that is of one replicated log.
  *
@@ -18,6 +20,17 @@ public record GroupId(String value) implements Comparable<GroupId> {
   @Override
   public int compareTo(GroupId other) {
     return value.compareTo(other.value);
+  }
+
+  /** Written out, as the generated method is slow until the JVM has optimized it. */
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof GroupId id && value.equals(id.value);
+  }
+
+  @Override
+  public final int hashCode() {
+    return value.hashCode();
   }
 
   @Override

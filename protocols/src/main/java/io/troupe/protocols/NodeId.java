@@ -1,5 +1,7 @@
 package io.troupe.protocols;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The durable name of a node, independent of its host and port.
  *
@@ -18,6 +20,17 @@ public record NodeId(String value) implements Comparable<NodeId> {
   @Override
   public int compareTo(NodeId other) {
     return value.compareTo(other.value);
+  }
+
+  /** Written out, as the generated method is slow until the JVM has optimized it. */
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof NodeId id && value.equals(id.value);
+  }
+
+  @Override
+  public final int hashCode() {
+    return value.hashCode();
   }
 
   @Override
