@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.transport;
 
-import io.troupe.protocols.raft.RaftSettings;
 import io.troupe.protocols.support.SupportTiming;
+import java.time.Duration;
 
 /**
  * Decides which beats one peer gets. In a large cluster most pairs of nodes have nothing to do with
@@ -12,8 +12,8 @@ final class BeatPace {
   /** A node with at most so many peers leaves out no beat. */
   static final int FEW_PEERS = 16;
 
-  /** A leader and its followers talk once in each rest interval, and so get all beats. */
-  private static final long UNUSED_NANOS = RaftSettings.REST_INTERVAL.plusSeconds(10).toNanos();
+  /** A leader and its followers talk at least once a minute, and so get all beats. */
+  private static final long UNUSED_NANOS = Duration.ofSeconds(70).toNanos();
 
   /** A shorter lease has no beat to spare. */
   private static final int BEATS_IN_LEASE = 6;

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.raft.RaftSettings;
 import io.troupe.protocols.support.SupportTiming;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ class BeatPaceTest {
     pace.takeBeat(MANY, /* wasUsed= */ true, nowNanos);
 
     assertThat(sentOf(699, 100, MANY)).isEqualTo(699);
+    assertThat(nowNanos).isGreaterThan(RaftSettings.REST_INTERVAL.toNanos());
     assertThat(sentOf(10, 100, MANY)).isEqualTo(5);
   }
 
