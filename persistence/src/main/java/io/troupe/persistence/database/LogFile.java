@@ -97,6 +97,9 @@ public final class LogFile {
         block.clear();
         while (block.hasRemaining() && channel.read(block, at + block.position()) > 0) {}
         scan.block(block.flip(), at, (int) Math.max(0, from - at));
+        if (block.limit() < BLOCK_BYTES) {
+          break; // if the file has grown meanwhile, the rest of this block must not be skipped
+        }
       }
     }
     return new Scan(

@@ -1,6 +1,7 @@
 package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,33 @@ class LogFileTest {
       LogFile.Scan scan = LogFile.scan(file, 9, (record, begin, last) -> read.add(record));
       assertThat(read).as("%d bytes left", left).containsExactly(first, second, third);
       assertThat(scan).isEqualTo(new LogFile.Scan(end, false, -1));
+    }
+  }
+
+  /** LevelDB appends to its manifest while that is read. */
+  @Test
+  void a_file_that_grows_during_a_scan_loses_no_record_and_is_not_damaged() throws Exception {
+    byte[] first = {1};
+    byte[] third = {3};
+    for (int beyondBlock = -6; beyondBlock < 8; beyondBlock++) {
+      Path file = Files.createFile(directory.resolve("log" + beyondBlock));
+      long firstEnd = write(file, 9, 0, first);
+      Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) firstEnd)); // no zeros follow
+      byte[] second = new byte[BLOCK_BYTES - (int) firstEnd - 7 + beyondBlock];
+      List<Integer> lengths = new ArrayList<>();
+      LogFile.Records reader =
+          (record, begin, end) -> {
+            lengths.add(record.length);
+            if (end == firstEnd) {
+              assertThatCode(() -> write(file, 9, end, second, third)).doesNotThrowAnyException();
+            }
+          };
+
+      LogFile.Scan scan = LogFile.scan(file, 9, reader);
+      LogFile.scan(file, 9, scan.goodEnd(), reader);
+
+      assertThat(lengths).containsExactly(first.length, second.length, third.length);
+      assertThat(scan.damagedAt()).isNegative();
     }
   }
 
