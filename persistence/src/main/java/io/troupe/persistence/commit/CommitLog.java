@@ -202,7 +202,8 @@ final class CommitLog implements AutoCloseable {
    */
   void append(List<Puts> changes, int entries, long logBytes) throws IOException {
     mover.requireSound();
-    mover.keepPace(Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES));
+    mover.keepPace(
+        Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES), logBytes);
     CompletableFuture<Long> wanted = wantedFile;
     if (!wanted.isDone() && lastNumber >= first) {
       beginNext();

@@ -48,7 +48,13 @@ final class Mover {
   private static final long SECONDS_HUNG = 60;
 
   /** A batch is not held up for longer, also if LevelDB hangs. */
-  private static final long MAX_SLOWDOWN_NANOS = 100_000_000;
+  private static final long MAX_SLOWDOWN_NANOS = 1_000_000_000;
+
+  /** The limit for a small batch. */
+  private static final long SHORT_SLOWDOWN_NANOS = 100_000_000;
+
+  /** Between the two limits, the log can be slowed down to 1 MB/s. */
+  private static final long SLOWDOWN_NANOS_FOR_BYTE = 1_000;
 
   /**
    * LevelDB may have got so many files of full size without making a table of them. If most of what
@@ -82,6 +88,7 @@ final class Mover {
   private Semaphore waiting = new Semaphore(WAITING_FILES);
   private volatile long moveBegan = System.nanoTime();
   private volatile long lastMoveNanos;
+  private volatile long lastWrittenEntry;
   private volatile @Nullable Throwable failure;
   private volatile boolean closing;
   private volatile boolean reusesFiles = true;
@@ -126,7 +133,12 @@ final class Mover {
 
   private void awaitRoom() throws IOException {
     try {
+      long seen = lastWrittenEntry;
       for (int seconds = 0; !waiting.tryAcquire(1, TimeUnit.SECONDS); seconds++) {
+        if (seen != lastWrittenEntry) { // paced writes of one file may take minutes
+          seen = lastWrittenEntry;
+          seconds = 0;
+        }
         requireAlive(seconds);
       }
     } catch (InterruptedException e) {
@@ -156,13 +168,17 @@ final class Mover {
    * to be moved, the longer this takes.
    *
    * @param partOfFile how much of a file the log is going to write
+   * @param bytes the size of that batch
    */
-  void keepPace(double partOfFile) {
+  void keepPace(double partOfFile, long bytes) {
     int tooMany = WAITING_FILES - waiting.availablePermits() - WAITING_FILES_USUAL;
     if (tooMany > 0) {
       long nanosForFile = Math.max(lastMoveNanos, System.nanoTime() - moveBegan);
-      double files = partOfFile * tooMany / WAITING_FILES_USUAL;
-      LockSupport.parkNanos(Math.min(MAX_SLOWDOWN_NANOS, (long) (files * nanosForFile)));
+      double files = Math.min(1, partOfFile) * tooMany / WAITING_FILES_USUAL;
+      long limit =
+          Math.min(
+              MAX_SLOWDOWN_NANOS, Math.max(SHORT_SLOWDOWN_NANOS, bytes * SLOWDOWN_NANOS_FOR_BYTE));
+      LockSupport.parkNanos(Math.min(limit, (long) (files * nanosForFile)));
     }
   }
 
@@ -220,6 +236,7 @@ final class Mover {
       Puts numbers =
           new Puts().putNumbers(LAST_ENTRY, last).putNumbers(CommitLog.NEWEST_ENTRY, recent.last());
       database.write(List.of(entries, numbers));
+      lastWrittenEntry = last;
       LockSupport.parkNanos(database.writePause().toNanos());
     }
   }
@@ -293,7 +310,9 @@ final class Mover {
 
   private void moveAndDelete(long first) throws IOException {
     while (!closing && failure == null && recent.oldest().first() < first) {
+      moveBegan = System.nanoTime();
       move(recent.oldest());
+      lastMoveNanos = System.nanoTime() - moveBegan;
     }
     // LevelDB skips a flush that it has put into one batch with a write of another thread.
     for (int flushes = 0; !closing && !moved.isEmpty(); flushes++) {
