@@ -65,4 +65,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <!-- WideClusterTest runs a hundred nodes. -->
+        <tests.memory>-Xmx5g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m</tests.memory>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -26,7 +26,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  * SECONDS", and is answered with the CPU time of one node in so many seconds after the step.
  */
 final class IdleMain implements ForkedJvm.Program {
-  /** What happens before a measurement. */
+  /** The step before a measurement. */
   enum Step {
     NOTHING,
     STOP_A_NODE

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What the recipients were last told about each peer. Thread-safe. */
+/** The state of each peer, as the recipients were last told it. Thread-safe. */
 public final class PeerStates {
   private final Map<NodeId, Boolean> isReachable = new ConcurrentHashMap<>();
 

@@ -42,7 +42,7 @@ final class WideWorld extends ActorWorld<ShardingAdmin> {
   private static final int MAX_SECONDS = 600;
 
   /**
-   * What a running node has sent in a second.
+   * The traffic that a running node has sent in a second.
    *
    * @param messages in the mean, as are the bytes
    * @param bytesByKind in the mean, by {@link Parcel#kind}
