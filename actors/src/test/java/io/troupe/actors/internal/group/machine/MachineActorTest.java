@@ -31,7 +31,7 @@ class MachineActorTest {
               Set.of(),
               replica.getRef(),
               snapshots.getRef(),
-              () -> {}));
+              pauseNanos -> {}));
 
   @AfterEach
   void shutDown() {
