@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * <p>The stored keys are read a few at a time, with each question, so that a start does not wait
  * for them. Until all are read, any key may be there. Not thread-safe.
  */
-public final class KeyFilter {
+final class KeyFilter {
   private static final Logger LOG = LoggerFactory.getLogger(KeyFilter.class);
   private static final int KEYS_IN_STEP = 64;
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
@@ -35,7 +35,7 @@ public final class KeyFilter {
   /**
    * @param askedPart returns the part of a stored key by which it is added and asked for
    */
-  public KeyFilter(
+  KeyFilter(
       StateDatabase database, byte[] prefix, UnaryOperator<byte[]> askedPart, int bytes) {
     this.database = database;
     this.prefix = prefix;
@@ -45,7 +45,7 @@ public final class KeyFilter {
   }
 
   /** Notes a key that is going to be written. */
-  public void add(byte[] key) {
+  void add(byte[] key) {
     if (words.length == 0) {
       words = new long[size];
     }
@@ -54,7 +54,7 @@ public final class KeyFilter {
   }
 
   /** Returns false only if the key is neither stored nor was added. */
-  public boolean mayHave(byte[] key) {
+  boolean mayHave(byte[] key) {
     if (isReading) {
       try {
         readMore();
@@ -68,7 +68,7 @@ public final class KeyFilter {
   }
 
   /** Returns whether all stored keys have been read. */
-  public boolean isComplete() {
+  boolean isComplete() {
     return isComplete;
   }
 
