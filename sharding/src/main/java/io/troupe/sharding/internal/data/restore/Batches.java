@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +20,9 @@ import java.util.concurrent.CompletionStage;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * Sends records to their shards in batches: one at a time to each shard, and to all shards at once.
- * Leaves out those that a shard has already. Blocks while too many bytes wait. For one thread.
+ * Sends records to their shards in batches: one at a time to each shard, and to many shards at
+ * once. Leaves out those that a shard has already. Blocks while too many bytes wait. For one
+ * thread.
  */
 final class Batches implements ChainReader.Sink {
   /** With its request, a batch is still sent in one message. */
@@ -31,6 +34,12 @@ final class Batches implements ChainReader.Sink {
   private static final int BYTES_BEFORE_RECORD = 4;
 
   private static final int MAX_WAITING_BYTES = 32 << 20;
+
+  /**
+   * No batch is sent while so many bytes are unanswered. A node whose compactions are behind delays
+   * a write by two seconds at most, so it could not slow down a restore that sends much more.
+   */
+  private static final int MAX_SENT_BYTES = 2 << 20;
 
   /** Small records take more memory than their bytes. */
   private static final int MAX_WAITING_RECORDS = 200_000;
@@ -47,12 +56,13 @@ final class Batches implements ChainReader.Sink {
   private final Destination destination;
   private final ByteString backup;
   private final List<ShardQueue> queues = new ArrayList<>();
+  private final Set<ShardQueue> postponed = new LinkedHashSet<>();
   private final BlockingQueue<Sent> answered;
   private final int batchBytes;
   private final long maxWaitingBytes;
   private long waitingBytes;
   private int waitingRecords;
-  private int underWay;
+  private long sentBytes;
 
   /**
    * @param statuses of all shards, by number
@@ -75,7 +85,7 @@ final class Batches implements ChainReader.Sink {
       takeAnswer();
     }
     while (waitingBytes > maxWaitingBytes || waitingRecords > MAX_WAITING_RECORDS) {
-      if (underWay == 0) {
+      if (sentBytes == 0) {
         queues.forEach(ShardQueue::send);
       }
       takeAnswer();
@@ -85,7 +95,7 @@ final class Batches implements ChainReader.Sink {
   /** Sends all that waits, and returns when the shards have it. */
   void finish() throws IOException, InterruptedException {
     queues.forEach(ShardQueue::send);
-    while (underWay > 0) {
+    while (sentBytes > 0) {
       takeAnswer().send();
     }
   }
@@ -102,11 +112,16 @@ final class Batches implements ChainReader.Sink {
     if (Blocking.await(sent.answer()).getRecords() < queue.loaded + sent.records()) {
       throw new IOException("shard " + queue.shard + " has lost records that it had loaded");
     }
-    underWay--;
+    sentBytes -= sent.bytes();
     waitingBytes -= sent.bytes();
     waitingRecords -= sent.records();
     queue.loaded += sent.records();
     queue.isSending = false;
+    while (sentBytes < MAX_SENT_BYTES && !postponed.isEmpty()) {
+      ShardQueue next = postponed.iterator().next();
+      postponed.remove(next);
+      next.send();
+    }
     queue.sendIfFull();
     return queue;
   }
@@ -148,6 +163,10 @@ final class Batches implements ChainReader.Sink {
       if (isSending || unsent.isEmpty()) {
         return;
       }
+      if (sentBytes >= MAX_SENT_BYTES) {
+        postponed.add(this);
+        return;
+      }
       boolean isOfFullBackup = unsent.getFirst().isOfFullBackup();
       Batch.Builder batch = Batch.newBuilder().setAfter(loaded).setIsOfFullBackup(isOfFullBackup);
       long bytes = 0;
@@ -159,7 +178,7 @@ final class Batches implements ChainReader.Sink {
           && bytes + unsent.getFirst().bytes() <= batchBytes);
       unsentBytes -= bytes;
       isSending = true;
-      underWay++;
+      sentBytes += bytes;
       CompletionStage<LoadStatus> answer =
           destination.load(shard, Load.newBuilder().setBackup(backup).setBatch(batch).build());
       Sent sent = new Sent(this, batch.getRecordsCount(), bytes, answer.toCompletableFuture());
