@@ -43,6 +43,9 @@ final class FillMain implements ForkedJvm.Program {
   private static final int SAMPLES = 1_000;
   private static final Duration COPY_TIME = Duration.ofMinutes(2);
 
+  /** The number of the entity that is stored only to be erased. */
+  private static final int ERASED = -1;
+
   private final Path directory;
   private final Application nodes;
   private final Accounts running;
@@ -114,6 +117,9 @@ final class FillMain implements ForkedJvm.Program {
             (caller, number) -> wake(ThreadLocalRandom.current().nextInt(load.ids())));
     require(done.failures() == 0, "a sleeping entity has not recovered");
     running.checkCounts();
+    if (load.ids() == 0) {
+      return "The running entities have all their events.";
+    }
     return "A sleeping entity answers in %.1f ms (p50) and %.1f ms (p99). The running entities have all their events."
         .formatted(
             done.latencies().getValueAtPercentile(50) / 1e6,
@@ -143,11 +149,12 @@ final class FillMain implements ForkedJvm.Program {
   }
 
   private String erase() {
+    new History(nodes.system(0)).add(ERASED, Account.LONG_TEXT_LENGTH).toCompletableFuture().join();
     load.start();
     long began = System.nanoTime();
     await(
         ShardingAdmin.get(nodes.system(0))
-            .erase(Account.TYPE.name(), History.entityId(0), progress -> {}));
+            .erase(Account.TYPE.name(), History.entityId(ERASED), progress -> {}));
     return "An erasure took %.0f s. %s".formatted(secondsSince(began), writers());
   }
 
