@@ -35,8 +35,7 @@ final class KeyFilter {
   /**
    * @param askedPart returns the part of a stored key by which it is added and asked for
    */
-  KeyFilter(
-      StateDatabase database, byte[] prefix, UnaryOperator<byte[]> askedPart, int bytes) {
+  KeyFilter(StateDatabase database, byte[] prefix, UnaryOperator<byte[]> askedPart, int bytes) {
     this.database = database;
     this.prefix = prefix;
     this.askedPart = askedPart;
