@@ -465,7 +465,9 @@ class ReplicatedProjectionTest {
     Waiting.get(store.slot("pea", "0-203").pause());
     Cart.add(system, "pea", 41, 70);
     Seen.await(
-        system, "pea", it -> it.key().equals("0-203") || it.lag().orElseThrow().waiting() == 0);
+        system,
+        "pea",
+        it -> it.key().equals("0-203") || it.lag().filter(lag -> lag.waiting() == 0).isPresent());
     assertThat(seen.all).hasSizeLessThan(70);
     Waiting.get(workers.changeRanges("pea", 1));
     Waiting.get(workers.changeRanges("pea", 2));
