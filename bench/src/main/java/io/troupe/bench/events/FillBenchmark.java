@@ -44,6 +44,9 @@ public final class FillBenchmark extends Benchmark {
   @Option(names = "--ids", description = "Sleeping entities, each with an event of 1,500 bytes.")
   private int ids = 0;
 
+  @Option(names = "--shards", description = "With fewer shards, each is larger.")
+  private int shards = 31;
+
   @Option(names = "--then", split = ",", description = "What is measured on the full store.")
   private List<FillMain.Task> tasks = List.of(FillMain.Task.values());
 
@@ -53,6 +56,7 @@ public final class FillBenchmark extends Benchmark {
   @Override
   protected boolean run() throws IOException {
     requireAtLeast(1, "--gigabytes", List.of(gigabytes));
+    requireAtLeast(FillMain.COPIED_SHARDS, "--shards", List.of(shards));
     require(
         ids >= 0 && ids <= gigabytes * 600_000L,
         "--ids",
@@ -70,7 +74,10 @@ public final class FillBenchmark extends Benchmark {
             List.of(),
             ForkedJvm.CLASS_PATH,
             FillMain.class,
-            List.of(String.valueOf(gigabytes * 1_000_000_000L), String.valueOf(ids)))) {
+            List.of(
+                String.valueOf(gigabytes * 1_000_000_000L),
+                String.valueOf(ids),
+                String.valueOf(shards)))) {
       List<MeasuredRun> samples = fill(node);
       System.out.println(byGigabyte(samples));
       Files.writeString(plot, FillPlot.of(samples, gigabytes));

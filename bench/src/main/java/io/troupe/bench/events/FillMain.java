@@ -41,7 +41,10 @@ final class FillMain implements ForkedJvm.Program {
   }
 
   private static final int SAMPLES = 1_000;
-  private static final Duration COPY_TIME = Duration.ofMinutes(2);
+  private static final Duration MAX_COPY_TIME = Duration.ofMinutes(30);
+
+  /** As many as move at once. */
+  static final int COPIED_SHARDS = 4;
 
   /** The number of the entity that is stored only to be erased. */
   private static final int ERASED = -1;
@@ -51,22 +54,24 @@ final class FillMain implements ForkedJvm.Program {
   private final Accounts running;
   private final FillLoad load;
 
-  private FillMain(Path directory, long bytes, int ids) throws IOException {
+  private FillMain(Path directory, long bytes, int ids, int shards) throws IOException {
     this.directory = directory;
     this.nodes =
         new Application(
-            new Deployment(Store.TROUPE, 1, 0), Files.createDirectory(directory.resolve("data")));
+            new Deployment(Store.TROUPE, 1, 0, shards),
+            Files.createDirectory(directory.resolve("data")));
     this.running = new Accounts(nodes, Account.TYPE, "usual", FillLoad.RUNNING);
     this.load = new FillLoad(nodes, running, bytes, ids);
     load.start();
   }
 
-  /** Arguments: bytes of all events, number of sleeping entities. */
+  /** Arguments: bytes of all events, number of sleeping entities, number of shards. */
   public static void main(String[] arguments) {
     ForkedJvm.shareTheCommonPool();
     long bytes = Long.parseLong(arguments[0]);
     int ids = Integer.parseInt(arguments[1]);
-    System.exit(ForkedJvm.serve(directory -> new FillMain(directory, bytes, ids)) ? 0 : 1);
+    int shards = Integer.parseInt(arguments[2]);
+    System.exit(ForkedJvm.serve(directory -> new FillMain(directory, bytes, ids, shards)) ? 0 : 1);
   }
 
   @Override
@@ -173,13 +178,31 @@ final class FillMain implements ForkedJvm.Program {
     load.start();
     ActorSystem<?> second = nodes.join();
     try {
-      Waiting.pause(COPY_TIME.toNanos());
-      return "A second node has stored %.1f GB of shards in its first two minutes. %s"
-          .formatted(gigabytesIn(ReplicaHost.get(second).directory("shards").toFile()), writers());
+      long began = System.nanoTime();
+      while (copiedShards() < COPIED_SHARDS) {
+        require(secondsSince(began) < MAX_COPY_TIME.toSeconds(), "the shards were not copied");
+        Waiting.pause(Duration.ofSeconds(1).toNanos());
+      }
+      return "A second node had its first %d shards after %.0f s, and %.1f GB of state. %s"
+          .formatted(
+              COPIED_SHARDS,
+              secondsSince(began),
+              gigabytesIn(ReplicaHost.get(second).directory("shards").toFile()),
+              writers());
     } finally {
       load.stop();
       second.terminate();
     }
+  }
+
+  private long copiedShards() {
+    return Waiting.get(ShardingAdmin.get(nodes.system(0)).status())
+        .placement()
+        .table()
+        .replicas()
+        .stream()
+        .filter(holders -> holders.size() > 1)
+        .count();
   }
 
   private String writers() {
