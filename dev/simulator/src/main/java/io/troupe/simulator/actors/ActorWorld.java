@@ -62,7 +62,9 @@ abstract class ActorWorld<P> implements FaultyWorld {
   static final String NAME = "simulated";
 
   private static final int PORT = 1;
-  private static final long TIME_OF_DAY_MILLIS = 1_000_000;
+
+  /** Within the years in which offsets follow the clock. */
+  private static final long TIME_OF_DAY_MILLIS = 1_800_000_000_000L;
 
   /** The settings that the nodes of all runs share. */
   private static final Config COMMON =

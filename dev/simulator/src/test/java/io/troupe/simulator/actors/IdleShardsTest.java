@@ -77,6 +77,33 @@ class IdleShardsTest {
         });
   }
 
+  @Test
+  void the_writes_of_a_node_keep_their_order_when_some_shards_get_a_new_leader() {
+    run(5, "", world -> writesKeepTheirOrder(world, Duration.ZERO, WRITER));
+  }
+
+  /** A node's clock for offsets is late by the time that the node needs to hear of a write. */
+  @Test
+  void the_writes_of_several_nodes_keep_their_order_if_they_are_some_milliseconds_apart() {
+    run(3, "", world -> writesKeepTheirOrder(world, Duration.ofMillis(10), WRITER, READER));
+  }
+
+  private void writesKeepTheirOrder(StoreWorld world, Duration gap, int... writers) {
+    writeAndDeliver(world, 2);
+    world.all().get(2).pause();
+    for (int event = 0; event < 4 * SHARDS; event++) {
+      int writer = event < SHARDS ? WRITER : writers[event % writers.length];
+      world.pass(gap);
+      write(world, writer, event * 3 % SHARDS, timeOf(world, writer));
+    }
+    awaitDelivery(world);
+    assertThat(delivered).isEqualTo(written);
+  }
+
+  private static long timeOf(StoreWorld world, int node) {
+    return StoreNode.get(world.life(node).system()).run().currentMicros();
+  }
+
   private void run(int nodes, String settings, Consumer<StoreWorld> test) {
     new StoreWorld(
             nodes,
@@ -97,7 +124,7 @@ class IdleShardsTest {
     assertThat(writesOfReaderFor(4, world)).isLessThan(2 * SHARDS);
     fault.run();
     for (int shard = 0; shard < SHARDS; shard++) {
-      write(world, shard, LATE_CLOCK);
+      write(world, WRITER, shard, LATE_CLOCK);
     }
     awaitDelivery(world);
   }
@@ -118,10 +145,7 @@ class IdleShardsTest {
   private void writeAndDeliver(StoreWorld world, int events) {
     List<Shard> near = shards(world, READER).all().stream().filter(Shard::isHere).toList();
     for (int event = 0; event < events; event++) {
-      write(
-          world,
-          near.get(event % near.size()).number(),
-          StoreNode.get(world.life(WRITER).system()).run().currentMicros());
+      write(world, WRITER, near.get(event % near.size()).number(), timeOf(world, WRITER));
       awaitDelivery(world);
     }
   }
@@ -131,7 +155,7 @@ class IdleShardsTest {
     assertThat(delivered).containsExactlyInAnyOrderElementsOf(written);
   }
 
-  private void write(StoreWorld world, int shard, long clock) {
+  private void write(StoreWorld world, int node, int shard, long clock) {
     String id;
     do {
       id = "id" + ids++;
@@ -144,7 +168,7 @@ class IdleShardsTest {
         .getEventBuilder()
         .setSerializerId(BYTE_ARRAY_SERIALIZER);
     Command command = Command.newBuilder().setAppend(append).build();
-    assertThat(get(world, shards(world, WRITER).of(id).write(command)).hasDone()).isTrue();
+    assertThat(get(world, shards(world, node).of(id).write(command)).hasDone()).isTrue();
     written.add(id);
   }
 

@@ -21,6 +21,7 @@ import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
+import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +81,7 @@ public final class StoreNode implements Extension {
             new Activity(),
             host.compatibility(),
             run.clock(),
+            new OffsetClock(run::currentMicros),
             run.scheduler(),
             executor);
     this.shards = new ShardAccess(system, shared, restoreGate);

@@ -22,6 +22,7 @@ import io.troupe.sharding.internal.proto.store.ReadChanges;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.LeaderPromises;
+import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import java.time.Duration;
 import java.util.List;
@@ -73,10 +74,15 @@ public final class Shard {
       Activity activity,
       Compatibility compatibility,
       LongSupplier clock,
+      OffsetClock offsetClock,
       Scheduler scheduler,
       ExecutionContextExecutor executor) {
     boolean isAtLevel2() {
       return compatibility.level() >= LEVEL_OF_REQUESTS;
+    }
+
+    boolean knowsPromises() {
+      return compatibility.level() >= LeaderPromises.LEVEL;
     }
 
     void schedule(Duration delay, Runnable task) {
@@ -372,7 +378,7 @@ public final class Shard {
   }
 
   boolean knowsPromises() {
-    return shared.compatibility().level() >= LeaderPromises.LEVEL;
+    return shared.knowsPromises();
   }
 
   private CompletionStage<Page> page(

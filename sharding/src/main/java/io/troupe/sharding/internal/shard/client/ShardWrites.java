@@ -73,11 +73,16 @@ final class ShardWrites {
                   + " bytes; troupe.sharding.max-object-bytes is "
                   + maxBytes));
     } else if (shared.isAtLevel2()) {
-      Request request = requests.begin(command);
+      Request request = withClock(requests.begin(command));
       send(Command.newBuilder().setRequest(request).build(), request.getNumber(), callback);
     } else {
       send(command, NOT_NUMBERED, callback);
     }
+  }
+
+  private Request withClock(Request request) {
+    long clock = shared.knowsPromises() ? shared.offsetClock().timeFor(request.getCommand()) : 0;
+    return clock == 0 ? request : request.toBuilder().setClock(clock).build();
   }
 
   long givenUpCount() {
@@ -117,6 +122,9 @@ final class ShardWrites {
       return;
     }
     requests.answered(number);
+    if (reply.getClock() != 0) {
+      shared.offsetClock().follow(reply.getClock());
+    }
     if (reply.hasRefused() && reply.getRefused().getReason() == Refused.Reason.EXPIRED) {
       callback.onFailure(
           new JournalException.Unavailable(

@@ -31,6 +31,7 @@ public final class ReplicaLink {
       long checkpointDigest) {}
 
   private final LargeItems largeItems;
+  private final OffsetClock offsetClock;
   private final FrozenCuts cuts = new FrozenCuts();
   private final LeaderPromises promises = new LeaderPromises();
   private volatile Status status = new Status(false, false, false, 0, 0);
@@ -45,8 +46,13 @@ public final class ReplicaLink {
   private volatile boolean hasAnnouncedViews;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
-  public ReplicaLink(LargeItems largeItems) {
+  public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock) {
     this.largeItems = largeItems;
+    this.offsetClock = offsetClock;
+  }
+
+  OffsetClock offsetClock() {
+    return offsetClock;
   }
 
   /**

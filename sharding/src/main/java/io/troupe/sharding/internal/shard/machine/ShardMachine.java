@@ -361,7 +361,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private Reply apply(Request request, long index) {
     digest.begin();
     Command command = request.getCommand();
-    return sessions.answer(request, index, () -> carryOut(command, index), () -> repeated(command));
+    if (request.getClock() != 0) {
+      counters.advanceTo(request.getClock());
+    }
+    Reply reply =
+        sessions.answer(request, index, () -> carryOut(command, index), () -> repeated(command));
+    long own = OffsetClock.timeOf(command);
+    return Counters.ticksAt(own) > 0 && counters.clock() > own
+        ? reply.toBuilder().setClock(counters.clock()).build()
+        : reply;
   }
 
   /** Answers a command that was carried out before. */
@@ -437,6 +445,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   private void announceChanges() {
     link.promises().onApplied(applied, counters.passed(), reservation);
+    link.offsetClock().follow(counters.clock());
     if (link.isWatched() && counters.passed() > announcedOffset) {
       link.announce(recent.after(announcedOffset));
     }

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.PromiseMessage;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import java.io.IOException;
@@ -143,6 +144,9 @@ class LeaderPromisesTest {
                 "reserve " + hex.formatHex(reserve(OFFSET, NOW).toByteArray()),
                 "preface " + hex.formatHex(propose(leader, 1).get(0).toByteArray()),
                 "answer " + hex.formatHex(answer.toByteArray()),
+                "request "
+                    + hex.formatHex(Request.newBuilder().setClock(NOW).build().toByteArray()),
+                "reply " + hex.formatHex(Reply.newBuilder().setClock(NOW).build().toByteArray()),
                 "L " + hex.formatHex(stored.array())))
         .isEqualTo(
             Files.readAllLines(Path.of("src/test/resources/golden/shard-level-3-promises.txt")));

@@ -116,6 +116,16 @@ public final class Counters {
     return ticks * shards + keys.shard();
   }
 
+  /** Returns the time that offsets have reached, in microseconds since 1970. */
+  public long clock() {
+    return ticks - shift + EPOCH;
+  }
+
+  /** Makes all offsets from now on as large as those of an event with this clock. */
+  public void advanceTo(long clock) {
+    ticks = Math.max(ticks, ticksAt(clock) + shift - 1);
+  }
+
   /** Makes all offsets from now on larger than this one. */
   public void pass(long offset) {
     if (offset > passed()) {

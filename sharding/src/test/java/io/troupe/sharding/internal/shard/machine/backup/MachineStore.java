@@ -48,6 +48,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Durability;
+import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.ShardMemory;
@@ -93,7 +94,7 @@ final class MachineStore implements Destination, AutoCloseable {
     this.founded = founded;
     this.database = StateDatabase.open(directory.resolve("store-" + founded), useNative, 1 << 20);
     for (int shard = 0; shard < shards; shard++) {
-      links.add(new ReplicaLink(new LargeItems(64 << 20)));
+      links.add(new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0)));
       machines.add(newMachine(shard));
     }
   }
