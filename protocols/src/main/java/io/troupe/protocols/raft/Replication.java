@@ -313,11 +313,15 @@ final class Replication {
   /** Does the same for one follower. */
   void heartbeat(Peer peer, long nowNanos) {
     if (peer.progress() instanceof Probing probing) {
-      peer.become(new Probing(probing.nextIndex(), true));
-      if (isCompacted(probing.nextIndex())) {
+      long next =
+          isCompacted(probing.nextIndex()) && mayWaitForPermit(peer, nowNanos)
+              ? context.log().last().index() + 1
+              : probing.nextIndex();
+      peer.become(new Probing(next, true));
+      if (isCompacted(next)) {
         startSnapshot(peer, nowNanos);
       } else {
-        send(peer, context.log().before(probing.nextIndex()), List.of(), nowNanos);
+        send(peer, context.log().before(next), List.of(), nowNanos);
       }
     } else if (peer.progress() instanceof Replicating replicating) {
       if (isCompacted(replicating.nextIndex())) {
@@ -440,6 +444,13 @@ final class Replication {
 
   private boolean isAway(Peer peer, long nowNanos) {
     return !context.reachable.contains(peer.id) && isSilent(peer, nowNanos);
+  }
+
+  /** An empty replica is silent until it has a {@link CatchUpPermit}, and must get no snapshot. */
+  private boolean mayWaitForPermit(Peer peer, long nowNanos) {
+    return peer.matchIndex() == 0
+        && context.reachable.contains(peer.id)
+        && isSilent(peer, nowNanos);
   }
 
   private boolean isSilent(Peer peer, long nowNanos) {

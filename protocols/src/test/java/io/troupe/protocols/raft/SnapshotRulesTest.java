@@ -82,6 +82,19 @@ class SnapshotRulesTest {
   }
 
   @Test
+  void
+      a_follower_that_waits_for_a_permit_gets_no_snapshot_until_it_asks_although_the_log_moves_on() {
+    ReplicaFixture leader = leaderThatCompactedTo(3);
+    leader.on(new RaftInput.PeerReachable(B));
+    leader.pass(1_000);
+    compactToFive(leader);
+
+    assertThat(leader.only(SendSnapshotChunk.class, leader.tick())).isEmpty();
+    assertThat(leader.receive(B, new AppendRejected(2, 0, 5, LogPosition.ORIGIN)))
+        .containsExactly(new SendSnapshotChunk(B, 2, FIVE, ABC, 0, 0));
+  }
+
+  @Test
   void a_follower_that_installed_the_snapshot_gets_the_log_that_follows() {
     ReplicaFixture leader = leaderSendingSnapshot();
 
