@@ -1,10 +1,16 @@
 package io.troupe.actors;
 
 import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.ReplicaReport;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -109,6 +115,45 @@ class SlowMachineTest {
     }
   }
 
+  /** Other nodes go by the report when they choose a leader, or let a node stop. */
+  @Test
+  void a_replica_that_reads_its_snapshot_reports_at_once_that_it_does_not_keep_up()
+      throws InterruptedException {
+    String settings =
+        """
+        troupe.raft { snapshot-after-bytes = 1, retained-bytes = 0, max-log-bytes = 4 KiB }
+        troupe.client.request-timeout = 60s
+        """;
+    try (LedgerCluster cluster = LedgerCluster.build(directory, 3, settings)) {
+      List.of("node-1", "node-2", "node-3")
+          .forEach(node -> cluster.start(node, slowLedger("none")));
+      cluster.writeUntilCommitted("node-3", "a");
+      cluster.stop("node-3");
+      until(
+          "compaction of more than is kept for node-3",
+          () -> {
+            cluster.writeUntilCommitted("node-1", "a".repeat(500));
+            return Stream.of("node-1", "node-2")
+                .allMatch(node -> cluster.status(node).snapshotIndex() > 40);
+          });
+      cluster.start("node-3", slowLedger("restore"));
+      HostedGroup<?, ?, ?> late = (HostedGroup<?, ?, ?>) cluster.group("node-3");
+      try {
+        assertThat(blocked.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+
+        assertThat(get(late.report()).orElseThrow().keepsUp()).isFalse();
+      } finally {
+        released.release(Short.MAX_VALUE);
+      }
+      until("it keeps up", () -> get(late.report()).filter(ReplicaReport::keepsUp).isPresent());
+    }
+  }
+
+  private ReplicatedGroup<String, String, String> slowLedger(String slowCall) {
+    return ReplicatedGroup.onDisk(
+        "ledger", () -> new SlowOnDisk(slowCall), Codec.utf8(), Codec.utf8(), Codec.utf8());
+  }
+
   private Group<String, String, String> startOnDisk(TestNode node, String slowCall) {
     return Troupe.get(node.kit.system())
         .start(
@@ -202,11 +247,15 @@ class SlowMachineTest {
 
     @Override
     public FrozenState freeze() {
-      return InputStream::nullInputStream;
+      byte[] state = ByteBuffer.allocate(Long.BYTES).putLong(applied).array();
+      return () -> new ByteArrayInputStream(state);
     }
 
     @Override
-    public void restore(InputStream snapshot) {}
+    public void restore(InputStream snapshot) throws IOException {
+      called("restore");
+      applied = ByteBuffer.wrap(snapshot.readAllBytes()).getLong();
+    }
 
     @Override
     public void destroy() {}

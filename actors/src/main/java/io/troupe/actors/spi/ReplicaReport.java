@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param leader the leader of {@code term}, if the replica knows it
  * @param storedIndex the highest index that it knows to be committed, and has on its disk
- * @param keepsUp whether its state machine has little left to apply
+ * @param keepsUp whether its state machine has its state, and little left to apply
  * @param majorities the sets of voters of which each decision needs a majority: one, or more while
  *     the members change
  * @param next the voters after the change that is under way, or the present ones

@@ -27,6 +27,7 @@ public final class ReplicaMachine {
   private final MachineBacklog backlog;
   private final boolean isOnDisk;
   private boolean isDestroyed;
+  private int restores;
 
   private ReplicaMachine(
       GroupContext context,
@@ -96,7 +97,18 @@ public final class ReplicaMachine {
   }
 
   public void restore(LogPosition position) {
+    restores++;
     actor.tell(new MachineCommand.Restore(position));
+  }
+
+  /** Takes a {@link MachineReply.Restored}. */
+  public void onRestored() {
+    restores--;
+  }
+
+  /** Returns whether the state is being read from a snapshot, which may take minutes. */
+  public boolean isRestoring() {
+    return restores > 0;
   }
 
   /** Has files deleted, once the machine has done all that it was given before. */

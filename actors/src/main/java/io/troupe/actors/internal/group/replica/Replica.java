@@ -210,6 +210,7 @@ final class Replica {
       boolean isNewer = durable.index() > known.index();
       step(new RaftInput.SnapshotTaken(isNewer ? raft.log().before(durable.index() + 1) : known));
     } else if (command instanceof MachineReply.Restored) {
+      data.machine().onRestored();
       data.catchUp().release();
     } else if (command instanceof SnapshotCommand work) {
       data.snapshots().tell(work);

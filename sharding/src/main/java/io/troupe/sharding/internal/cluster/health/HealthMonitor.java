@@ -382,10 +382,14 @@ public final class HealthMonitor {
         .thenApply(reports -> reports.stream().mapToLong(NodeReport::run).findAny());
   }
 
-  /** Returns whether a node has said that it is stopping, or that a state machine lags. */
-  public boolean isUnfitToLead(NodeId node) {
+  /**
+   * Returns whether a node has said that it is stopping, that a state machine lags, or that it is
+   * no voter of the shard yet.
+   */
+  public boolean isUnfitToLead(NodeId node, int shard) {
     View known = view;
-    return known != null && known.now().report(node).filter(NodeReport::isUnfitToLead).isPresent();
+    return known != null
+        && known.now().report(node).filter(report -> report.isUnfitToLead(shard)).isPresent();
   }
 
   public HealthAnswer readiness() {

@@ -67,8 +67,13 @@ record NodeReport(
     return disk.isShort() == other.disk.isShort() && problems.equals(other.problems);
   }
 
-  boolean isUnfitToLead() {
-    return phase.isShuttingDown() || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
+  /** A report from before the replica was a voter cannot say whether it has read its snapshot. */
+  boolean isUnfitToLead(int shard) {
+    ReplicaReport replica = replicas.get(Survey.shard(shard));
+    return phase.isShuttingDown()
+        || replica == null
+        || replica.condition() != ReplicaReport.Condition.COUNTS
+        || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
   }
 
   enum Phase {

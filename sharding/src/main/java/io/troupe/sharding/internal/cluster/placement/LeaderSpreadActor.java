@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -56,7 +56,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       TimerScheduler<Event> timers,
       NodeId self,
       List<Shard> shards,
-      Predicate<NodeId> isUnfit,
+      BiPredicate<NodeId, Integer> isUnfit,
       Surroundings surroundings) {
     super(context);
     this.self = self;
@@ -68,7 +68,9 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       preferences.add(
           new LeaderPreference(
               self,
-              () -> Optional.of(shards.get(shard).preferredLeader()).filter(isUnfit.negate()),
+              () ->
+                  Optional.of(shards.get(shard).preferredLeader())
+                      .filter(node -> !isUnfit.test(node, shard)),
               SETTLE.toNanos(),
               /* intervalNanos= */ 0,
               surroundings.nanoTime()));
@@ -83,10 +85,14 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   /**
    * Returns the behavior.
    *
-   * @param isUnfit says whether a node stops or hangs, and so must not get its shards back
+   * @param isUnfit says whether a node stops, hangs or lacks the state of a shard, and so must not
+   *     lead that shard
    */
   public static Behavior<Event> create(
-      NodeId self, List<Shard> shards, Predicate<NodeId> isUnfit, Surroundings surroundings) {
+      NodeId self,
+      List<Shard> shards,
+      BiPredicate<NodeId, Integer> isUnfit,
+      Surroundings surroundings) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
