@@ -21,7 +21,7 @@ public final class OffsetClock {
 
   private final LongSupplier timeOfDay;
 
-  /** What the slow clock would have shown in 1970. */
+  /** The time that the slow clock would have shown in 1970. */
   private final AtomicLong slowStart = new AtomicLong();
 
   public OffsetClock(LongSupplier timeOfDay) {
