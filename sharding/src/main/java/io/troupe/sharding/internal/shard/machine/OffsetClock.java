@@ -38,15 +38,22 @@ public final class OffsetClock {
   /** Notes the time that a shard's offsets have reached. */
   public void follow(long reached) {
     long now = timeOfDay.getAsLong();
-    if (reached > now && reached - now <= MAX_AHEAD) {
-      slowStart.accumulateAndGet(reached + 1 - now / SLOWER, Math::max);
+    long start = reached + 1 - now / SLOWER;
+    if (reached > now && !isTooFarAhead(start, now)) {
+      slowStart.updateAndGet(old -> isTooFarAhead(old, now) ? start : Math.max(old, start));
     }
   }
 
   /** Returns this clock's time for a command, or 0 if the command's own time is late enough. */
   public long timeFor(Command command) {
     long own = timeOf(command);
-    long slow = slowStart.get() + own / SLOWER;
-    return own > 0 && slow > own ? slow : 0;
+    long start = slowStart.get();
+    long slow = start + own / SLOWER;
+    return own > 0 && slow > own && !isTooFarAhead(start, timeOfDay.getAsLong()) ? slow : 0;
+  }
+
+  /** This clock itself is too far ahead after the time of day was set back. */
+  private static boolean isTooFarAhead(long start, long now) {
+    return start + now / SLOWER - now > MAX_AHEAD;
   }
 }

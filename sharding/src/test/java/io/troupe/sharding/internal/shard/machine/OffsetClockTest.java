@@ -12,7 +12,8 @@ class OffsetClockTest {
   private static final long NOW = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli() * 1000;
   private static final long SECOND = 1_000_000;
 
-  private final OffsetClock clock = new OffsetClock(() -> NOW);
+  private long timeOfDay = NOW;
+  private final OffsetClock clock = new OffsetClock(() -> timeOfDay);
 
   @Test
   void it_follows_a_shard_until_the_time_of_day_has_caught_up() {
@@ -38,6 +39,19 @@ class OffsetClockTest {
     clock.follow(NOW + 60 * SECOND);
 
     assertThat(forEventAt(NOW)).isZero();
+  }
+
+  @Test
+  void it_forgets_the_wrong_time_when_the_time_of_day_is_set_back() {
+    timeOfDay = NOW + 3600 * SECOND;
+    clock.follow(timeOfDay + SECOND);
+    timeOfDay = NOW;
+
+    assertThat(forEventAt(NOW)).isZero();
+
+    clock.follow(NOW + 10 * SECOND);
+
+    assertThat(forEventAt(NOW)).isEqualTo(NOW + 10 * SECOND + 1);
   }
 
   private long forEventAt(long time) {
