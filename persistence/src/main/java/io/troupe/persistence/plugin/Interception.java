@@ -4,6 +4,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Actor;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.persistence.SaveSnapshotFailure;
 import scala.PartialFunction;
 import scala.runtime.AbstractPartialFunction;
 import scala.runtime.BoxedUnit;
@@ -43,5 +44,24 @@ public final class Interception {
                 return BoxedUnit.UNIT;
               }
             });
+  }
+
+  /**
+   * Like {@link #install}, for a snapshot store that saves a snapshot wholly or not at all.
+   *
+   * <p>The failure of a save goes straight to the persistent actor. Pekko's class would delete all
+   * snapshots of that sequence number, even a confirmed one whose events are deleted.
+   */
+  public static void installInSnapshotStore(
+      Actor store, BiConsumer<Object, Consumer<Object>> handler) {
+    install(
+        store,
+        (message, pekko) -> {
+          if (message instanceof SaveSnapshotFailure) {
+            store.sender().tell(message, store.self());
+          } else {
+            handler.accept(message, pekko);
+          }
+        });
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.settings.PluginSections;
+import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.Leases;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
     this.io = context().system().dispatchers().lookup(config.getString("io-dispatcher"));
     this.lease = OPEN.acquire(directory, directory, SnapshotDirectory::open);
     this.files = lease.value();
+    Interception.installInSnapshotStore(this, (message, pekko) -> pekko.accept(message));
   }
 
   @Override

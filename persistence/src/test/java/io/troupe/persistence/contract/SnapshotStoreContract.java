@@ -54,6 +54,11 @@ public abstract class SnapshotStoreContract {
     return true;
   }
 
+  /** Whether the plugin prevents the deletion that Pekko makes after a failed save. */
+  protected boolean deletesNothingAfterFailedSave() {
+    return false;
+  }
+
   @BeforeAll
   void open(@TempDir Path files) {
     directory = files;
@@ -219,6 +224,19 @@ public abstract class SnapshotStoreContract {
     save(id, 10, large);
 
     assertThat(load(id, LATEST)).containsExactly(large);
+  }
+
+  @Test
+  void a_failed_save_leaves_the_confirmed_snapshot_of_the_same_sequence_number() {
+    assumeTrue(deletesNothingAfterFailedSave());
+    save(id, 10, "ten");
+
+    Object answer =
+        ask(new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata(id, 10, 0), new Object()));
+    save(id, 5, "five"); // a deletion would have begun before this
+
+    assertThat(answer).isInstanceOf(SaveSnapshotFailure.class);
+    assertThat(load(id, LATEST)).containsExactly("ten");
   }
 
   @Test

@@ -17,6 +17,11 @@ import org.junit.jupiter.api.Test;
 /** The contract, and what this store promises beyond it. */
 class DurableSnapshotStoreTest extends SnapshotStoreContract {
   @Override
+  protected boolean deletesNothingAfterFailedSave() {
+    return true;
+  }
+
+  @Override
   protected Config config(Path files) {
     return ConfigFactory.parseString(
         """

@@ -26,7 +26,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   public ReplicatedSnapshotStore(Config config, String path) {
     PluginSections.check(config, path, PATH);
     this.snapshots = new SnapshotStorage(context().system(), config, path);
-    Interception.install(this, this::onMessage);
+    Interception.installInSnapshotStore(this, this::onMessage);
   }
 
   private void onMessage(Object message, Consumer<Object> pekko) {

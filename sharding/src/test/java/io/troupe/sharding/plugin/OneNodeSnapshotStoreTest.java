@@ -6,6 +6,11 @@ import java.nio.file.Path;
 
 class OneNodeSnapshotStoreTest extends SnapshotStoreContract {
   @Override
+  protected boolean deletesNothingAfterFailedSave() {
+    return true;
+  }
+
+  @Override
   protected Config config(Path directory) {
     return OneNode.config(directory);
   }

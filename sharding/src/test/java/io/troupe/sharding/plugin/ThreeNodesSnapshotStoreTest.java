@@ -11,6 +11,11 @@ class ThreeNodesSnapshotStoreTest extends SnapshotStoreContract {
   @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("snapshots");
 
   @Override
+  protected boolean deletesNothingAfterFailedSave() {
+    return true;
+  }
+
+  @Override
   protected Config config(Path directory) {
     return nodes.config(directory);
   }
