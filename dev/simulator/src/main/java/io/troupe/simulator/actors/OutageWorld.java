@@ -17,9 +17,6 @@ import java.util.random.RandomGenerator;
 
 /** A sharded store that {@link StoreFault}s can strike, in outages that the simulation begins. */
 abstract class OutageWorld extends ActorWorld<NodeId> {
-  /** Keeps the time of day positive when it leaps back. */
-  private static final Duration AGE = Duration.ofDays(20_000);
-
   private final RandomGenerator random;
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final List<BiFunction<NodeProcess, Parcel, Optional<Parcel>>> filters = new ArrayList<>();
@@ -150,7 +147,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
 
   @Override
   final Duration timeOfDayAhead(NodeId node) {
-    return AGE.plus(clockErrors.getOrDefault(node, Duration.ZERO));
+    return clockErrors.getOrDefault(node, Duration.ZERO);
   }
 
   /** Returns the process of a node that has not crashed. It may be paused. */

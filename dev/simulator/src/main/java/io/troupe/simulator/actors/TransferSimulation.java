@@ -313,7 +313,9 @@ public final class TransferSimulation extends OutageWorld {
     for (int minute = 0; minute < 6 && clients.isAsking(); minute++) {
       passMinutes(1); // the leap below ends the keys that are older than ten minutes
     }
-    await(() -> waiting(WaitingDeliveries::sends) == 0, () -> "sends wait: " + deliveries());
+    await(
+        () -> waiting(it -> isPutOffByWrongClock(it) ? 0 : it.sends()) == 0,
+        () -> "sends wait: " + deliveries());
     Map<String, Book> books = Map.of();
     Map<String, Book> before;
     do {
@@ -328,9 +330,17 @@ public final class TransferSimulation extends OutageWorld {
     new TransferAudit(books, this::count).check();
   }
 
+  /** A next attempt that a clock has set while it was ahead comes late, as the manual says. */
+  private boolean isPutOffByWrongClock(WaitingDeliveries waiting) {
+    long longestPause = Duration.ofMinutes(1).toMillis();
+    return waiting.failing() > 0
+        && waiting.nextAttempt() > timeOfDayMillis(nodes().get(0)) + longestPause
+        && waiting.nextAttempt() <= latestTimeOfDayMillis() + longestPause;
+  }
+
   /** The time of day leaps on all nodes, beyond any that a wrong clock has shown. */
   private void leapBeyondAllTimers() {
-    if (waiting(WaitingDeliveries::timers) > 0 || leapt.isZero()) {
+    if (waiting(it -> it.timers() + it.failing()) > 0 || leapt.isZero()) {
       leapt =
           leapt
               .plusMillis(latestTimeOfDayMillis() - timeOfDayMillis(nodes().get(0)))
