@@ -25,6 +25,12 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   void write(C command, Consumer<Outcome<R>> done);
 
   /**
+   * Reads as {@link #readLocal} does. But a replica that reads a snapshot, or has much left to
+   * apply, asks the leader.
+   */
+  CompletionStage<Outcome<R>> readLocalUnlessBusy(Q query);
+
+  /**
    * Asks a quorum whether this node leads in {@code term}. If it does, nobody led a later term at
    * the time of this call. Code that relies on {@link LeaderConfirmation#aloneUntilNanos} must
    * register with {@link #beforeHandOver}.

@@ -27,8 +27,12 @@ public sealed interface ClientCommand extends ReplicaCommand
         ClientCommand.GoOnAlone,
         ClientCommand.HandOver,
         ClientCommand.OfferLeadership {
-  /** Answer a query from this replica's state as it is, however old. */
-  record LocalRead(Object query, ReplyTo replyTo) implements ClientCommand {
+  /**
+   * Answer a query from this replica's state as it is, however old.
+   *
+   * @param mayAskLeader whether the leader is to answer if this state cannot do so soon
+   */
+  record LocalRead(Object query, ReplyTo replyTo, boolean mayAskLeader) implements ClientCommand {
     @Override
     public void giveUp(String why) {
       replyTo.rejected(Reason.STOPPED, why, Optional.empty());

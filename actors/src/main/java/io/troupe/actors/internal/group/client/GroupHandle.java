@@ -129,10 +129,21 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<Outcome<R>> readLocal(Q query) {
+    return readStale(query, false);
+  }
+
+  @Override
+  public CompletionStage<Outcome<R>> readLocalUnlessBusy(Q query) {
+    return readStale(query, true);
+  }
+
+  private CompletionStage<Outcome<R>> readStale(Q query, boolean mayAskLeader) {
     CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
     callers
         .admit(0, result::complete)
-        .ifPresent(caller -> callers.tell(new ClientCommand.LocalRead(query, replyTo(caller))));
+        .ifPresent(
+            caller ->
+                callers.tell(new ClientCommand.LocalRead(query, replyTo(caller), mayAskLeader)));
     return result;
   }
 

@@ -87,7 +87,7 @@ public final class ReplicaMachine {
   }
 
   /** Returns whether a state on disk has not done a piece of work within the disk stall timeout. */
-  public boolean hangs() {
+  private boolean hangs() {
     return isOnDisk
         && backlog.ageNanos(context.now()) >= context.settings().raft().diskStallTimeoutNanos();
   }
@@ -109,6 +109,16 @@ public final class ReplicaMachine {
   /** Returns whether the state is being read from a snapshot, which may take minutes. */
   public boolean isRestoring() {
     return restores > 0;
+  }
+
+  /** Returns whether the machine has its state, and {@link #keepsUp}. */
+  public boolean answersSoon() {
+    return !isRestoring() && keepsUp();
+  }
+
+  /** Returns whether another replica should lead, as this state on disk is not usable for now. */
+  public boolean isUnfitToLead() {
+    return (isOnDisk && isRestoring()) || hangs();
   }
 
   /** Has files deleted, once the machine has done all that it was given before. */

@@ -45,7 +45,7 @@ final class FollowerReads {
             && read.maxAgeNanos() > 0 // a linearizable read trusts no clock
             && freshNanos != null
             && freshNanos - (read.askedNanos() - read.maxAgeNanos()) >= 0
-            && machine.keepsUp();
+            && machine.answersSoon();
     if (mayBeOld) {
       query(List.of((Request.Read) request));
     }
@@ -105,7 +105,7 @@ final class FollowerReads {
      */
     @Override
     public void committedEncoded(Bytes members, long index) {
-      if (raft.commitIndex() < index || raft.lacksState() || !machine.keepsUp()) {
+      if (raft.commitIndex() < index || raft.lacksState() || !machine.answersSoon()) {
         reads.forEach(this::giveToLeader);
         return;
       }

@@ -98,13 +98,18 @@ final class HandOver {
     preference.takeOffer(context.now()).ifPresent(this::offer);
   }
 
-  /** Hands over because the state machine hangs, at most once in each disk stall timeout. */
-  void leaveHangingMachine() {
+  /**
+   * Hands over because the state machine hangs or reads a snapshot, at most once in each disk stall
+   * timeout.
+   */
+  void leaveUnfitMachine(boolean isRestoring) {
     if (!isRunning && context.now() >= nextLeaveNanos && raft.members().voters().size() > 1) {
       nextLeaveNanos = context.now() + context.settings().raft().diskStallTimeoutNanos();
       LOG.warn(
-          "group {}: its state on this node has hung for troupe.raft.disk-stall-timeout, so another"
-              + " replica is asked to lead. Check the disk",
+          isRestoring
+              ? "group {}: this node still reads a snapshot, so another replica is asked to lead"
+              : "group {}: its state on this node has hung for troupe.raft.disk-stall-timeout, so"
+                  + " another replica is asked to lead. Check the disk",
           context.group());
       begin(Optional.empty(), false);
     }

@@ -25,6 +25,7 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RaftReplica;
+import io.troupe.protocols.raft.RoleKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +148,8 @@ final class Replica {
       if (message.message() instanceof RaftMessage.RequestPreVote) {
         endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
       }
-      if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().hangs())) {
+      if (!(message.message() instanceof RaftMessage.TimeoutNow
+          && data.machine().isUnfitToLead())) {
         progress(new RaftInput.Received(message.from(), message.header(), message.message()));
       }
     } else if (command instanceof LeaderReads.Supported supported) {
@@ -173,10 +175,8 @@ final class Replica {
   private void onClient(ClientCommand command) {
     if (command instanceof ClientCommand.ConfirmLeader confirm) {
       role.onConfirmLeader(confirm);
-    } else if (command instanceof ClientCommand.LocalRead read && raft.lacksState()) {
-      take(new Request.Read(read.query(), read.replyTo(), context.now(), 0));
     } else if (command instanceof ClientCommand.LocalRead read) {
-      data.machine().query(List.of(new MachineCommand.Question(read.query(), read.replyTo())));
+      readLocal(read);
     } else if (command instanceof ClientCommand.GetStatus get) {
       get.result().complete(status());
     } else if (command instanceof ClientCommand.GetLag get) {
@@ -198,6 +198,15 @@ final class Replica {
       memberCheck.refuse(retire);
     } else {
       unexpected(command);
+    }
+  }
+
+  private void readLocal(ClientCommand.LocalRead read) {
+    if (raft.lacksState()
+        || (read.mayAskLeader() && role != leader && !data.machine().answersSoon())) {
+      take(new Request.Read(read.query(), read.replyTo(), context.now(), 0));
+    } else {
+      data.machine().query(List.of(new MachineCommand.Question(read.query(), read.replyTo())));
     }
   }
 
@@ -274,8 +283,25 @@ final class Replica {
   /** Somebody waits for this group, here or on another node: its election is not held back. */
   private void endElectionDelay() {
     if (timer.endElectionDelay()) {
+      tickProtocol();
+    }
+  }
+
+  private void tickProtocol() {
+    long delay = unfitDelayNanos();
+    if (delay == 0 || context.now() >= raft.wakeAtNanos() + delay) {
       step(new RaftInput.Tick());
     }
+  }
+
+  /**
+   * A follower that could not serve stands after the others. It does stand, as it may be the only
+   * one with all committed entries.
+   */
+  private long unfitDelayNanos() {
+    return raft.role() == RoleKind.FOLLOWER && data.machine().isUnfitToLead()
+        ? context.electionTimeoutNanos()
+        : 0;
   }
 
   private void tick() {
@@ -284,12 +310,12 @@ final class Replica {
     handOver.expire(now);
     router.expire(now);
     role.expire(now);
-    step(new RaftInput.Tick());
+    tickProtocol();
     router.onTick(now);
     operatorLog.notBegun(raft.missingToBegin(), now);
     role.onTick();
-    if (role == leader && data.machine().hangs()) {
-      handOver.leaveHangingMachine();
+    if (role == leader && data.machine().isUnfitToLead()) {
+      handOver.leaveUnfitMachine(data.machine().isRestoring());
     }
     retryHeld();
   }
@@ -324,7 +350,8 @@ final class Replica {
   }
 
   private void setAlarm() {
-    timer.wakeBy(Math.min(raft.wakeAtNanos() + timer.electionDelayNanos(), handOver.dueNanos()));
+    long delay = timer.electionDelayNanos() + unfitDelayNanos();
+    timer.wakeBy(Math.min(raft.wakeAtNanos() + delay, handOver.dueNanos()));
     if (router.isBusy()) {
       timer.wakeSoon();
     }

@@ -28,9 +28,7 @@ final class ReplicaReports {
   void answer(ClientCommand.GetReport get, NodeId self, RaftReplica raft, ReplicaMachine machine) {
     boolean isIdle = machine.isIdle();
     Optional<ReplicaReport> report =
-        shown == null
-            ? of(self, raft, machine.keepsUp() && !machine.isRestoring())
-            : Optional.of(shown.report());
+        shown == null ? of(self, raft, machine.answersSoon()) : Optional.of(shown.report());
     if (isIdle && report.isPresent()) {
       shown = new Shown(report.get(), get.unchanged());
       get.unchanged().set(report.get());
