@@ -25,10 +25,10 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   void write(C command, Consumer<Outcome<R>> done);
 
   /**
-   * Reads as {@link #readLocal} does. But a replica that reads a snapshot, or has much left to
-   * apply, asks the leader.
+   * Reads as {@link #readLocal} does. But a replica that lacks committed entries, reads a snapshot,
+   * or has much left to apply, asks the leader.
    */
-  CompletionStage<Outcome<R>> readLocalUnlessBusy(Q query);
+  CompletionStage<Outcome<R>> readLocalUnlessBehind(Q query);
 
   /**
    * Asks a quorum whether this node leads in {@code term}. If it does, nobody led a later term at

@@ -43,21 +43,19 @@ class RestoringReplicaTest {
 
   @Test
   void a_live_query_on_its_node_goes_on() {
-    run(
+    run(1, this::assertLiveQueryGoesOn);
+  }
+
+  @Test
+  void so_it_does_while_the_snapshot_is_on_its_way() {
+    runBehind(
         1,
         world -> {
-          List<String> delivered = new ArrayList<>();
-          ActorSystem<?> system = world.life(restoring).system();
-          PersistenceQuery.get(system)
-              .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
-              .eventsByTag(TAG, Offset.noOffset())
-              .runForeach(event -> delivered.add(event.persistenceId()), system);
+          suspend(world, "snapshots");
           world.pass(SOON);
-          assertThat(delivered).isEqualTo(written);
 
-          write(world);
-          world.pass(SOON);
-          assertThat(delivered).isEqualTo(written);
+          assertLiveQueryGoesOn(world);
+          assertThat(status(world, restoring).commitIndex()).isLessThan(written.size());
         });
   }
 
@@ -107,7 +105,31 @@ class RestoringReplicaTest {
         });
   }
 
+  private void assertLiveQueryGoesOn(StoreWorld world) {
+    List<String> delivered = new ArrayList<>();
+    ActorSystem<?> system = world.life(restoring).system();
+    PersistenceQuery.get(system)
+        .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+        .eventsByTag(TAG, Offset.noOffset())
+        .runForeach(event -> delivered.add(event.persistenceId()), system);
+    world.pass(SOON);
+    assertThat(delivered).isEqualTo(written);
+
+    write(world);
+    world.pass(SOON);
+    assertThat(delivered).isEqualTo(written);
+  }
+
   private void run(int follower, Consumer<StoreWorld> test) {
+    runBehind(
+        follower,
+        world -> {
+          beginRestore(world);
+          test.accept(world);
+        });
+  }
+
+  private void runBehind(int follower, Consumer<StoreWorld> test) {
     new StoreWorld(
             3,
             "shard-0",
@@ -117,7 +139,7 @@ class RestoringReplicaTest {
               leader = world.leader().orElseThrow();
               restoring = (leader + follower) % 3;
               other = 3 - leader - restoring;
-              beginRestore(world);
+              fallBehind(world);
               shard(world, restoring)
                   .group()
                   .watchLeader(
@@ -128,7 +150,7 @@ class RestoringReplicaTest {
         .run();
   }
 
-  private void beginRestore(StoreWorld world) {
+  private void fallBehind(StoreWorld world) {
     whileCutOff(
         world,
         restoring,
@@ -139,11 +161,19 @@ class RestoringReplicaTest {
             world.pass(Duration.ofMillis(20));
           }
         });
+  }
+
+  private void suspend(StoreWorld world, String childOfReplica) {
     ActorSystem<?> system = world.life(restoring).system();
-    String machine =
-        "pekko://%s/system/troupe/keeper/group-shard-0:replica/machine".formatted(system.name());
-    ((InternalActorRef) Adapter.toClassic(ActorRefResolver.get(system).resolveActorRef(machine)))
+    String path =
+        "pekko://%s/system/troupe/keeper/group-shard-0:replica/%s"
+            .formatted(system.name(), childOfReplica);
+    ((InternalActorRef) Adapter.toClassic(ActorRefResolver.get(system).resolveActorRef(path)))
         .suspend();
+  }
+
+  private void beginRestore(StoreWorld world) {
+    suspend(world, "machine");
     long newest = status(world, leader).snapshotIndex();
     for (int look = 0; status(world, restoring).snapshotIndex() < newest; look++) {
       assertThat(look).as("no snapshot comes from %s", status(world, leader)).isLessThan(300);

@@ -30,7 +30,7 @@ public sealed interface ClientCommand extends ReplicaCommand
   /**
    * Answer a query from this replica's state as it is, however old.
    *
-   * @param mayAskLeader whether the leader is to answer if this state cannot do so soon
+   * @param mayAskLeader whether the leader is to answer while this replica catches up
    */
   record LocalRead(Object query, ReplyTo replyTo, boolean mayAskLeader) implements ClientCommand {
     @Override

@@ -133,7 +133,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   }
 
   @Override
-  public CompletionStage<Outcome<R>> readLocalUnlessBusy(Q query) {
+  public CompletionStage<Outcome<R>> readLocalUnlessBehind(Q query) {
     return readStale(query, true);
   }
 

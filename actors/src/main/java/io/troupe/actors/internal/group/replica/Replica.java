@@ -202,12 +202,16 @@ final class Replica {
   }
 
   private void readLocal(ClientCommand.LocalRead read) {
-    if (raft.lacksState()
-        || (read.mayAskLeader() && role != leader && !data.machine().answersSoon())) {
+    if (raft.lacksState() || (read.mayAskLeader() && isCatchingUp())) {
       take(new Request.Read(read.query(), read.replyTo(), context.now(), 0));
     } else {
       data.machine().query(List.of(new MachineCommand.Question(read.query(), read.replyTo())));
     }
+  }
+
+  private boolean isCatchingUp() {
+    return role != leader
+        && (!data.machine().answersSoon() || (raft.isBehind() && raft.leader().isPresent()));
   }
 
   /** Handles a message of a child actor, or of the node. */

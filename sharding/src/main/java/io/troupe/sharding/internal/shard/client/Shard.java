@@ -304,7 +304,7 @@ public final class Shard {
    * Returns a page of what this node has, if it has a replica, which may lack the newest writes.
    */
   public CompletionStage<Page> readHere(Query query) {
-    return page(query, next -> isHere ? group.readLocalUnlessBusy(next) : group.read(next));
+    return page(query, next -> isHere ? group.readLocalUnlessBehind(next) : group.read(next));
   }
 
   /**
@@ -339,7 +339,7 @@ public final class Shard {
     Query query = Query.newBuilder().setChanges(ReadChanges.newBuilder().setAfter(offset)).build();
     return retries
         .untilAnswered(
-            () -> mayBeStale && isHere ? group.readLocalUnlessBusy(query) : group.read(query))
+            () -> mayBeStale && isHere ? group.readLocalUnlessBehind(query) : group.read(query))
         .thenApply(Reply::getChanges);
   }
 
