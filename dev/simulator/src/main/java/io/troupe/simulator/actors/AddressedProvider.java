@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.DynamicAccess;
+import org.apache.pekko.actor.EmptyLocalActorRef;
 import org.apache.pekko.actor.LocalActorRefProvider;
 import org.apache.pekko.actor.ProviderSelection;
 import org.apache.pekko.event.EventStream;
@@ -42,7 +43,8 @@ public final class AddressedProvider extends LocalActorRefProvider {
     ActorRef found =
         super.resolveActorRef(
             path.startsWith(ownRoot) ? rootPath() + path.substring(ownRoot.length()) : path);
-    if (found.path().name().equals("gateway")) {
+    // A parcel may arrive before the gateway has started.
+    if (!(found instanceof EmptyLocalActorRef) && found.path().name().equals("gateway")) {
       gateways.put(path, found);
     }
     return found;
