@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.group.SimulationResult;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -30,24 +32,28 @@ class BackupSimulationTest {
   @Test
   @Tag("soak")
   void so_it_is_under_short_faults_while_shards_move() {
-    runLong(1_000, BackupSimulationTest::underShortFaults);
+    runLong(1_000, EnumSet.allOf(BackupCase.class), BackupSimulationTest::underShortFaults);
   }
 
   @Test
   @Tag("soak")
   void so_it_is_through_long_outages_and_with_wrong_times_of_day() {
-    runLong(100, recipe -> StoreSimulation.runWithBackups(StoreScenario.draw(recipe)));
+    // Few outages are crashes, and those seldom meet a backup.
+    runLong(
+        100,
+        EnumSet.complementOf(EnumSet.of(BackupCase.BACKUP_ENDED_WITH_ITS_NODE)),
+        recipe -> StoreSimulation.runWithBackups(StoreScenario.draw(recipe)));
   }
 
   private static SimulationResult underShortFaults(Recipe recipe) {
     return EntitySimulation.runWithBackups(EntityScenario.draw(recipe));
   }
 
-  private static void runLong(int usualSeeds, Function<Recipe, SimulationResult> simulation) {
+  private static void runLong(
+      int usualSeeds, Set<BackupCase> cases, Function<Recipe, SimulationResult> simulation) {
     int seeds = Integer.getInteger("simulation.seeds", usualSeeds);
     Coverage coverage = run(Integer.getInteger("simulation.from", 1), seeds, simulation);
 
-    List<BackupCase> cases = List.of(BackupCase.values());
     cases.forEach(each -> System.out.println(each + ": " + coverage.of(each.name())));
     if (seeds >= ENOUGH_FOR_RARE_EVENTS && GIVEN.isEmpty()) {
       assertThat(cases).allMatch(each -> coverage.of(each.name()) > 0);
