@@ -1,12 +1,9 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.get;
 import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.proto.store.Append;
-import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.simulator.Loss;
@@ -23,7 +20,6 @@ import org.junit.jupiter.api.Test;
 /** A live query does not write to idle shards for each event, and still skips none (I34). */
 class IdleShardsTest {
   private static final int SHARDS = 7;
-  private static final int BYTE_ARRAY_SERIALIZER = 4;
   private static final int READER = 0;
   private static final int WRITER = 1;
   private static final String TAG = "red";
@@ -160,15 +156,7 @@ class IdleShardsTest {
     do {
       id = "id" + ids++;
     } while (shards(world, WRITER).numberOf(id) != shard);
-    Append.Builder append = Append.newBuilder().setPersistenceId(id).setClock(clock);
-    append
-        .addEventsBuilder()
-        .setSequenceNr(1)
-        .addTags(TAG)
-        .getEventBuilder()
-        .setSerializerId(BYTE_ARRAY_SERIALIZER);
-    Command command = Command.newBuilder().setAppend(append).build();
-    assertThat(get(world, shards(world, node).of(id).write(command)).hasDone()).isTrue();
+    Stores.writeFirstEvent(world, node, id, TAG, clock);
     written.add(id);
   }
 

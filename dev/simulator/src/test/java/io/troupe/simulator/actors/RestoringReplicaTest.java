@@ -5,8 +5,6 @@ import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
-import io.troupe.sharding.internal.proto.store.Append;
-import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.simulator.Loss;
@@ -31,7 +29,6 @@ class RestoringReplicaTest {
   private static final String SETTINGS =
       "troupe.sharding.raft { snapshot-after-bytes = 1, retained-bytes = 0, max-log-bytes = 4KiB }";
   private static final Duration SOON = Duration.ofSeconds(2);
-  private static final int BYTE_ARRAY_SERIALIZER = 4;
   private static final String TAG = "red";
 
   private final List<String> written = new ArrayList<>();
@@ -200,14 +197,7 @@ class RestoringReplicaTest {
     do {
       id = "id" + ids++;
     } while (shards(world, leader).numberOf(id) != 0);
-    Append.Builder append = Append.newBuilder().setPersistenceId(id);
-    append
-        .addEventsBuilder()
-        .setSequenceNr(1)
-        .addTags(TAG)
-        .getEventBuilder()
-        .setSerializerId(BYTE_ARRAY_SERIALIZER);
-    get(world, shard(world, leader).write(Command.newBuilder().setAppend(append).build()));
+    Stores.writeFirstEvent(world, leader, id, TAG, 0);
     written.add(id);
   }
 
