@@ -29,9 +29,16 @@ final class CommitEvent extends Event {
   @DataAmount
   private final long bytes;
 
-  CommitEvent(String directory, int entries, long bytes) {
+  private CommitEvent(String directory, int entries, long bytes) {
     this.directory = directory;
     this.entries = entries;
     this.bytes = bytes;
+  }
+
+  /** Begins an event, and returns what ends it. Needs the module {@code jdk.jfr}. */
+  static Runnable begin(String directory, int entries, long bytes) {
+    CommitEvent event = new CommitEvent(directory, entries, bytes);
+    event.begin();
+    return event::commit;
   }
 }

@@ -32,6 +32,7 @@ import scala.concurrent.Promise;
  * <p>Threads: any may call {@link #append} and {@link #pending}, which never wait for the disk.
  */
 public final class GroupCommit {
+  private static final boolean HAS_RECORDER = ModuleLayer.boot().findModule("jdk.jfr").isPresent();
   private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
   private static final Future<Boolean> DONE = Futures.successful(true);
 
@@ -219,12 +220,12 @@ public final class GroupCommit {
 
   private void commitBatches() {
     for (Batch batch = next(); batch != null; batch = next()) {
-      CommitEvent event = new CommitEvent(name, batch.entries, batch.bytes);
-      event.begin();
+      Runnable recordEnd =
+          HAS_RECORDER ? CommitEvent.begin(name, batch.entries, batch.bytes) : () -> {};
       long beganNanos = System.nanoTime();
       try {
         log.append(batch.changes, batch.entries, batch.logBytes);
-        event.commit();
+        recordEnd.run();
         lastNanos = System.nanoTime() - beganNanos;
         onSync.accept(lastNanos);
         makeRoomFor(batch);

@@ -21,7 +21,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Supervises the actors of all groups, synods and registers of a node. One whose journal failed
@@ -199,13 +198,14 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
       boolean isNews = !hasLogged || now - loggedNanos >= QUIET_NANOS;
       hasLogged = true;
       loggedNanos = isNews ? now : loggedNanos;
-      LOG.atLevel(isNews ? Level.ERROR : Level.DEBUG)
-          .setCause(failure.cause())
-          .log(
-              "{}: {}; the {} starts again from its journal after a pause",
-              supervised.owner.id,
-              failure.what(),
-              supervised.child.name());
+      String line =
+          "%s: %s; the %s starts again from its journal after a pause"
+              .formatted(supervised.owner.id, failure.what(), supervised.child.name());
+      if (isNews) {
+        LOG.error(line, failure.cause());
+      } else {
+        LOG.debug(line, failure.cause());
+      }
     }
     return this;
   }

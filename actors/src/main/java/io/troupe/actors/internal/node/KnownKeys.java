@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.internal.settings.Defaults;
 import io.troupe.persistence.internal.settings.Section;
 
 /** The keys below {@code troupe}: those of all modules' {@code reference.conf} files. */
@@ -19,16 +20,26 @@ final class KnownKeys {
       }
       """;
 
+  /** The keys of the modules that Troupe's own class loader finds. */
   static final ConfigObject ALL =
       ConfigFactory.parseString(UNDER_NAMES)
-          .withFallback(ConfigFactory.defaultReferenceUnresolved())
-          .resolve()
+          .resolveWith(Defaults.ofTroupe())
+          .withFallback(Defaults.ofTroupe())
           .getObject("troupe");
 
   private KnownKeys() {}
 
   /** Refuses a configuration that has any other key below {@code troupe}. */
   static void check(Config config) {
-    Section.of(config, "troupe", TroupeConfigurationException::new).rejectUnknownKeys(ALL);
+    check(config, ALL);
+  }
+
+  /** Also accepts the keys of the modules that only the application's class loader finds. */
+  static void check(Config config, ClassLoader loader) {
+    check(config, ALL.withFallback(Defaults.of(loader).getObject("troupe")));
+  }
+
+  private static void check(Config config, ConfigObject known) {
+    Section.of(config, "troupe", TroupeConfigurationException::new).rejectUnknownKeys(known);
   }
 }

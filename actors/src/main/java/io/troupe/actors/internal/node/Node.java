@@ -24,6 +24,7 @@ import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,7 +79,11 @@ public final class Node implements ReplicaHost, Extension {
     Optional<SurroundingsSetup> others = system.settings().setup().get(SurroundingsSetup.class);
     this.surroundings =
         others.map(setup -> setup.of(system)).orElseGet(() -> new ThisMachine(system));
-    this.settings = TroupeSettings.from(system.settings().config(), surroundings.address());
+    this.settings =
+        TroupeSettings.from(
+            system.settings().config(),
+            surroundings.address(),
+            system.dynamicAccess().classLoader());
     this.requests = new ByteBudget(settings.budget().requestBytes());
     this.groupSettings = new GroupSettingsReader(settings);
     this.scheduler = RealTimeScheduler.of(system);
@@ -104,7 +109,11 @@ public final class Node implements ReplicaHost, Extension {
    * @throws TroupeConfigurationException if a setting is unknown or wrong
    */
   public static void check(String systemName, Config config) {
-    TroupeSettings settings = TroupeSettings.from(config, new Address("pekko", systemName));
+    // An ActorSystem that this thread makes takes the same class loader.
+    ClassLoader loader =
+        Objects.requireNonNullElse(
+            Thread.currentThread().getContextClassLoader(), Node.class.getClassLoader());
+    TroupeSettings settings = TroupeSettings.from(config, new Address("pekko", systemName), loader);
     if (settings.nodeId().isPresent()) {
       settings.dataDir().require();
     }

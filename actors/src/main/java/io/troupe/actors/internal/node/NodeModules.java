@@ -11,22 +11,31 @@ final class NodeModules {
 
   private NodeModules() {}
 
-  static List<NodeModule> load(Config system) {
+  static List<NodeModule> load(Config system, ClassLoader loader) {
     return system.getObject(KEY).keySet().stream()
         .sorted()
-        .map(name -> load(system, KEY + "." + name))
+        .map(name -> load(system, KEY + "." + name, loader))
         .toList();
   }
 
-  private static NodeModule load(Config system, String key) {
+  private static NodeModule load(Config system, String key, ClassLoader loader) {
     String name = system.getString(key);
     try {
-      return Class.forName(name).asSubclass(NodeModule.class).getConstructor().newInstance();
+      return classOf(name, loader).asSubclass(NodeModule.class).getConstructor().newInstance();
     } catch (ReflectiveOperationException | ClassCastException wrong) {
       throw new TroupeConfigurationException(
           "%s = %s cannot be loaded. Leave that key at its default, and use one version of all of Troupe's jars"
               .formatted(key, name),
           wrong);
+    }
+  }
+
+  /** A module may be in a class loader below Troupe's own, with the application. */
+  private static Class<?> classOf(String name, ClassLoader loader) throws ClassNotFoundException {
+    try {
+      return Class.forName(name);
+    } catch (ClassNotFoundException notBesideTroupe) {
+      return Class.forName(name, true, loader);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.node;
 
 import io.troupe.actors.spi.Surroundings;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorPaths;
@@ -44,7 +45,8 @@ final class ThisMachine implements Surroundings {
 
   @Override
   public RandomGenerator newRandom() {
-    return RandomGenerator.getDefault();
+    // RandomGenerator.getDefault() needs the module jdk.random, which many runtimes lack.
+    return new SplittableRandom();
   }
 
   /** Returns this node's address, which has no host if there is no network. */

@@ -51,12 +51,13 @@ record TroupeSettings(
   /**
    * @param system the ActorSystem's whole configuration
    * @param self its address
+   * @param loader its class loader
    * @throws TroupeConfigurationException naming the key, what is wrong and the fix
    */
-  static TroupeSettings from(Config system, Address self) {
+  static TroupeSettings from(Config system, Address self, ClassLoader loader) {
     try {
-      KnownKeys.check(system);
-      TroupeSettings settings = read(system, self);
+      KnownKeys.check(system, loader);
+      TroupeSettings settings = read(system, self, NodeModules.load(system, loader));
       settings.checkSections();
       requireFrames(system);
       return settings;
@@ -66,10 +67,9 @@ record TroupeSettings(
     }
   }
 
-  private static TroupeSettings read(Config system, Address self) {
+  private static TroupeSettings read(Config system, Address self, List<NodeModule> modules) {
     Section troupe = section(system, "troupe");
     String nodeId = troupe.text("node-id");
-    List<NodeModule> modules = NodeModules.load(system);
     return new TroupeSettings(
         system,
         nodeId.isEmpty()

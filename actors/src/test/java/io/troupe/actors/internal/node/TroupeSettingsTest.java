@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TroupeSettingsTest {
   private static final NodeId SELF = new NodeId("node-1");
   private static final GroupId GROUP = new GroupId("ledger");
+  private static final ClassLoader LOADER = TroupeSettingsTest.class.getClassLoader();
   private static final Address ADDRESS = new Address("pekko", "test", "10.0.0.3", 7355);
 
   @Test
@@ -263,7 +264,7 @@ class TroupeSettingsTest {
     ConfigFactory.invalidateCaches();
     try {
       assertThatExceptionOfType(TroupeConfigurationException.class)
-          .isThrownBy(() -> TroupeSettings.from(ConfigFactory.load(), ADDRESS))
+          .isThrownBy(() -> TroupeSettings.from(ConfigFactory.load(), ADDRESS, LOADER))
           .withMessageContaining("unknown key troupe.raft.election-timeot (system properties)")
           .withMessageContaining("did you mean troupe.raft.election-timeout?");
     } finally {
@@ -271,7 +272,7 @@ class TroupeSettingsTest {
       ConfigFactory.invalidateCaches();
     }
 
-    assertThat(TroupeSettings.from(ConfigFactory.load(), ADDRESS)).isNotNull();
+    assertThat(TroupeSettings.from(ConfigFactory.load(), ADDRESS, LOADER)).isNotNull();
   }
 
   @Test
@@ -353,7 +354,8 @@ class TroupeSettingsTest {
   private static TroupeSettings settings(String lines) {
     return TroupeSettings.from(
         ConfigFactory.parseString(lines).withFallback(ConfigFactory.defaultReference()).resolve(),
-        ADDRESS);
+        ADDRESS,
+        LOADER);
   }
 
   private static Members votersOf(TroupeSettings settings) {

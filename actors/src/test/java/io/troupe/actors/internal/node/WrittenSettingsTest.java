@@ -130,7 +130,8 @@ class WrittenSettingsTest {
   }
 
   private static TroupeSettings settings(String lines) {
-    return TroupeSettings.from(config(lines), new Address("pekko", "test"));
+    return TroupeSettings.from(
+        config(lines), new Address("pekko", "test"), WrittenSettingsTest.class.getClassLoader());
   }
 
   private static Config config(String lines) {

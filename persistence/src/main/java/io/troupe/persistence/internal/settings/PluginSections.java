@@ -1,16 +1,13 @@
 package io.troupe.persistence.internal.settings;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Map;
 
 /** The sections of persistence plugins, whose keys are partly Troupe's and partly Pekko's. */
 public final class PluginSections {
-  /** Not of the thread's class loader, which need not have the libraries. */
-  private static final Config DEFAULTS =
-      ConfigFactory.defaultReference(PluginSections.class.getClassLoader());
+  private static final Config DEFAULTS = Defaults.ofTroupe();
 
   /** The application names the keys below these, so they are known as values. */
   private static final ConfigObject FREE_FORM =

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Tells the operator what happens to one of its replicas, and what to do about it. */
 final class OperatorLog {
@@ -37,41 +36,36 @@ final class OperatorLog {
   void notBegun(List<NodeId> missing, long nowNanos) {
     if (nowNanos - notBegunNanos >= BEGIN_NANOS && !missing.isEmpty()) {
       notBegunNanos = nowNanos;
-      LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
-          .log(
-              "group {} has not begun: all of its first members must run at the same time once, and"
-                  + " {} have not agreed yet",
-              group,
-              missing);
+      warn(
+          "group {} has not begun: all of its first members must run at the same time once, and"
+              + " {} have not agreed yet",
+          group,
+          missing);
     }
   }
 
   void members(Members members) {
-    LOG.atLevel(isAnnounced ? Level.INFO : Level.DEBUG)
-        .log("node {} group {}: the members are {}", self, group, members);
+    inform(isAnnounced, "node {} group {}: the members are {}", self, group, members);
   }
 
   /**
    * @param isOfLeader whether the replica leads, or has led until now
    */
   void role(Output.RoleChanged now, boolean isOfLeader) {
-    LOG.atLevel(isAnnounced && isOfLeader ? Level.INFO : Level.DEBUG)
-        .log(
-            "node {} group {} term {}: {}{}, {}",
-            self,
-            group,
-            now.term(),
-            now.role().name().toLowerCase(Locale.ROOT),
-            now.leader().map(leader -> " of " + leader).orElse(""),
-            now.why());
+    inform(
+        isAnnounced && isOfLeader,
+        "node {} group {} term {}: {}{}, {}",
+        self,
+        group,
+        now.term(),
+        now.role().name().toLowerCase(Locale.ROOT),
+        now.leader().map(leader -> " of " + leader).orElse(""),
+        now.why());
   }
 
   void lacksState() {
-    LOG.atLevel(isAnnounced ? Level.WARN : Level.DEBUG)
-        .log(
-            "node {} group {}: the state on disk is lost; the leader is asked for a copy",
-            self,
-            group);
+    warn(
+        "node {} group {}: the state on disk is lost; the leader is asked for a copy", self, group);
   }
 
   void lostLog() {
@@ -103,5 +97,21 @@ final class OperatorLog {
             + " instead",
         group,
         node);
+  }
+
+  private void warn(String format, Object... values) {
+    if (isAnnounced) {
+      LOG.warn(format, values);
+    } else {
+      LOG.debug(format, values);
+    }
+  }
+
+  private static void inform(boolean isNews, String format, Object... values) {
+    if (isNews) {
+      LOG.info(format, values);
+    } else {
+      LOG.debug(format, values);
+    }
   }
 }

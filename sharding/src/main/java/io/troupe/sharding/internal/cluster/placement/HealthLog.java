@@ -5,7 +5,6 @@ import io.troupe.sharding.ring.Health;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Logs the health of the store once whenever it has changed and then stayed the same for a while.
@@ -13,6 +12,7 @@ import org.slf4j.event.Level;
 final class HealthLog {
   private static final Logger LOG = LoggerFactory.getLogger(HealthLog.class);
   private static final int STEADY_CHECKS = 5;
+  private static final String DEGRADED = "node {}: the store is degraded; {}";
 
   private final NodeId self;
   private List<String> logged = List.of();
@@ -33,9 +33,10 @@ final class HealthLog {
     logged = problems;
     if (problems.isEmpty()) {
       LOG.info("node {}: the store is healthy again", self);
+    } else if (health.unavailable().isEmpty()) {
+      LOG.warn(DEGRADED, self, String.join("; ", problems));
     } else {
-      LOG.atLevel(health.unavailable().isEmpty() ? Level.WARN : Level.ERROR)
-          .log("node {}: the store is degraded; {}", self, String.join("; ", problems));
+      LOG.error(DEGRADED, self, String.join("; ", problems));
     }
   }
 }

@@ -1,0 +1,61 @@
+package io.troupe.compatibility.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+class OtherJvmTest {
+  /** What Pekko Persistence needs, and {@code java.xml} for Logback. */
+  private static final String MODULES = "--limit-modules=java.logging,java.xml,jdk.unsupported";
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_service_starts_and_reloads_on_a_small_runtime_beside_other_libraries() throws Exception {
+    Files.writeString(directory.resolve("reference.conf"), "library.dir = ${java.io.tmpdir}");
+
+    assertThat(run(2, MODULES))
+        .contains("the count is 1", "the count is 2")
+        .doesNotContain("a thread is left", "Native LevelDB does not load");
+  }
+
+  private String run(int times, String... options) throws Exception {
+    String classPath = System.getProperty("java.class.path");
+    String ofService =
+        Stream.of(classPath.split(File.pathSeparator))
+            .filter(entry -> !entry.matches(".*\\b(management|app|demo)(\\Wtarget|[-_]\\d).*"))
+            .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + directory));
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of(options));
+    command.addAll(List.of("-cp", classPath, Reloader.class.getName(), ofService, "" + times));
+    Path log = directory.resolve("output");
+    Process jvm =
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      boolean hasEnded = jvm.waitFor(4, TimeUnit.MINUTES);
+      String output = new String(Files.readAllBytes(log), UTF_8);
+      assertThat(hasEnded && jvm.exitValue() == 0).as(output).isTrue();
+      return output;
+    } finally {
+      jvm.destroyForcibly();
+    }
+  }
+}
