@@ -145,10 +145,11 @@ public final class DurableEffects<M, E, S> {
    * Returns these effects with a view. If entities exist already, it is built in the background.
    * Several types may declare one view, which then has the rows of them all.
    *
-   * @throws IllegalArgumentException if these effects have a view with that name
+   * @throws IllegalArgumentException if these effects have a view with that name and version
    */
   public <V> DurableEffects<M, E, S> view(View<V> view, View.RowMaker<S, V> rows) {
-    if (views.stream().anyMatch(it -> it.name().equals(view.name()))) {
+    if (views.stream()
+        .anyMatch(it -> it.name().equals(view.name()) && it.version() == view.version())) {
       throw new IllegalArgumentException(
           "%s has the view %s twice: put all its rows in one function"
               .formatted(type, view.name()));

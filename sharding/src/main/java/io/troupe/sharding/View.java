@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Views.get(system).read(carts.key(ViewKey.of("anna")).limit(20));
  * }</pre>
  *
- * <p>Troupe cannot see that a function has changed. Give the view a new name then, and it is built
- * again. Immutable.
+ * <p>Troupe cannot see that a function has changed. Give the view a new {@linkplain #withVersion
+ * version} then, and it is built again. Immutable.
  *
  * @param <V> the value of a row, which needs a Pekko serializer
  */
@@ -65,14 +65,16 @@ public final class View<V> {
 
   private final String name;
   private final Class<V> valueClass;
+  private final int version;
 
-  private View(String name, Class<V> valueClass) {
+  private View(String name, Class<V> valueClass, int version) {
+    this.version = version;
     this.name = name;
     this.valueClass = valueClass;
   }
 
   /**
-   * Returns the view with a name.
+   * Returns version 1 of the view with a name.
    *
    * @param name up to 100 letters, digits, dots, hyphens and underscores
    * @throws IllegalArgumentException for any other name
@@ -86,10 +88,31 @@ public final class View<V> {
           "has an invalid name: begin with a letter or digit, and use up to %d of these, dots, hyphens and underscores"
               .formatted(ViewLimits.MAX_NAME_CHARS));
     }
-    return new View<>(name, (Class<V>) MethodType.methodType(valueClass).wrap().returnType());
+    return new View<>(name, (Class<V>) MethodType.methodType(valueClass).wrap().returnType(), 1);
   }
 
-  /** Returns the name under which the rows are stored. */
+  /**
+   * Returns another version of this view, for a changed function or class of values. Each version
+   * has rows and cursors of its own, and a read gets only the rows of the version that it names. A
+   * type may declare two versions, so that the old one stays readable while the new one is built.
+   *
+   * @param version one that no other function has had, not even in a release that was rolled back
+   * @throws IllegalArgumentException if the version is below 1
+   */
+  public View<V> withVersion(int version) {
+    if (version < 1) {
+      throw new IllegalArgumentException(
+          "the view %s cannot have the version %d: give 1 or more".formatted(name, version));
+    }
+    return new View<>(name, valueClass, version);
+  }
+
+  /** Returns the version, from 1. */
+  public int version() {
+    return version;
+  }
+
+  /** Returns the name, which all versions share. */
   public String name() {
     return name;
   }
@@ -156,6 +179,7 @@ public final class View<V> {
   public boolean equals(@Nullable Object other) {
     return other instanceof View<?> view
         && name.equals(view.name)
+        && version == view.version
         && valueClass.equals(view.valueClass);
   }
 
@@ -166,6 +190,11 @@ public final class View<V> {
 
   @Override
   public String toString() {
-    return "View[" + name + ", " + valueClass.getName() + "]";
+    return "View["
+        + name
+        + (version == 1 ? "" : ", version " + version)
+        + ", "
+        + valueClass.getName()
+        + "]";
   }
 }

@@ -3,6 +3,7 @@ package io.troupe.sharding;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.entity.views.Cursors;
 import io.troupe.sharding.internal.entity.views.PageRequest;
+import io.troupe.sharding.internal.entity.views.ViewNames;
 import java.util.Optional;
 
 /**
@@ -45,10 +46,10 @@ public final class ViewQuery<V> {
    * Returns this query for the rows that follow a page.
    *
    * @param cursor the {@link ViewPage#next} of that page; it is valid for ever, on any node
-   * @throws IllegalArgumentException if the cursor is damaged, or is of another view
+   * @throws IllegalArgumentException if the cursor is damaged, or is of another view or version
    */
   public ViewQuery<V> after(String cursor) {
-    return new ViewQuery<>(view, request.after(Cursors.ofView(view.name()).decode(cursor)));
+    return new ViewQuery<>(view, request.after(Cursors.ofView(ViewNames.of(view)).decode(cursor)));
   }
 
   View<V> view() {

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.entity.views.Cursors;
 import io.troupe.sharding.internal.entity.views.MergedRows;
 import io.troupe.sharding.internal.entity.views.NodeViews;
+import io.troupe.sharding.internal.entity.views.ViewNames;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
@@ -59,14 +60,14 @@ public final class Views {
   public <V> CompletionStage<ViewPage<V>> read(ViewQuery<V> query) {
     View<V> view = query.view();
     return plugins
-        .forCaller(views.reads().rows(view.name(), views.typesOf(view), query.request()))
+        .forCaller(views.reads().rows(ViewNames.of(view), views.typesOf(view), query.request()))
         .thenApply(page -> decode(view, page));
   }
 
   private <V> ViewPage<V> decode(View<V> view, MergedRows page) {
     return new ViewPage<>(
         page.rows().stream().map(row -> decode(view, row)).toList(),
-        page.next().map(Cursors.ofView(view.name())::encode));
+        page.next().map(Cursors.ofView(ViewNames.of(view))::encode));
   }
 
   private <V> ViewRow<V> decode(View<V> view, KeyedValue row) {
@@ -78,9 +79,11 @@ public final class Views {
     } catch (Exception e) { // serializers throw checked exceptions, too
       throw new IllegalStateException(
           ("the row of %s in the view %s is not readable as %s: if its class has changed, give the"
-                  + " view a new name")
+                  + " view a new version")
               .formatted(
-                  Printable.of(position.persistenceId()), view.name(), view.valueClass().getName()),
+                  Printable.of(position.persistenceId()),
+                  ViewNames.of(view),
+                  view.valueClass().getName()),
           e);
     }
     return new ViewRow<>(
@@ -102,7 +105,8 @@ public final class Views {
    * @param progress gets a report about once a second while the view is being built
    */
   public CompletionStage<Done> whenReady(View<?> view, Consumer<Progress> progress) {
-    return plugins.forCaller(views.reads().whenReady(view.name(), views.typesOf(view), progress));
+    return plugins.forCaller(
+        views.reads().whenReady(ViewNames.of(view), views.typesOf(view), progress));
   }
 
   /**

@@ -187,6 +187,24 @@ class ViewsTest {
   }
 
   @Test
+  void two_versions_of_a_view_have_their_own_rows_and_classes() {
+    View<Integer> old = View.of("versions", Integer.class);
+    View<String> changed = View.of("versions", String.class).withVersion(2);
+    EntityTypeKey<Write> type =
+        start(
+            node,
+            "Versions",
+            effects ->
+                effects
+                    .view(old, (text, rows) -> words((String) text, rows))
+                    .view(changed, (text, rows) -> rows.put(ViewKey.of(text), "whole")));
+    write(type, "1", "a b");
+
+    assertThat(all(node, old.all())).containsExactly("a:1", "b:1");
+    assertThat(all(node, changed.all())).containsExactly("a b:1");
+  }
+
+  @Test
   void pages_are_full_and_in_order_also_if_one_entity_has_most_rows() {
     View<Integer> view = View.of("paged", Integer.class);
     EntityTypeKey<Write> type = start(node, "Paged", view);
@@ -247,6 +265,13 @@ class ViewsTest {
     assertThatThrownBy(() -> View.of("a b", String.class)).hasMessageContaining("invalid name");
     assertThatThrownBy(() -> views.read(View.of("unknown", String.class).all()))
         .hasMessageContaining("has started no type with the view unknown");
+    assertThatThrownBy(() -> view.withVersion(0)).hasMessageContaining("give 1 or more");
+    assertThatThrownBy(() -> view.withVersion(2).all().after(cursor))
+        .hasMessageContaining("is not of the view refusing@2");
+    assertThatThrownBy(() -> views.read(view.withVersion(2).all()))
+        .hasMessageContaining("has started no type with the view refusing@2");
+    assertThatThrownBy(() -> start(node, "Newer", view.withVersion(2)))
+        .hasMessageContaining("in the versions [2], and the type Refusing in [1]");
     View<String> unlike = View.of("refusing", String.class);
     assertThatThrownBy(() -> views.read(unlike.all()))
         .hasMessageContaining("declares it with values of java.lang.Integer");

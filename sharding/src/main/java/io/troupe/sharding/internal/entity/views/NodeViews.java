@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -72,6 +73,7 @@ public final class NodeViews {
       count += other.views().views().size();
       for (View<?> view : views) {
         requireSame(view, other.views(), "the type " + Printable.of(type) + " cannot declare");
+        requireCommonVersion(view.name(), type, views, other.views());
       }
     }
     if (count > ViewLimits.MAX_VIEWS) {
@@ -81,14 +83,30 @@ public final class NodeViews {
     }
   }
 
+  /** A type that was left at the old version would be missing from the new one, in silence. */
+  private static void requireCommonVersion(
+      String name, String type, List<View<?>> views, TypeViews other) {
+    List<Integer> own = versionsOf(name, views);
+    List<Integer> others = versionsOf(name, other.views());
+    if (!others.isEmpty() && Collections.disjoint(own, others)) {
+      throw new IllegalArgumentException(
+          "the type %s declares the view %s in the versions %s, and the type %s in %s: use one View for both, or two names"
+              .formatted(Printable.of(type), name, own, Printable.of(other.type()), others));
+    }
+  }
+
+  private static List<Integer> versionsOf(String name, List<View<?>> views) {
+    return views.stream().filter(it -> it.name().equals(name)).map(View::version).toList();
+  }
+
   private static void requireSame(View<?> view, TypeViews type, String refusal) {
     for (View<?> declared : type.views()) {
-      if (declared.name().equals(view.name()) && !declared.equals(view)) {
+      if (ViewNames.of(declared).equals(ViewNames.of(view)) && !declared.equals(view)) {
         throw new IllegalArgumentException(
             "%s the view %s with values of %s, as the type %s declares it with values of %s: use one View for both, or two names"
                 .formatted(
                     refusal,
-                    view.name(),
+                    ViewNames.of(view),
                     view.valueClass().getName(),
                     Printable.of(type.type()),
                     declared.valueClass().getName()));
@@ -120,11 +138,11 @@ public final class NodeViews {
    */
   public List<String> typesOf(View<?> view) {
     types.values().forEach(type -> requireSame(view, type.views(), "nobody can read"));
-    List<String> names = typesOf(view.name());
+    List<String> names = typesOf(ViewNames.of(view));
     if (names.isEmpty()) {
       throw new IllegalStateException(
           "this node has started no type with the view %s: add it with DurableEffects.view, and call init first"
-              .formatted(view.name()));
+              .formatted(ViewNames.of(view)));
     }
     return names;
   }
@@ -133,7 +151,7 @@ public final class NodeViews {
   public List<String> typesOf(String view) {
     return types.values().stream()
         .map(RecoveredRows::views)
-        .filter(type -> type.views().stream().anyMatch(it -> it.name().equals(view)))
+        .filter(type -> type.names().contains(view))
         .map(TypeViews::type)
         .toList();
   }
@@ -141,8 +159,7 @@ public final class NodeViews {
   /** Returns for the name of each declared view the names of its types. */
   public Map<String, List<String>> typesByView() {
     return types.values().stream()
-        .flatMap(type -> type.views().views().stream())
-        .map(View::name)
+        .flatMap(type -> type.views().names().stream())
         .distinct()
         .collect(Collectors.toMap(name -> name, name -> typesOf(name)));
   }

@@ -31,6 +31,11 @@ public record TypeViews(
     return effects.views();
   }
 
+  /** Returns the names that the views have in the shards. */
+  List<String> names() {
+    return views().stream().map(ViewNames::of).toList();
+  }
+
   /**
    * Returns an entity's rows in a view.
    *
@@ -44,7 +49,9 @@ public record TypeViews(
       throw new IllegalStateException(
           "nothing is written for %s, as its rows in the view %s cannot be made: %s"
               .formatted(
-                  Printable.of(type() + "|" + entityId), view.name(), Printable.of(e.toString())),
+                  Printable.of(type() + "|" + entityId),
+                  ViewNames.of(view),
+                  Printable.of(e.toString())),
           e);
     }
   }
@@ -61,13 +68,13 @@ public record TypeViews(
   static RowsOfView failure(View<?> view, Throwable why) {
     String text = why.toString();
     return RowsOfView.newBuilder()
-        .setView(view.name())
+        .setView(ViewNames.of(view))
         .setFailure(text.substring(0, Math.min(text.length(), RowLimits.MAX_REASON_CHARS)))
         .build();
   }
 
   private RowsOfView encode(View<?> view, @Nullable Object state) {
-    RowsOfView.Builder rows = RowsOfView.newBuilder().setView(view.name());
+    RowsOfView.Builder rows = RowsOfView.newBuilder().setView(ViewNames.of(view));
     if (state == null) {
       return rows.build();
     }

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.entity.views;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.View;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.plugins.journal.Results;
@@ -177,7 +176,7 @@ final class ViewBuilder {
     for (KeptView view : kept.getViewsList()) {
       RecoveredRows type = setup.types().get(view.getType());
       long waitNanos = Long.MAX_VALUE;
-      if (view.getIsDropped() || type == null || !isAmong(view, type.views())) {
+      if (view.getIsDropped() || type == null || !type.views().names().contains(view.getName())) {
         waitNanos = view.getIsDropped() ? 0 : leadsFromNanos + setup.dropAfter().toNanos() - now;
         if (waitNanos <= 0) {
           work.add(() -> drop(view));
@@ -200,17 +199,13 @@ final class ViewBuilder {
 
   /** Returns the views that the shard does not keep, or whose entities it has not all marked. */
   private static List<String> unlisted(TypeViews type, KeptViews kept) {
-    List<String> names = new ArrayList<>(type.views().stream().map(View::name).toList());
+    List<String> names = new ArrayList<>(type.names());
     for (KeptView view : kept.getViewsList()) {
       if (view.getType().equals(type.type()) && !view.getIsDropped() && !view.hasNextId()) {
         names.remove(view.getName());
       }
     }
     return names;
-  }
-
-  private static boolean isAmong(KeptView view, TypeViews type) {
-    return type.views().stream().anyMatch(it -> it.name().equals(view.getName()));
   }
 
   private void wakeAfter(long nanos) {
