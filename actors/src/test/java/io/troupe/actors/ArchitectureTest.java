@@ -42,6 +42,7 @@ class ArchitectureTest {
                         && !used.getPackageName().startsWith("io.troupe.protocols")
                         && !used.getPackageName().equals("io.troupe.persistence")
                         && !used.getPackageName().equals("io.troupe.persistence.internal.settings")
+                        && !used.getPackageName().equals("io.troupe.persistence.internal.tracing")
                         // A node opens the embedded journal before its actors start.
                         && !used.getName()
                             .startsWith("io.troupe.persistence.leveldb.LeveldbJournal")

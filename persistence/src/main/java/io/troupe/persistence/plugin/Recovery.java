@@ -1,5 +1,6 @@
 package io.troupe.persistence.plugin;
 
+import io.troupe.persistence.internal.tracing.Trace;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorRef;
@@ -25,6 +26,7 @@ public final class Recovery {
   public record LoadedSnapshot(Takeover takeover, long sequenceNr) {}
 
   private final ActorRef actor;
+  private final Trace trace = Trace.current();
   private final boolean isOfSnapshot;
   private final OptionalLong earlierSnapshot;
   private @Nullable LoadedSnapshot loaded;
@@ -45,7 +47,7 @@ public final class Recovery {
   public synchronized void tell(Object message) {
     if (!isAbandoned) {
       hasSent = true;
-      actor.tell(message, ActorRef.noSender());
+      trace.tell(actor, message, ActorRef.noSender());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.common;
 
 import io.troupe.actors.Outcome.Reason;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class Callers<T extends Awaited, O> {
 
   /** The same for a request that takes {@code size} bytes while it waits. */
   public Optional<Caller<O>> admit(int size, Consumer<O> done) {
-    Caller<O> caller = new Caller<>(this, size, nanoTime.getAsLong(), done);
+    Caller<O> caller = new Caller<>(this, size, nanoTime.getAsLong(), Trace.current().around(done));
     WaitingCallers.Admission admission = waiting.add(caller);
     if (admission == WaitingCallers.Admission.ADMITTED) {
       return Optional.of(caller);
@@ -134,6 +135,15 @@ public final class Callers<T extends Awaited, O> {
 
   /** Gives a message to the actor, when it has started, or gives it up if the actor is stopped. */
   public void tell(T message) {
+    Trace.Scope shared = Trace.NONE.enter(); // the actor handles many callers' requests at once
+    try {
+      send(message);
+    } finally {
+      shared.close();
+    }
+  }
+
+  private void send(T message) {
     ActorRef<T> running = handler;
     if (running != null) {
       running.tell(message);

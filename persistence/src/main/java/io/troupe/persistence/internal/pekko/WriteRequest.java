@@ -1,5 +1,6 @@
 package io.troupe.persistence.internal.pekko;
 
+import io.troupe.persistence.internal.tracing.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import scala.jdk.javaapi.CollectionConverters;
 public final class WriteRequest {
   private final JournalProtocol.WriteMessages request;
   private final ActorRef journal;
+  private final Trace trace = Trace.current();
   private final List<AtomicWrite> writes = new ArrayList<>(1);
 
   private WriteRequest(JournalProtocol.WriteMessages request, ActorRef journal) {
@@ -104,7 +106,7 @@ public final class WriteRequest {
       Object first, List<Optional<Exception>> rejections, @Nullable Throwable failure) {
     ActorRef actor = request.persistentActor();
     synchronized (actor) {
-      actor.tell(first, journal);
+      trace.tell(actor, first, journal);
       answerEach(rejections, failure);
     }
   }
@@ -121,10 +123,11 @@ public final class WriteRequest {
             failure == null ? rejections.get(index++) : Optional.empty();
         for (Iterator<PersistentRepr> events = write.payload().iterator(); events.hasNext(); ) {
           PersistentRepr event = events.next();
-          actor.tell(answerFor(event, rejection, failure), event.sender());
+          trace.tell(actor, answerFor(event, rejection, failure), event.sender());
         }
       } else {
-        actor.tell(
+        trace.tell(
+            actor,
             new JournalProtocol.LoopMessageSuccess(envelope.payload(), instance),
             envelope.sender());
       }

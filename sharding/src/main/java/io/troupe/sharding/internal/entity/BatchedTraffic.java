@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.Cycle;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -194,12 +195,15 @@ final class BatchedTraffic {
      */
     @Override
     public boolean reply(String name, Object reply) {
+      Trace.Scope shared = Trace.NONE.enter(); // the ask has kept its trace
       try {
         ByteString part = serializer.toPart(new Reply(name, reply));
         return part.size() <= batchBytes && link.send(part);
       } catch (Throwable thrown) {
         rethrowIfFatal(thrown);
         return false;
+      } finally {
+        shared.close();
       }
     }
   }

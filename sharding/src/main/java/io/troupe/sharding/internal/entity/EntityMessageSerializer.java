@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Serialized;
 import io.troupe.protocols.NodeId;
@@ -17,9 +18,11 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.Serialization;
@@ -53,16 +56,24 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
 
   private static final String REPLY = "A";
 
+  /** Leaves room for what Artery or a batch puts around a message. */
+  private static final int FRAME_MARGIN_BYTES = 1 << 10;
+
   /** The answer to an ask, for the temporary actor of that name. */
   record Reply(String replyTo, Object message) {}
 
   private final ExtendedActorSystem system;
+  private final List<Long> maxFrameBytes;
 
   /** Made when it is first needed: Pekko's serialization is still starting when this is created. */
   private volatile @Nullable ObjectCodec codec;
 
   public EntityMessageSerializer(ExtendedActorSystem system) {
     this.system = system;
+    this.maxFrameBytes =
+        Stream.of("maximum-frame-size", "maximum-large-frame-size")
+            .map(key -> system.settings().config().getBytes("pekko.remote.artery.advanced." + key))
+            .toList();
   }
 
   @Override
@@ -177,6 +188,18 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
           Serialization$.MODULE$.withTransportInformation(
               system, () -> Serialization.serializedActorPath(sender)));
     }
+    if (!message.trace().isNone()) {
+      addTrace(message.trace().toBytes(), envelope);
+    }
+  }
+
+  /** A message that would fit into a frame only without its trace travels without it. */
+  private void addTrace(byte[] trace, RegionEnvelope.Builder envelope) {
+    int without = envelope.build().getSerializedSize();
+    int with = without + trace.length + FRAME_MARGIN_BYTES;
+    if (maxFrameBytes.stream().noneMatch(max -> without <= max && with > max)) {
+      envelope.setTrace(UnsafeByteOperations.unsafeWrap(trace));
+    }
   }
 
   @Override
@@ -274,6 +297,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
         read.getSender().isEmpty() ? null : system.provider().resolveActorRef(read.getSender()),
         read.getIsEnvelope() ? message : null,
         read.getIsUnderLease(),
-        null);
+        null,
+        Trace.fromBytes(read.getTrace().toByteArray()));
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -237,7 +238,19 @@ final class RegionActor extends AbstractBehavior<Object> {
     return accept(addressed.get());
   }
 
+  /** Routes, batches and rounds serve many messages, so they work outside the trace of this one. */
   private Behavior<Object> accept(Addressed addressed) {
+    boolean isStored = addressed.message() instanceof Keyed keyed && keyed.isDelivery();
+    Trace trace = isStored ? Trace.NONE : Trace.current();
+    Trace.Scope shared = Trace.NONE.enter();
+    try {
+      return route(addressed, trace);
+    } finally {
+      shared.close();
+    }
+  }
+
+  private Behavior<Object> route(Addressed addressed, Trace trace) {
     org.apache.pekko.actor.ActorRef sender = classic.sender();
     routes.send(
         new EntityMessage(
@@ -248,9 +261,8 @@ final class RegionActor extends AbstractBehavior<Object> {
             sender.equals(classic.system().deadLetters()) ? null : sender,
             addressed.isEnvelope() ? addressed.message() : null,
             addressed.isUnderLease() && compatibility.level() >= 2,
-            setup.interruptsAsks() || addressed.message() instanceof Keyed
-                ? addressed.ask()
-                : null));
+            setup.interruptsAsks() || addressed.message() instanceof Keyed ? addressed.ask() : null,
+            trace));
     if (addressed.ask() != null) {
       checkAnswersSoon();
     }

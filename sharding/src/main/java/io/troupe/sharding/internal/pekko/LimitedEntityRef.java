@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.pekko;
 
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.tracing.Trace;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,8 +29,10 @@ import scala.Function1;
 import scala.Option;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
+import scala.concurrent.Promise;
 import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
+import scala.runtime.BoxedUnit;
 
 /**
  * Pekko's own reference to an entity, for Java and Scala, whose asks pass a {@link Limit}. It sends
@@ -108,6 +111,23 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
 
   @Override
   public <R> Future<R> ask(Function1<ActorRef<R>, M> message, Timeout timeout) {
+    Future<R> reply = askWithinLimit(message, timeout);
+    return Trace.isOn() ? inTrace(Trace.current(), reply) : reply;
+  }
+
+  /** The reply may come in a batch or from a receipt, and a failure from the region. */
+  private static <R> Future<R> inTrace(Trace trace, Future<R> reply) {
+    Promise<R> traced = Promise.apply();
+    reply.onComplete(
+        result -> {
+          trace.run(() -> traced.complete(result));
+          return BoxedUnit.UNIT;
+        },
+        ExecutionContext.parasitic$.MODULE$);
+    return traced.future();
+  }
+
+  private <R> Future<R> askWithinLimit(Function1<ActorRef<R>, M> message, Timeout timeout) {
     if (keys == null) {
       return asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout, null));
     }

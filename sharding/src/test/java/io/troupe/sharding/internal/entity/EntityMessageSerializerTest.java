@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
+import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.SendKey;
@@ -154,6 +155,24 @@ class EntityMessageSerializerTest {
                 serializer.fromBinary(serializer.toBinary(message), serializer.manifest(message)))
             .isEqualTo(message);
       }
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void a_node_without_an_agent_takes_a_message_whatever_its_trace_holds() throws IOException {
+    ActorTestKit kit = ActorTestKit.create();
+    try (InputStream golden = getClass().getResourceAsStream("/golden/entity-trace.txt")) {
+      EntityMessageSerializer serializer =
+          new EntityMessageSerializer((ExtendedActorSystem) Adapter.toClassic(kit.system()));
+      byte[] traced = HexFormat.of().parseHex(new String(golden.readAllBytes(), UTF_8).strip());
+      byte[] damaged = HexFormat.of().parseHex(GOLDEN.get(2).hex() + "aa0102ffff");
+
+      assertThat(RegionEnvelope.parseFrom(traced).getTrace().toStringUtf8())
+          .isEqualTo("name:value\n");
+      assertThat(serializer.fromBinary(traced, "T")).isEqualTo(SENT);
+      assertThat(serializer.fromBinary(damaged, "T")).isEqualTo(SENT);
     } finally {
       kit.shutdownTestKit();
     }

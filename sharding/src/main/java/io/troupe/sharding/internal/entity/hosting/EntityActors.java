@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
@@ -98,8 +99,20 @@ final class EntityActors {
     return entity;
   }
 
-  /** Gives an entity a message, and starts it if need be. Returns false if the buffer is full. */
+  /**
+   * Gives an entity a message, and starts it if need be, both in the message's trace. Returns false
+   * if the buffer is full.
+   */
   boolean deliver(ToHost sent) {
+    Trace.Scope scope = sent.message().trace().enter();
+    try {
+      return tellOrBuffer(sent);
+    } finally {
+      scope.close();
+    }
+  }
+
+  private boolean tellOrBuffer(ToHost sent) {
     EntityMessage message = sent.message();
     Active entity = active(message.entityId());
     if (entity.buffer != null) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.hosting;
 import io.troupe.sharding.internal.entity.once.OnceHost;
 import io.troupe.sharding.internal.entity.once.OnceType;
 import io.troupe.sharding.internal.pekko.ClassicSettings;
+import io.troupe.sharding.internal.pekko.RecoveryTrace;
 import io.troupe.sharding.internal.pekko.StopSignal;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,7 +66,7 @@ public record EntityType(
       Entity<M, ?> entity, String entityId, ActorRef<ShardCommand> host, @Nullable OnceHost once) {
     EntityContext<M> context = new EntityContext<>(entity.typeKey(), entityId, host);
     Behavior<M> own = Behaviors.setup(actor -> entity.createBehavior().apply(context));
-    Behavior<M> behavior = once == null ? own : once.wrap(entityId, own);
+    Behavior<M> behavior = RecoveryTrace.keptBy(once == null ? own : once.wrap(entityId, own));
     return entity.stopMessage().isPresent() ? behavior : StopSignal.obeyedBy(behavior);
   }
 

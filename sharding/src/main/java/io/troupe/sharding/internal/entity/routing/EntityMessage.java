@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.sharding.internal.pekko.OpenAsk;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.WrappedMessage;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param envelope the application's own, if that travels between nodes in place of the content
  * @param isUnderLease whether the sender is content with the leader's lease in place of a quorum
  * @param ask that waits for the answer, on the node that has sent the message
+ * @param trace in which it was sent
  */
 public record EntityMessage(
     String entityId,
@@ -25,8 +27,23 @@ public record EntityMessage(
     @Nullable ActorRef sender,
     @Nullable Object envelope,
     boolean isUnderLease,
-    @Nullable OpenAsk ask)
+    @Nullable OpenAsk ask,
+    Trace trace)
     implements WrappedMessage {
+
+  /** Makes a message outside any trace. */
+  public EntityMessage(
+      String entityId,
+      Object content,
+      long number,
+      long sinceNanos,
+      @Nullable ActorRef sender,
+      @Nullable Object envelope,
+      boolean isUnderLease,
+      @Nullable OpenAsk ask) {
+    this(entityId, content, number, sinceNanos, sender, envelope, isUnderLease, ask, Trace.NONE);
+  }
+
   /** Makes a message without a sender and an envelope. */
   public EntityMessage(String entityId, Object content, long number, long sinceNanos) {
     this(entityId, content, number, sinceNanos, null, null, false, null);
@@ -43,7 +60,7 @@ public record EntityMessage(
 
   EntityMessage withContent(Object opened) {
     return new EntityMessage(
-        entityId, opened, number, sinceNanos, sender, envelope, isUnderLease, ask);
+        entityId, opened, number, sinceNanos, sender, envelope, isUnderLease, ask, trace);
   }
 
   /** Returns whether this is an ask with a key, which its route repeats. */

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -47,7 +48,10 @@ public final class Results {
     return Stages.causeOf(failure);
   }
 
-  /** Returns a stage that fails with the cause itself, not with a {@link CompletionException}. */
+  /**
+   * Returns a stage that fails with the cause itself, not with a {@link CompletionException}. It
+   * completes in the caller's trace.
+   */
   public static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage) {
     return unwrapped(stage, Runnable::run);
   }
@@ -55,12 +59,18 @@ public final class Results {
   /** Does the same, and completes it on an executor. */
   public static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage, Executor executor) {
     CompletableFuture<T> result = new CompletableFuture<>();
+    Trace trace = Trace.current();
     stage.whenCompleteAsync(
         (value, failure) -> {
-          if (failure == null) {
-            result.complete(value);
-          } else {
-            result.completeExceptionally(causeOf(failure));
+          Trace.Scope scope = trace.enter();
+          try {
+            if (failure == null) {
+              result.complete(value);
+            } else {
+              result.completeExceptionally(causeOf(failure));
+            }
+          } finally {
+            scope.close();
           }
         },
         executor);

@@ -1,0 +1,46 @@
+package io.troupe.sharding.internal.pekko;
+
+import io.troupe.persistence.internal.tracing.Trace;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.RecoveryPermitter;
+
+/**
+ * Keeps the recovery of a typed entity, and so its first command, in the trace in which the entity
+ * has started. When many entities recover at once, as after a failover, Pekko grants a permit in
+ * the trace of the entity that has given one back.
+ */
+public final class RecoveryTrace extends BehaviorInterceptor<Object, Object> {
+  private Trace trace = Trace.current();
+
+  private RecoveryTrace() {
+    super(Object.class);
+  }
+
+  /** Returns the behavior itself if there is no tracing agent. */
+  @SuppressWarnings("unchecked") // the interceptor passes each message on as it is
+  public static <M> Behavior<M> keptBy(Behavior<M> behavior) {
+    return Trace.isOn()
+        ? (Behavior<M>) Behaviors.intercept(RecoveryTrace::new, (Behavior<Object>) behavior)
+        : behavior;
+  }
+
+  @Override
+  public Behavior<Object> aroundReceive(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+    if (!(message instanceof RecoveryPermitter.RecoveryPermitGranted$)) {
+      if (StoreMessages.includes(message)) {
+        trace = Trace.NONE; // a later restart is no part of the first request
+      }
+      return target.apply(context, message);
+    }
+    Trace.Scope scope = trace.enter();
+    try {
+      return target.apply(context, message);
+    } finally {
+      scope.close();
+    }
+  }
+}
