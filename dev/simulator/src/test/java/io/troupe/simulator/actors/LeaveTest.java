@@ -101,6 +101,33 @@ class LeaveTest {
   }
 
   @Test
+  void a_node_waits_while_the_other_two_voters_do_not_reach_each_other() {
+    run(
+        3,
+        "",
+        world -> {
+          List<NodeId> others = world.nodes().subList(1, 3);
+          SimulatedNetwork.Block link =
+              new SimulatedNetwork.Block(
+                  (from, to) -> others.contains(from) && others.contains(to));
+          world.network().cut(link);
+          world.pass(Duration.ofSeconds(5));
+
+          leave(world, 0);
+          world.pass(Duration.ofSeconds(12));
+          assertThat(running(world)).containsExactly(0, 1, 2);
+          assertThat(admin(world, 0).health().orElseThrow().problems().toString())
+              .contains("node n2 does not reach node n3");
+          requireWrites(world);
+
+          world.network().mend(link);
+          world.pass(NO_WAIT);
+          assertThat(running(world)).containsExactly(1, 2);
+          requireWrites(world);
+        });
+  }
+
+  @Test
   void nodes_that_wait_for_absent_ones_take_turns_and_stop_when_their_time_is_up() {
     run(
         3,

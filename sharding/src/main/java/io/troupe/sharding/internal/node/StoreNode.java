@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.downing.OutsideNodes;
 import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.cluster.leave.Departure;
 import io.troupe.sharding.internal.cluster.maintenance.Maintenance;
 import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.cluster.placement.PlacementActor;
@@ -99,7 +100,6 @@ public final class StoreNode implements Extension {
             new HealthMonitor.Setup(
                 run.id(),
                 ring::placement,
-                ring::client,
                 ring::lacksReplica,
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
@@ -112,6 +112,7 @@ public final class StoreNode implements Extension {
     health.problems().add("the sends and timers", () -> overdue(overdueAfter));
     StoreParts.start(system, this);
     health.start(system);
+    new Departure(system, run.id(), health, ring::placement, ring::client).register();
     if (system.settings().classicSettings().HasCluster()) {
       followCluster();
     }

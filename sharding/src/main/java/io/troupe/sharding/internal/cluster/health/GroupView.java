@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One group, as its replicas reported it. Its voters are those that the group itself goes by, which
  * differ from the placement during a move and after a recovery. Immutable.
  */
-final class GroupView {
+public final class GroupView {
   private final GroupId id;
   private final List<NodeId> holders;
   private final List<NodeId> target;
@@ -73,20 +73,20 @@ final class GroupView {
                 .orElse(null);
   }
 
-  GroupId id() {
+  public GroupId id() {
     return id;
   }
 
-  List<NodeId> holders() {
+  public List<NodeId> holders() {
     return holders;
   }
 
-  List<NodeId> target() {
+  public List<NodeId> target() {
     return target;
   }
 
   /** Returns the node that says that it leads. */
-  Optional<NodeId> leader() {
+  public Optional<NodeId> leader() {
     return Optional.ofNullable(leader);
   }
 
@@ -116,7 +116,7 @@ final class GroupView {
   }
 
   /** Returns the sets of voters of which each decision needs a majority. */
-  List<List<NodeId>> majorities() {
+  public List<List<NodeId>> majorities() {
     if (newest != null) {
       return newest.majorities();
     }
@@ -129,7 +129,7 @@ final class GroupView {
   }
 
   /** Returns the sets of voters that decide now or after the present move, and {@code further}. */
-  List<List<NodeId>> setsOfVoters(List<List<NodeId>> further) {
+  public List<List<NodeId>> setsOfVoters(List<List<NodeId>> further) {
     return Stream.of(majorities(), List.of(next(), target), further)
         .flatMap(List::stream)
         .filter(voters -> !voters.isEmpty())
@@ -137,7 +137,7 @@ final class GroupView {
         .toList();
   }
 
-  boolean isVoter(NodeId node) {
+  public boolean isVoter(NodeId node) {
     for (List<NodeId> voters : majorities()) {
       if (voters.contains(node)) {
         return true;

@@ -4,7 +4,6 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.ShardPlanner;
-import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
  * @param earlier some seconds older than {@code now}
  * @param isReachable as it is now, which may be newer than the surveys
  */
-record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
+public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
   /**
    * Returns the health of the store.
    *
@@ -96,15 +95,14 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
   }
 
   boolean isServed(GroupView group) {
-    Predicate<NodeId> votes =
-        node -> isReachable.test(node) && trouble(group, node).filter(Trouble::costsVote).isEmpty();
-    return group.majorities().stream().allMatch(voters -> Majority.of(voters, votes))
+    return new Quorum(now, isReachable, Optional.empty(), this::trouble)
+            .holds(group, group.majorities(), (node, trouble) -> !trouble.costsVote())
         && !(group.isLeaderless()
             && earlier.group(group.id()).filter(GroupView::isLeaderless).isPresent());
   }
 
   /** Returns whether a node is another one that runs, and has not said that it stops. */
-  boolean stays(NodeId node) {
+  public boolean stays(NodeId node) {
     return !node.equals(self)
         && isReachable.test(node)
         && now.report(node).filter(report -> report.phase().isShuttingDown()).isEmpty();
@@ -115,7 +113,7 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
   }
 
   /** Returns the trouble of a reachable node that the group needs, if it is certain or lasts. */
-  Optional<Trouble> trouble(GroupView group, NodeId node) {
+  public Optional<Trouble> trouble(GroupView group, NodeId node) {
     if (!isReachable.test(node) || !needs(group, node)) {
       return Optional.empty();
     }
@@ -175,17 +173,13 @@ record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> is
         .ifPresent(
             report -> {
               if (report.disk().isShort()) {
-                problems.add(shortOfDisk(node));
+                problems.add(Trouble.FULL.of(node));
               }
               report.problems().stream()
                   .filter(line -> !node.equals(self) && !problemsHere.contains(line))
                   .forEach(line -> problems.add("node " + node + " says: " + line));
             });
     return problems;
-  }
-
-  static String shortOfDisk(NodeId node) {
-    return "node " + node + " is short of disk space: enlarge its volume, or add a node";
   }
 
   private Optional<NodeReport> reportOf(NodeId node) {

@@ -9,7 +9,6 @@ import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
-import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.Steps;
@@ -67,7 +66,6 @@ public final class HealthMonitor {
    * The facts of this node. They are read on any thread, and must not block.
    *
    * @param run the random id of this run of the node
-   * @param ring is called only when there is a placement
    * @param lacksRing whether it is known to have no replica of the ring group
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
@@ -77,7 +75,6 @@ public final class HealthMonitor {
   public record Setup(
       long run,
       Supplier<Optional<Placement>> placement,
-      Supplier<RingClient> ring,
       BooleanSupplier lacksRing,
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
@@ -100,7 +97,6 @@ public final class HealthMonitor {
   private final Steps steps;
   private final Surveyor surveyor;
   private final SurvivorLists survivors;
-  private final Departure departure;
   private final File directory;
   private final Supplier<List<String>> endedActors;
 
@@ -117,6 +113,7 @@ public final class HealthMonitor {
   private volatile boolean hasNews;
   private volatile boolean isReady;
   private volatile @Nullable String failure;
+  private volatile @Nullable Phase shutdownPhase;
   private volatile Collection<String> entityTypes = List.of();
 
   /** The things that this node waits for after its start; empty for good once they have come. */
@@ -132,7 +129,6 @@ public final class HealthMonitor {
     this.steps = Steps.of(system);
     this.surveyor = new Surveyor(setup.run(), host, steps, this::report, this::onQuestion);
     this.survivors = new SurvivorLists(self, surveyor, clock);
-    this.departure = new Departure(system, setup, surveyor, this::check);
     this.tickNanos = clock.getAsLong();
     this.waitsSinceNanos = tickNanos;
   }
@@ -140,8 +136,6 @@ public final class HealthMonitor {
   /** Begins to answer other nodes, and to ask them. Call it once. */
   public void start(ActorSystem<?> system) {
     surveyor.listen(system);
-    departure.register();
-    ownProblems.add("the shutdown", departure::progress);
     tickLater();
   }
 
@@ -163,6 +157,15 @@ public final class HealthMonitor {
   /** Returns what is degraded, as this node sees it; empty before it knows where the shards are. */
   public Optional<Health> now() {
     return setup.placement().get().map(this::of);
+  }
+
+  /** Sets the phase that this node reports, once its shutdown has begun. */
+  public void setShutdownPhase(Phase phase) {
+    shutdownPhase = phase;
+  }
+
+  public Surveyor surveyor() {
+    return surveyor;
   }
 
   public Notes notes() {
@@ -318,8 +321,7 @@ public final class HealthMonitor {
 
   private Phase phase() {
     if (isStopping()) {
-      return departure
-          .phase()
+      return Optional.ofNullable(shutdownPhase)
           .filter(it -> host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS)
           .orElse(Phase.STOPPING);
     } else if (!awaited.isEmpty()) {
@@ -329,7 +331,7 @@ public final class HealthMonitor {
   }
 
   private boolean isStopping() {
-    return departure.phase().isPresent();
+    return shutdownPhase != null;
   }
 
   private HealthCheck check(Placement placement) {
@@ -337,7 +339,8 @@ public final class HealthMonitor {
     return check(known == null ? noSurvey.apply(placement) : known.now().with(placement));
   }
 
-  private HealthCheck check(Survey now) {
+  /** Compares a new survey with the earlier ones. */
+  public HealthCheck check(Survey now) {
     Survey earlier =
         Optional.ofNullable(view)
             .flatMap(View::earlier)

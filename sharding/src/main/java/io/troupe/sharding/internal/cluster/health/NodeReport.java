@@ -21,7 +21,7 @@ import java.util.SortedMap;
  *     the report may be starting, or stopped for a moment
  * @param replicas those that run, also of the application's groups
  */
-record NodeReport(
+public record NodeReport(
     NodeId node,
     long run,
     Phase phase,
@@ -76,7 +76,7 @@ record NodeReport(
         || !replicas.values().stream().allMatch(ReplicaReport::keepsUp);
   }
 
-  enum Phase {
+  public enum Phase {
     /** It has not been ready in this run. */
     STARTING,
     READY,
@@ -86,13 +86,13 @@ record NodeReport(
     /** Its shutdown has begun, and waits until no group needs the node. */
     LEAVING;
 
-    boolean isShuttingDown() {
+    public boolean isShuttingDown() {
       return this == STOPPING || this == LEAVING;
     }
   }
 
   /** The file system of the data directory; both sizes are 0 if they are not known. */
-  record Disk(long freeBytes, long totalBytes) {
+  public record Disk(long freeBytes, long totalBytes) {
     private static final long ENOUGH_BYTES = 2L << 30;
     private static final int ENOUGH_PERCENT = 5;
     private static final long FULL_BYTES = 32 << 20;
@@ -111,7 +111,7 @@ record NodeReport(
    *
    * @param run the run that is meant; 0 for whichever
    */
-  record Stop(NodeId node, long run) {
+  public record Stop(NodeId node, long run) {
     boolean concerns(NodeReport report) {
       return node.equals(report.node()) && (run == 0 || run == report.run());
     }

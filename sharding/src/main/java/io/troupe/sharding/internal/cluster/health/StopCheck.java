@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.Majority;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ final class StopCheck {
   private final Survey now;
   private final Survey atCall;
   private final Map<GroupId, List<NodeId>> planned;
+  private final Quorum quorum;
 
   /**
    * @param atCall an earlier survey: replicas must have all that was committed then
@@ -34,6 +34,9 @@ final class StopCheck {
             .max()
             .orElseThrow();
     this.planned = now.planned(now.placement().members(), replicas);
+    this.quorum =
+        new Quorum(
+            now, it -> now.report(it).isPresent(), Optional.of(node), this::troubleOfReplica);
   }
 
   /** Returns why the node must not stop, and what to do; nothing if it may. */
@@ -71,7 +74,7 @@ final class StopCheck {
   }
 
   private boolean keepsMajority(GroupView group, List<NodeId> voters) {
-    return Majority.of(voters, voter -> !voter.equals(node) && doubt(group, voter).isEmpty());
+    return quorum.holds(group, List.of(voters), (voter, trouble) -> false);
   }
 
   private List<String> causes(GroupView group, List<NodeId> voters) {
@@ -89,15 +92,16 @@ final class StopCheck {
         : learners.stream().map(Trouble.LEARNING::of).toList();
   }
 
-  /** Returns why a group cannot rely on another node. A new member votes only when it has all. */
   private Optional<String> doubt(GroupView group, NodeId other) {
-    if (now.report(other).isEmpty()) {
-      return Optional.of(
-          "node " + other + " is away, or does not answer: start it, or see its log");
-    }
-    Optional<String> ofNode = doubt(now.report(other).orElseThrow());
-    if (ofNode.isPresent() || !group.isVoter(other)) {
-      return ofNode;
+    return quorum.troubles(group, other).stream()
+        .findFirst()
+        .map(trouble -> quorum.describe(group, other, trouble));
+  }
+
+  /** A new member needs no replica yet, as it votes only when it has caught up. */
+  private Optional<Trouble> troubleOfReplica(GroupView group, NodeId other) {
+    if (!group.isVoter(other)) {
+      return Optional.empty();
     }
     Optional<Trouble> trouble =
         group.trouble(other).map(it -> group.committedIndex() > 0 ? it : it.ofNewReplica());
@@ -106,38 +110,7 @@ final class StopCheck {
         && !group.hasCaughtUp(other, atCall.committedIndex(group.id()))) {
       trouble = Optional.of(Trouble.BEHIND);
     }
-    return trouble.map(it -> it.of(other)).or(() -> cutOff(group, other));
-  }
-
-  private Optional<String> doubt(NodeReport other) {
-    String name = "node " + other.node();
-    if (other.phase().isShuttingDown()) {
-      return Optional.of(name + " is stopping: wait until it is back and ready");
-    } else if (isReserved(other)) {
-      return Optional.of(
-          "%s was told just now that it may stop: wait until it is back and ready, or for %d s"
-              .formatted(name, Reservations.LIFETIME.toSeconds()));
-    } else if (other.isDamaged()) {
-      return Optional.of(name + " has a damaged state or a failing disk: see `troupe status`");
-    } else if (other.disk().isFull()) {
-      return Optional.of(HealthCheck.shortOfDisk(other.node()));
-    }
-    return Optional.empty();
-  }
-
-  private boolean isReserved(NodeReport other) {
-    return now.reports().stream()
-        .flatMap(report -> report.reserved().stream())
-        .anyMatch(stop -> stop.concerns(other));
-  }
-
-  /** Two followers may each hear the leader, and not one another. */
-  private Optional<String> cutOff(GroupView group, NodeId other) {
-    return now.reports().stream()
-        .filter(third -> !third.node().equals(node) && group.isVoter(third.node()))
-        .filter(third -> third.unreachable().contains(other))
-        .findFirst()
-        .map(third -> "node %s does not reach node %s".formatted(third.node(), other));
+    return trouble;
   }
 
   /** Such a node could take the lead, before messages to entities reach it. */
@@ -145,21 +118,21 @@ final class StopCheck {
     return now.reports().stream()
         .filter(other -> other.phase() == NodeReport.Phase.STARTING && !other.node().equals(node))
         .filter(other -> group.trouble(other.node()).isEmpty())
-        .map(other -> "node " + other.node() + " is starting: wait until it is ready")
+        .map(other -> Trouble.STARTING.of(other.node()))
         .toList();
   }
 
   /** Returns whether another node that is about to stop goes first, so that this one gives way. */
   boolean givesWay() {
     return now.reports().stream()
-        .anyMatch(other -> other.node().compareTo(node) < 0 && isReserved(other));
+        .anyMatch(other -> other.node().compareTo(node) < 0 && quorum.isReserved(other));
   }
 
   /** Returns what the operator should know, although it is no obstacle. */
   List<String> remarks() {
     return now.reports().stream()
         .filter(other -> !other.node().equals(node) && other.disk().isShort())
-        .map(other -> HealthCheck.shortOfDisk(other.node()))
+        .map(other -> Trouble.FULL.of(other.node()))
         .toList();
   }
 }

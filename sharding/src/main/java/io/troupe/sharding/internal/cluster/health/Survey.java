@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 /**
  * The reports that the nodes gave at about the same time, and the groups that they show. Immutable.
  */
-final class Survey {
-  static final GroupId RING = new GroupId("ring");
+public final class Survey {
+  public static final GroupId RING = new GroupId("ring");
 
   private final Placement placement;
   private final boolean asksOthers;
@@ -130,7 +130,7 @@ final class Survey {
   }
 
   /** Returns every node that the placement names, sorted. */
-  static List<NodeId> nodesOf(Placement placement) {
+  public static List<NodeId> nodesOf(Placement placement) {
     return Stream.of(
             placement.nodes().stream(),
             placement.ringVoters().stream(),
@@ -146,7 +146,7 @@ final class Survey {
    * Returns the nodes that each shard will have among these members. Moves begin a few at a time,
    * so the placement does not show all that are to come.
    */
-  Map<GroupId, List<NodeId>> planned(List<RingMember> members, int replicas) {
+  public Map<GroupId, List<NodeId>> planned(List<RingMember> members, int replicas) {
     ShardTable table = placement.table();
     List<List<NodeId>> rows = new ArrayList<>(table.replicas());
     placement.moves().forEach(rows::set);
@@ -172,7 +172,7 @@ final class Survey {
     return new Survey(placement, asksOthers, reports.values().stream().filter(isKept).toList());
   }
 
-  Placement placement() {
+  public Placement placement() {
     return placement;
   }
 
@@ -180,25 +180,25 @@ final class Survey {
     return asksOthers;
   }
 
-  Collection<NodeReport> reports() {
+  public Collection<NodeReport> reports() {
     return reports.values();
   }
 
-  Optional<NodeReport> report(NodeId node) {
+  public Optional<NodeReport> report(NodeId node) {
     return Optional.ofNullable(reports.get(node));
   }
 
   /** Returns the ring group, the shards by number, and then the application's groups. */
-  Collection<GroupView> groups() {
+  public Collection<GroupView> groups() {
     return groups.values();
   }
 
   /** Returns the groups of the shards, by number. */
-  List<GroupView> shards() {
+  public List<GroupView> shards() {
     return shards;
   }
 
-  Optional<GroupView> group(GroupId id) {
+  public Optional<GroupView> group(GroupId id) {
     return Optional.ofNullable(groups.get(id));
   }
 
@@ -208,7 +208,7 @@ final class Survey {
   }
 
   /** Returns why a group cannot rely on a node at this moment, apart from any lag. */
-  Optional<Trouble> trouble(GroupView group, NodeId node) {
+  public Optional<Trouble> trouble(GroupView group, NodeId node) {
     if (!reports.containsKey(node)) {
       return asksOthers ? Optional.of(Trouble.SILENT) : Optional.empty();
     }

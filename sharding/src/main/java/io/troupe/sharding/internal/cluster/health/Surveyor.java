@@ -35,11 +35,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Asks the nodes of the store for their reports, and answers their questions. The messages take
  * Artery, as the first ones to entities do, so an answer shows that this way is open. Thread-safe.
  */
-final class Surveyor {
+public final class Surveyor {
   private static final String NAME = "troupe-health";
 
   /** The time for which other nodes are waited for. */
-  static final Duration TIMEOUT = Duration.ofSeconds(2);
+  public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final int LEVEL_OF_EDITIONS = 3;
 
@@ -114,8 +114,14 @@ final class Surveyor {
   }
 
   /** Returns the reports that come in time, from this node and the reachable ones. */
-  CompletionStage<Survey> survey(Placement placement, Duration limit) {
+  public CompletionStage<Survey> survey(Placement placement, Duration limit) {
     return survey(placement, new Question(newQuestion(), Optional.empty()), limit);
+  }
+
+  /** Surveys the nodes, each of which reserves the stop, and looks at the others at once. */
+  public CompletionStage<Survey> announce(
+      NodeReport.Stop stop, Placement placement, Duration limit) {
+    return survey(placement, new Question(newQuestion(), Optional.of(stop)), limit);
   }
 
   CompletionStage<Survey> survey(Placement placement, Question question, Duration limit) {

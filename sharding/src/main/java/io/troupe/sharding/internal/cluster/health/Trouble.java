@@ -5,40 +5,113 @@ import io.troupe.protocols.NodeId;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The reason why a group cannot rely on one of its nodes. */
-enum Trouble {
-  SILENT("does not say what its replicas are: see its log, and whether it has started the store"),
-  STOPPED("has replicas that do not run: wait if it is starting, and otherwise see its log"),
+/**
+ * The reasons why a group cannot rely on one of its nodes, the gravest first. This is the table by
+ * which {@link Quorum} counts: health goes by the {@link Vote}, a shutdown by the {@link Outlook},
+ * and {@code can-stop} counts no node that has a trouble.
+ */
+public enum Trouble {
+  AWAY(Vote.LOST, Outlook.LASTS, "is away, or does not answer: start it, or see its log"),
+  STOPPING(Vote.GIVEN, Outlook.LASTS, "is stopping: wait until it is back and ready"),
+  /** A shutdown does not wait for such a node, whose own shutdown will see this one. */
+  RESERVED(
+      Vote.GIVEN,
+      Outlook.HARMLESS,
+      "was told just now that it may stop: wait until it is back and ready, or for "
+          + Reservations.LIFETIME.toSeconds()
+          + " s"),
+  DAMAGED(
+      Vote.GIVEN, Outlook.MAY_PASS, "has a damaged state or a failing disk: see `troupe status`"),
+  FULL(Vote.GIVEN, Outlook.LASTS, "is short of disk space: enlarge its volume, or add a node"),
+  SILENT(
+      Vote.GIVEN,
+      Outlook.MAY_PASS,
+      "does not say what its replicas are: see its log, and whether it has started the store"),
+  STOPPED(
+      Vote.DELAYED,
+      Outlook.MAY_PASS,
+      "has replicas that do not run: wait if it is starting, and otherwise see its log"),
   EMPTY(
+      Vote.LOST,
+      Outlook.LASTS,
       "has empty replicas, which do not count. If its disk was lost, run `troupe replace %1$s`;"
           + " stop no other node"),
   /** {@link #EMPTY} as it is told while nothing says that a disk was lost. */
-  NEW("has empty replicas, which do not count yet: wait, and stop no other node"),
+  NEW(
+      Vote.LOST,
+      Outlook.MAY_PASS,
+      "has empty replicas, which do not count yet: wait, and stop no other node"),
   LOST_LOG(
+      Vote.LOST,
+      Outlook.LASTS,
       "has lost its disk, and does not count in majorities: run `troupe replace %1$s`; stop no"
           + " other node"),
-  LACKS_STATE("waits to be filled again after its state was damaged: stop no other node"),
-  LEARNING("is receiving the state, and does not vote yet: wait, and stop no other node"),
-  BEHIND("has not caught up with the leaders: wait, and check its disk and its network");
+  LACKS_STATE(
+      Vote.DELAYED,
+      Outlook.MAY_PASS,
+      "waits to be filled again after its state was damaged: stop no other node"),
+  LEARNING(
+      Vote.DELAYED,
+      Outlook.MAY_PASS,
+      "is receiving the state, and does not vote yet: wait, and stop no other node"),
+  BEHIND(
+      Vote.GIVEN,
+      Outlook.PASSES,
+      "has not caught up with the leaders: wait, and check its disk and its network"),
+  /** Two followers may each hear the leader, and not one another. */
+  CUT_OFF(Vote.GIVEN, Outlook.PASSES, "is not reached by another voter: check the network"),
+  STARTING(Vote.GIVEN, Outlook.PASSES, "is starting: wait until it is ready");
 
+  /** Whether the group has the node's vote, as long as no node stops. */
+  public enum Vote {
+    GIVEN,
+    /** The node runs and has its log, but does not vote at the moment. */
+    DELAYED,
+    LOST
+  }
+
+  /** What the shutdown of another node expects of the trouble. */
+  public enum Outlook {
+    /** The node counts. */
+    HARMLESS,
+    /** The shutdown waits for the node. */
+    PASSES,
+    /** The shutdown waits for the node, until the trouble has lasted for some seconds. */
+    MAY_PASS,
+    /** The shutdown must do without the node. */
+    LASTS
+  }
+
+  private final Vote vote;
+  private final Outlook outlook;
   private final String words;
 
-  Trouble(String words) {
+  Trouble(Vote vote, Outlook outlook, String words) {
+    this.vote = vote;
+    this.outlook = outlook;
     this.words = words;
   }
 
+  public Vote vote() {
+    return vote;
+  }
+
+  public Outlook outlook() {
+    return outlook;
+  }
+
   /** Returns whether this is never a passing stage of a healthy start or move. */
-  boolean isCertain() {
-    return this == LOST_LOG || this == LACKS_STATE;
+  public boolean isCertain() {
+    return this == LOST_LOG || this == LACKS_STATE || this == DAMAGED;
   }
 
   /** Returns whether a majority is out of the question that needs this replica. */
   boolean costsVote() {
-    return this != SILENT && this != BEHIND;
+    return vote != Vote.GIVEN;
   }
 
   /** Returns this without the advice for a lost disk, as all replicas are empty at first. */
-  Trouble ofNewReplica() {
+  public Trouble ofNewReplica() {
     return this == EMPTY ? NEW : this;
   }
 
@@ -48,7 +121,7 @@ enum Trouble {
   }
 
   /** Returns a short phrase that names some of the groups. */
-  static String some(List<GroupId> groups) {
+  public static String some(List<GroupId> groups) {
     int named = Math.min(groups.size(), 3);
     return groups.subList(0, named).stream().map(GroupId::value).collect(Collectors.joining(", "))
         + (groups.size() > named ? " and " + (groups.size() - named) + " more" : "");

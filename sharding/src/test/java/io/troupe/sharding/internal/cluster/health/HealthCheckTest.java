@@ -11,7 +11,6 @@ import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -72,12 +71,7 @@ class HealthCheckTest {
         List.of(
             health(starting, started).ofNodes(),
             health(unelected.survey(), unelected).ofNodes(),
-            new StopCheck(id("a"), unelected.survey(), unelected.survey()).obstacles(),
-            new Leaving(3, 0, false)
-                .next(
-                    new HealthCheck(id("a"), started.survey(), started.survey(), node -> true),
-                    Duration.ZERO)
-                .causes())) {
+            new StopCheck(id("a"), unelected.survey(), unelected.survey()).obstacles())) {
       assertThat(lines)
           .anyMatch(it -> it.contains("empty"))
           .noneMatch(it -> it.contains("replace"));
@@ -118,7 +112,7 @@ class HealthCheckTest {
 
     assertThat(health(WELL, reports).problems())
         .containsExactly(
-            "the backup is late", "node b says: its disk fails", HealthCheck.shortOfDisk(id("c")));
+            "the backup is late", "node b says: its disk fails", Trouble.FULL.of(id("c")));
   }
 
   @Test

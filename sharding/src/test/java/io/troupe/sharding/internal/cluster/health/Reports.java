@@ -30,32 +30,32 @@ public final class Reports {
   static final long INDEX = 100;
 
   /** The facts of one node, which are the same for all its groups. */
-  static final class Node {
+  public static final class Node {
     long run = 1;
-    Phase phase = Phase.READY;
+    public Phase phase = Phase.READY;
     List<Integer> wholeShards = List.of();
-    boolean isDamaged;
-    Disk disk = new Disk(50L << 30, 100L << 30);
-    String unreachable = "";
+    public boolean isDamaged;
+    public Disk disk = new Disk(50L << 30, 100L << 30);
+    public String unreachable = "";
     List<String> types = List.of("Account");
-    List<Stop> reserved = List.of();
+    public List<Stop> reserved = List.of();
     List<String> problems = List.of();
-    boolean hasReplicas = true;
+    public boolean hasReplicas = true;
     boolean hasShards = true;
     boolean lacksRing;
     boolean hasEmptyRing;
-    Condition condition = Condition.COUNTS;
+    public Condition condition = Condition.COUNTS;
     long term = 2;
     String leader = "a";
-    long index = INDEX;
-    boolean keepsUp = true;
+    public long index = INDEX;
+    public boolean keepsUp = true;
 
     /** The voters in this node's logs, if they are not those of the other nodes. */
     List<String> majorities = List.of();
   }
 
-  final Map<NodeId, Node> nodes = new TreeMap<>();
-  String members;
+  public final Map<NodeId, Node> nodes = new TreeMap<>();
+  public String members;
   String holders;
   List<String> majorities;
   String next;
@@ -64,7 +64,7 @@ public final class Reports {
   /** The voters of a group of the application, if there is one. */
   String ownGroup = "";
 
-  Reports() {
+  public Reports() {
     this("abc");
   }
 
@@ -82,11 +82,21 @@ public final class Reports {
     return new HealthCheck(id("a"), none, none, isReachable).health(false, List.of());
   }
 
-  static NodeId id(String name) {
+  /** Returns whether health calls all groups served, if these reports have lasted. */
+  public boolean isServed() {
+    HealthCheck health = new HealthCheck(id("a"), survey(), survey(), nodes::containsKey);
+    return health.now().groups().stream().allMatch(health::isServed);
+  }
+
+  public boolean canStop(String node) {
+    return new StopCheck(id(node), survey(), survey()).obstacles().isEmpty();
+  }
+
+  public static NodeId id(String name) {
     return new NodeId(name);
   }
 
-  static List<NodeId> ids(String letters) {
+  public static List<NodeId> ids(String letters) {
     return letters.chars().mapToObj(letter -> id(Character.toString(letter))).toList();
   }
 
@@ -94,17 +104,17 @@ public final class Reports {
     return nodes.computeIfAbsent(id(name), added -> new Node());
   }
 
-  Reports with(String name, Consumer<Node> change) {
+  public Reports with(String name, Consumer<Node> change) {
     change.accept(node(name));
     return this;
   }
 
-  Reports without(String name) {
+  public Reports without(String name) {
     nodes.remove(id(name));
     return this;
   }
 
-  Survey survey() {
+  public Survey survey() {
     Placement placement =
         new Placement(
             new ShardTable(

@@ -1,8 +1,12 @@
-package io.troupe.sharding.internal.cluster.health;
+package io.troupe.sharding.internal.cluster.leave;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.internal.cluster.health.GroupView;
+import io.troupe.sharding.internal.cluster.health.HealthCheck;
+import io.troupe.sharding.internal.cluster.health.NodeReport;
+import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,34 +1,33 @@
-package io.troupe.sharding.internal.cluster.health;
+package io.troupe.sharding.internal.cluster.leave;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.GroupView;
+import io.troupe.sharding.internal.cluster.health.HealthCheck;
+import io.troupe.sharding.internal.cluster.health.NodeReport;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
-import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.cluster.health.Quorum;
+import io.troupe.sharding.internal.cluster.health.Survey;
+import io.troupe.sharding.internal.cluster.health.Trouble;
+import io.troupe.sharding.internal.cluster.health.Trouble.Outlook;
+import io.troupe.sharding.internal.cluster.health.Trouble.Vote;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
- * Finds, in one survey, the groups that need a node whose shutdown has begun. {@link StopCheck}
- * says no on any doubt. A shutdown cannot be refused, so this check asks only for majorities, and
- * tells what passes from what lasts. Pure.
+ * Finds, in one survey, the groups that need a node whose shutdown has begun. {@code can-stop} says
+ * no on any doubt. A shutdown cannot be refused, so this check asks only for majorities, and tells
+ * what passes from what lasts. Pure.
  */
 final class LeaveCheck {
-
-  private enum Standing {
-    COUNTS,
-    /** The node runs and stays, and its replica is likely to count without anybody's help. */
-    WILL_COUNT,
-    MISSING
-  }
-
   private final HealthCheck health;
   private final NodeId self;
   private final Survey now;
   private final Map<GroupId, List<NodeId>> planned;
+  private final Quorum quorum;
   private final boolean isEarly;
   private final boolean needsReadyNodes;
 
@@ -44,25 +43,20 @@ final class LeaveCheck {
     this.planned = now.planned(now.placement().members(), replicas);
     this.isEarly = isEarly;
     this.needsReadyNodes = needsReadyNodes;
+    this.quorum = new Quorum(now, health.isReachable(), Optional.of(self), this::troubleOfReplica);
   }
 
   /** Returns the groups that have no majority without this node, now or when their moves go on. */
   List<GroupView> endangered() {
     return now.groups().stream()
         .filter(group -> setsOf(group).stream().anyMatch(voters -> voters.contains(self)))
-        .filter(group -> !isSafeWith(group, node -> standing(group, node) == Standing.COUNTS))
+        .filter(group -> !quorum.holds(group, setsOf(group), (node, it) -> isHarmless(it)))
         .toList();
   }
 
   /** Returns whether a group has a majority while this node and the others that stop still run. */
   boolean hasMajority(GroupView group) {
-    Predicate<NodeId> votes =
-        node ->
-            health.isReachable().test(node)
-                && now.trouble(group, node)
-                    .filter(it -> it == Trouble.EMPTY || it == Trouble.LOST_LOG)
-                    .isEmpty();
-    return group.majorities().stream().allMatch(voters -> Majority.of(voters, votes));
+    return quorum.holds(group, group.majorities(), (node, trouble) -> trouble.vote() != Vote.LOST);
   }
 
   /** Returns whether a group will do without this node when running nodes have caught up. */
@@ -72,27 +66,24 @@ final class LeaveCheck {
 
   /** Returns whether a group would do without this node after a move to {@code voters}. */
   boolean wouldBeSafeOn(GroupView group, List<NodeId> voters) {
-    return Majority.of(voters, node -> standing(group, node) != Standing.MISSING);
+    return quorum.holds(group, List.of(voters), (node, trouble) -> mayPass(group, node, trouble));
   }
 
   /** Returns whether a group would do without this node if all other nodes were well. */
   boolean canBeSafe(GroupView group) {
-    return isSafeWith(group, node -> !node.equals(self));
+    return quorum.holds(group, setsOf(group), (node, trouble) -> !node.equals(self));
   }
 
   /** Returns whether a group does without this node if those with greater ids go on waiting. */
   boolean isSafeIfFirst(GroupView group) {
-    return isSafeWith(
+    return quorum.holds(
         group,
-        node ->
-            standing(group, node) == Standing.COUNTS
-                || (node.compareTo(self) > 0
-                    && isIn(Phase.LEAVING, node)
-                    && trouble(group, node).isEmpty()));
-  }
-
-  private boolean isSafeWith(GroupView group, Predicate<NodeId> counts) {
-    return setsOf(group).stream().allMatch(voters -> Majority.of(voters, counts));
+        setsOf(group),
+        (node, trouble) ->
+            isHarmless(trouble)
+                || (trouble == Trouble.STOPPING
+                    && node.compareTo(self) > 0
+                    && isIn(Phase.LEAVING, node)));
   }
 
   /** The holders are among the sets, as nodes without a replica call the holders. */
@@ -101,36 +92,36 @@ final class LeaveCheck {
         List.of(group.holders(), planned.getOrDefault(group.id(), List.of())));
   }
 
-  private Standing standing(GroupView group, NodeId node) {
-    if (!health.stays(node) || isFull(node)) {
-      return Standing.MISSING;
-    }
-    boolean isStarting = isIn(Phase.STARTING, node);
-    if (trouble(group, node).isEmpty()) {
-      return isStarting && needsReadyNodes ? Standing.WILL_COUNT : Standing.COUNTS;
-    }
-    Trouble lasting = health.trouble(group, node).orElse(null);
-    if (lasting == Trouble.EMPTY || lasting == Trouble.LOST_LOG) {
-      return Standing.MISSING;
-    }
-    return lasting == null || lasting == Trouble.BEHIND || isEarly || isStarting
-        ? Standing.WILL_COUNT
-        : Standing.MISSING;
+  private static boolean isHarmless(Trouble trouble) {
+    return trouble.outlook() == Outlook.HARMLESS;
+  }
+
+  private boolean mayPass(GroupView group, NodeId node, Trouble trouble) {
+    return switch (trouble.outlook()) {
+      case HARMLESS, PASSES -> true;
+      case MAY_PASS ->
+          isEarly
+              || isIn(Phase.STARTING, node)
+              || (!trouble.isCertain() && health.trouble(group, node).isEmpty());
+      case LASTS -> false;
+    };
   }
 
   /** A new member needs no replica yet, as it votes only when it has caught up. */
-  private Optional<Trouble> trouble(GroupView group, NodeId node) {
-    return group.isVoter(node)
-        ? now.trouble(group, node).map(Trouble::ofNewReplica).or(() -> health.trouble(group, node))
-        : now.trouble(group, node).filter(Trouble.SILENT::equals);
+  private Optional<Trouble> troubleOfReplica(GroupView group, NodeId node) {
+    Optional<Trouble> trouble =
+        group.isVoter(node)
+            ? health
+                .trouble(group, node)
+                .or(() -> now.trouble(group, node).map(Trouble::ofNewReplica))
+            : now.trouble(group, node).filter(Trouble.SILENT::equals);
+    return trouble.isEmpty() && needsReadyNodes && isIn(Phase.STARTING, node)
+        ? Optional.of(Trouble.STARTING)
+        : trouble;
   }
 
   private boolean isIn(Phase phase, NodeId node) {
     return now.report(node).filter(report -> report.phase() == phase).isPresent();
-  }
-
-  private boolean isFull(NodeId node) {
-    return now.report(node).filter(report -> report.disk().isFull()).isPresent();
   }
 
   /** Returns why these groups cannot rely on their other nodes, for the log. */
@@ -139,8 +130,8 @@ final class LeaveCheck {
     for (GroupView group : groups) {
       setsOf(group).stream()
           .flatMap(List::stream)
-          .filter(node -> !node.equals(self) && standing(group, node) != Standing.COUNTS)
-          .forEach(node -> causes.add(cause(group, node)));
+          .filter(node -> !node.equals(self))
+          .forEach(node -> cause(group, node).ifPresent(causes::add));
       group
           .leader()
           .flatMap(now::report)
@@ -157,14 +148,16 @@ final class LeaveCheck {
         .toList();
   }
 
-  private String cause(GroupView group, NodeId node) {
-    if (!health.isReachable().test(node)) {
-      return "node " + node + " is away";
-    } else if (!health.stays(node)) {
-      return "node " + node + " is stopping, too";
-    } else if (isFull(node)) {
-      return HealthCheck.shortOfDisk(node);
-    }
-    return trouble(group, node).map(it -> it.of(node)).orElse("node " + node + " is starting");
+  private Optional<String> cause(GroupView group, NodeId node) {
+    return quorum.troubles(group, node).stream()
+        .filter(trouble -> !isHarmless(trouble))
+        .findFirst()
+        .map(
+            trouble ->
+                switch (trouble) {
+                  case AWAY -> "node " + node + " is away";
+                  case STOPPING -> "node " + node + " is stopping, too";
+                  default -> quorum.describe(group, node, trouble.ofNewReplica());
+                });
   }
 }

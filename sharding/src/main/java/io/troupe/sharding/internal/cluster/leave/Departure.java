@@ -1,12 +1,14 @@
-package io.troupe.sharding.internal.cluster.health;
+package io.troupe.sharding.internal.cluster.leave;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
-import io.troupe.sharding.internal.cluster.health.Leaving.Action;
-import io.troupe.sharding.internal.cluster.health.Leaving.Step;
-import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
+import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.cluster.health.NodeReport;
+import io.troupe.sharding.internal.cluster.health.Survey;
+import io.troupe.sharding.internal.cluster.health.Surveyor;
+import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
+import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.LeaveSettings;
 import io.troupe.sharding.internal.common.Steps;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -25,7 +26,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.MemberStatus;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,57 +33,59 @@ import org.slf4j.LoggerFactory;
  * Holds up this node's coordinated shutdown while other nodes need its replicas, and carries out
  * what {@link Leaving} decides.
  *
- * <p>The node stops only on a survey that it began in the phase {@code STOPPING}, and no node
- * counts on a node in that phase. So of two nodes that stop together, at least one sees the other.
+ * <p>The node stops only on a survey that it began in {@link LeaveState#CHECKING}, and no node
+ * counts on a node in that state. So of two nodes that stop together, at least one sees the other.
  */
-final class Departure {
+public final class Departure {
   private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
   private static final Duration SHORT_SURVEY = Duration.ofMillis(500);
   private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
   private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final Duration FIRST_LINE = Duration.ofSeconds(1);
-  private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
+  private static final Duration SHORT_PAUSES_END = Duration.ofSeconds(1);
 
   /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
   private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
 
   private final ActorSystem<?> system;
-  private final HealthMonitor.Setup setup;
   private final NodeId self;
+  private final long run;
+  private final HealthMonitor health;
   private final Surveyor surveyor;
-  private final Function<Survey, HealthCheck> health;
+  private final Supplier<Optional<Placement>> placements;
+  private final Supplier<RingClient> ringClient;
   private final Steps steps;
   private final LeaveSettings settings;
 
   // Guarded by this.
-  private Duration nextLine = FIRST_LINE;
-  private int mostGroups;
-  private @Nullable String warning;
-  private boolean isOver;
-
-  private volatile long sinceNanos;
-  private volatile @Nullable Phase phase;
-  private volatile List<String> progress = List.of();
+  private final LeaveLog log;
+  private LeaveState state = LeaveState.RUNNING;
+  private long sinceNanos;
 
   /**
-   * @param health compares a new survey with the earlier ones
+   * @param run the random id of this run of the node
+   * @param ringClient is called only when there is a placement
    */
-  Departure(
+  public Departure(
       ActorSystem<?> system,
-      HealthMonitor.Setup setup,
-      Surveyor surveyor,
-      Function<Survey, HealthCheck> health) {
+      long run,
+      HealthMonitor health,
+      Supplier<Optional<Placement>> placements,
+      Supplier<RingClient> ringClient) {
     this.system = system;
-    this.setup = setup;
     this.self = ReplicaHost.get(system).self().orElseThrow();
-    this.surveyor = surveyor;
+    this.run = run;
     this.health = health;
+    this.surveyor = health.surveyor();
+    this.placements = placements;
+    this.ringClient = ringClient;
     this.steps = Steps.of(system);
     this.settings = LeaveSettings.read(system.settings().config());
+    this.log = new LeaveLog(self, settings.timeout());
   }
 
   /** Adds the tasks to the coordinated shutdown. Call it once. */
-  void register() {
+  public void register() {
+    health.problems().add("the shutdown", log::progress);
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
     shutdown.addTask(settings.phase(), "troupe-keep-majorities", this::leave);
     shutdown.addTask(
@@ -96,35 +98,34 @@ final class Departure {
         () -> awaitEntitiesOfOthers(steps.nowNanos()));
   }
 
-  /** Returns the node's phase, if its shutdown has begun. */
-  Optional<Phase> phase() {
-    return Optional.ofNullable(phase);
+  private synchronized void enter(LeaveState next) {
+    if (state == LeaveState.RUNNING) {
+      sinceNanos = steps.nowNanos();
+    }
+    state = state.to(next);
+    health.setShutdownPhase(state.phase());
   }
 
-  /** Returns a line about what the shutdown waits for, while it waits. */
-  List<String> progress() {
-    return progress;
+  private synchronized Duration elapsed() {
+    return Duration.ofNanos(steps.nowNanos() - sinceNanos);
   }
 
   /** The only node of a store has nobody to wait for. */
   private Optional<Placement> placement() {
-    return setup.placement().get().filter(now -> Survey.nodesOf(now).size() > 1);
+    return placements.get().filter(now -> Survey.nodesOf(now).size() > 1);
   }
 
   private CompletionStage<Done> leave() {
-    phase = Phase.STOPPING;
-    sinceNanos = steps.nowNanos();
+    enter(LeaveState.CHECKING);
     if (placement().isEmpty()) {
       return CompletableFuture.completedStage(Done.getInstance());
     }
-    // The reservation has the other nodes look at this node at once.
-    Question first =
-        new Question(surveyor.newQuestion(), Optional.of(new NodeReport.Stop(self, setup.run())));
+    NodeReport.Stop stop = new NodeReport.Stop(self, run);
     return storedBytes()
         .thenCompose(
             bytes ->
                 surveyor
-                    .survey(setup.placement().get().orElseThrow(), first, SHORT_SURVEY)
+                    .announce(stop, placements.get().orElseThrow(), SHORT_SURVEY)
                     .thenCompose(now -> awaitSafety(now, bytes)))
         .thenApply(done -> endWait());
   }
@@ -133,26 +134,21 @@ final class Departure {
    * Also called in a later phase, as Pekko's timeout may end the wait in the middle of a survey.
    */
   private synchronized Done endWait() {
-    if (warning != null) {
-      LOG.warn("node {} stops although that is not safe: {}", self, warning);
-    }
-    warning = null;
-    isOver = true;
-    phase = Phase.STOPPING;
-    progress = List.of();
+    enter(LeaveState.RELEASED);
+    log.stops(elapsed());
     return Done.getInstance();
   }
 
   private CompletionStage<Boolean> awaitSafety(Survey first, long storedBytes) {
     Leaving leaving =
         new Leaving(
-            setup.ring().get().newestState().getFounding().getReplicas(),
+            ringClient.get().newestState().getFounding().getReplicas(),
             storedBytes / Math.max(1, first.placement().heldBy(self)),
             settings.waitsForAbsentNodes());
     Supplier<CompletionStage<Boolean>> again =
         () ->
             surveyor
-                .survey(setup.placement().get().orElseThrow(), Surveyor.TIMEOUT)
+                .survey(placements.get().orElseThrow(), Surveyor.TIMEOUT)
                 .thenCompose(now -> decide(leaving, now));
     return decide(leaving, first)
         .thenCompose(
@@ -172,34 +168,35 @@ final class Departure {
 
   /** Completes with whether another survey is to follow. */
   private synchronized CompletionStage<Boolean> decide(Leaving leaving, Survey now) {
-    if (isOver) {
+    if (state == LeaveState.RELEASED) {
       return CompletableFuture.completedStage(false);
     }
-    warning = null;
-    Duration elapsed = Duration.ofNanos(steps.nowNanos() - sinceNanos);
-    Step step = leaving.next(health.apply(now), elapsed);
-    if (step.action() == Action.STOP && phase == Phase.LEAVING) {
-      phase = Phase.STOPPING;
-      return CompletableFuture.completedStage(true);
-    } else if (step.action() == Action.STOP
-        || cluster().filter(Departure::isShuttingDownWhole).isPresent()) {
-      if (!progress.isEmpty()) {
-        LOG.info("node {} has waited for {} s, and stops now", self, elapsed.toSeconds());
-      }
-      return CompletableFuture.completedStage(false);
-    } else if (step.action() == Action.STOP_UNSAFELY || isDowned()) {
-      warning = warningOf(step, "wait for `troupe can-stop " + self + " --wait`");
-      return CompletableFuture.completedStage(false);
+    Duration elapsed = elapsed();
+    Step step = leaving.next(health.check(now), elapsed);
+    enter(stateAfter(step, elapsed));
+    if (state != LeaveState.WAITING) {
+      return CompletableFuture.completedStage(state == LeaveState.CHECKING);
     }
-    warning = warningOf(step, "allow more time with troupe.sharding.leave-timeout");
-    if (elapsed.compareTo(settings.timeout()) >= 0) {
-      return CompletableFuture.completedStage(false);
-    }
-    phase = Phase.LEAVING;
-    tell(step, elapsed);
+    log.waits(step, elapsed);
     return steps
         .atMost(Surveyor.TIMEOUT, changeMembers(step))
-        .thenCompose(asked -> steps.pause(elapsed.compareTo(FIRST_LINE) < 0 ? SHORT_PAUSE : PAUSE));
+        .thenCompose(
+            asked -> steps.pause(elapsed.compareTo(SHORT_PAUSES_END) < 0 ? SHORT_PAUSE : PAUSE));
+  }
+
+  private LeaveState stateAfter(Step step, Duration elapsed) {
+    if (step.action() == Action.STOP) {
+      log.foundSafe();
+      return state == LeaveState.WAITING ? LeaveState.CHECKING : LeaveState.RELEASED;
+    } else if (cluster().filter(Departure::isShuttingDownWhole).isPresent()) {
+      log.foundSafe();
+      return LeaveState.RELEASED;
+    } else if (step.action() == Action.STOP_UNSAFELY || isDowned()) {
+      log.foundUnsafe(step, "wait for `troupe can-stop " + self + " --wait`");
+      return LeaveState.RELEASED;
+    }
+    log.foundUnsafe(step, "allow more time with troupe.sharding.leave-timeout");
+    return elapsed.compareTo(settings.timeout()) < 0 ? LeaveState.WAITING : LeaveState.RELEASED;
   }
 
   /** A member that is not removed is named by the next step again. */
@@ -209,33 +206,9 @@ final class Departure {
       return nothing;
     }
     LOG.info("node {} has the other nodes take over the shards of {}", self, step.remove());
-    RingClient ring = setup.ring().get();
+    RingClient ring = ringClient.get();
     return (step.joins() ? ring.join() : nothing)
         .thenCompose(joined -> Stages.all(step.remove().stream().map(ring::replace)));
-  }
-
-  private void tell(Step step, Duration elapsed) {
-    mostGroups = Math.max(mostGroups, step.groups().size());
-    if (elapsed.compareTo(FIRST_LINE) < 0) {
-      return;
-    }
-    String line =
-        "node %s waits for %s before it stops; %d of %d groups are done: %s"
-            .formatted(
-                self,
-                step.action() == Action.WAIT_FOR_MOVES ? "shards to move" : "other nodes",
-                mostGroups - step.groups().size(),
-                mostGroups,
-                step.harm());
-    progress = List.of(line);
-    if (elapsed.compareTo(nextLine) >= 0) {
-      nextLine = elapsed.plus(BETWEEN_LINES);
-      LOG.info("{}. At most {} s are left", line, settings.timeout().minus(elapsed).toSeconds());
-    }
-  }
-
-  private static String warningOf(Step step, String advice) {
-    return step.harm() + ". Unless all nodes are to stop, start it again, and next time " + advice;
   }
 
   /** A downed member must end soon, as the others start its singletons. */

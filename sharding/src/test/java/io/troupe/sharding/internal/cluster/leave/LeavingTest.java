@@ -1,0 +1,153 @@
+package io.troupe.sharding.internal.cluster.leave;
+
+import static io.troupe.sharding.internal.cluster.health.Reports.id;
+import static io.troupe.sharding.internal.cluster.health.Reports.ids;
+import static io.troupe.sharding.internal.cluster.leave.Leaving.Action.STOP;
+import static io.troupe.sharding.internal.cluster.leave.Leaving.Action.STOP_UNSAFELY;
+import static io.troupe.sharding.internal.cluster.leave.Leaving.Action.WAIT_FOR_NODES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.sharding.internal.cluster.health.HealthCheck;
+import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
+import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
+import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
+import io.troupe.sharding.internal.cluster.health.Reports;
+import io.troupe.sharding.internal.cluster.health.Survey;
+import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
+import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
+import io.troupe.sharding.internal.common.LeaveSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Node a shuts down. The simulator's {@code LeaveTest} has whole stories. */
+class LeavingTest {
+
+  private static Step next(Leaving leaving, Reports reports, int second) {
+    Survey now = reports.with("a", a -> a.phase = Phase.STOPPING).survey();
+    return leaving.next(
+        new HealthCheck(id("a"), now, now, reports.nodes::containsKey), Duration.ofSeconds(second));
+  }
+
+  /** All groups are on a, b and c, of which c is away. The members d and e have nothing yet. */
+  private static Reports fiveWithOneAway() {
+    Reports reports =
+        new Reports()
+            .without("c")
+            .with("d", d -> d.hasReplicas = false)
+            .with("e", e -> e.hasReplicas = false);
+    reports.members = "abcde";
+    reports.nodes.values().forEach(node -> node.unreachable = "c");
+    return reports;
+  }
+
+  private static Arguments row(
+      String name, Consumer<Reports.Node> ofC, boolean votes, Action early, Action late) {
+    return arguments(name, ofC, votes, early, late);
+  }
+
+  /** The trouble of c; whether health counts c; what a does after 1 s, and after 20 s. */
+  static Stream<Arguments> troubles() {
+    Action waits = WAIT_FOR_NODES;
+    Action warns = STOP_UNSAFELY;
+    return Stream.of(
+        row("reserved", c -> c.reserved = List.of(new Stop(id("c"), 1)), true, STOP, STOP),
+        row("starting", c -> c.phase = Phase.STARTING, true, STOP, STOP),
+        row("applies slowly", c -> c.keepsUp = false, true, STOP, STOP),
+        row("behind", c -> c.index--, true, waits, waits),
+        row("cut off", c -> c.unreachable = "b", true, waits, waits),
+        row("damaged", c -> c.isDamaged = true, true, waits, warns),
+        row("stopping", c -> c.phase = Phase.STOPPING, true, warns, warns),
+        row("full", c -> c.disk = new Disk(4096, 100L << 30), true, warns, warns),
+        row("no replicas", c -> c.hasReplicas = false, false, waits, warns),
+        row("no state", c -> c.condition = Condition.LACKS_STATE, false, waits, warns),
+        row("learning", c -> c.condition = Condition.NO_VOTER, false, waits, warns),
+        row("empty", c -> c.condition = Condition.EMPTY, false, warns, warns),
+        row("lost log", c -> c.condition = Condition.LOST_LOG, false, warns, warns));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("troubles")
+  void health_can_stop_and_a_shutdown_differ_only_where_that_is_meant(
+      String name, Consumer<Reports.Node> ofC, boolean votes, Action early, Action late) {
+    Reports reports = new Reports().with("c", ofC);
+    Leaving leaving = new Leaving(3, 0, false);
+
+    assertThat(reports.canStop("a")).as(name).isFalse();
+    assertThat(next(leaving, reports, 1).action()).isEqualTo(early);
+    assertThat(next(leaving, reports, 20).action()).isEqualTo(late);
+    assertThat(reports.without("b").isServed()).isEqualTo(votes);
+  }
+
+  @Test
+  void a_shutdown_does_not_advise_to_replace_a_node_with_empty_replicas() {
+    Reports started = new Reports().with("c", c -> c.condition = Condition.EMPTY);
+
+    assertThat(next(new Leaving(3, 0, false), started, 0).harm())
+        .contains("empty")
+        .doesNotContain("replace");
+  }
+
+  @Test
+  void members_are_removed_after_a_moment_but_not_one_that_another_node_hears() {
+    Leaving leaving = new Leaving(3, 1 << 20, false);
+
+    assertThat(next(leaving, fiveWithOneAway(), 0).remove()).isEmpty();
+    assertThat(next(leaving, fiveWithOneAway(), 2).remove()).isEqualTo(ids("ca"));
+    assertThat(next(leaving, fiveWithOneAway().with("d", d -> d.unreachable = ""), 3).remove())
+        .isEqualTo(ids("a"));
+  }
+
+  @Test
+  void no_shard_moves_to_a_disk_without_room() {
+    Step step = next(new Leaving(3, 20L << 30, false), fiveWithOneAway(), 20);
+
+    assertThat(step.action()).isEqualTo(STOP_UNSAFELY);
+    assertThat(step.harm()).contains("the disks of [d, e] have no room");
+  }
+
+  @Test
+  void the_silence_of_all_other_nodes_does_not_end_the_wait() {
+    Leaving leaving = new Leaving(3, 0, false);
+    next(leaving, fiveWithOneAway(), 0);
+
+    assertThat(next(leaving, fiveWithOneAway().without("b").without("d").without("e"), 60).action())
+        .isEqualTo(WAIT_FOR_NODES);
+  }
+
+  @Test
+  void a_node_waits_for_one_that_reads_its_logs_but_not_for_one_that_has_lost_them() {
+    Reports starting =
+        new Reports()
+            .with("c", c -> c.phase = Phase.STARTING)
+            .with("c", c -> c.hasReplicas = false);
+    Reports wiped = new Reports().with("c", c -> c.condition = Condition.LOST_LOG);
+
+    assertThat(next(new Leaving(3, 0, false), starting, 60).action()).isEqualTo(WAIT_FOR_NODES);
+    assertThat(next(new Leaving(3, 0, false), wiped, 1).action()).isEqualTo(STOP_UNSAFELY);
+  }
+
+  @Test
+  void an_order_of_phases_that_shortens_the_wait_is_named() {
+    String phases = "pekko.coordinated-shutdown.phases.";
+
+    assertThat(settings("troupe.sharding.leave-timeout = 1h"))
+        .isEqualTo(new LeaveSettings("troupe-leave", Duration.ofHours(1), false, Optional.empty()));
+    assertThat(
+            settings(phases + "before-service-unbind.depends-on = [own]").warning().orElseThrow())
+        .contains("waits only 5 s: add troupe-leave to");
+  }
+
+  private static LeaveSettings settings(String text) {
+    return LeaveSettings.read(ConfigFactory.load(ConfigFactory.parseString(text)));
+  }
+}
