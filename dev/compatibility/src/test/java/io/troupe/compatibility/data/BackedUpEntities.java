@@ -56,7 +56,7 @@ final class BackedUpEntities {
 
   private static void checkRestore(Path directory, Engine engine, URI target) throws IOException {
     String settings = Entities.settings(engine) + ONE_NODE + "troupe.sharding.await-restore = on";
-    try (Systems nodes = new Systems(directory.resolve("restored"), engine, settings)) {
+    try (Systems nodes = new Systems(directory.resolve("restored"), 1, engine, settings)) {
       Notebooks notebooks = Entities.start(nodes, 1, directory, name -> {});
       done(ShardingAdmin.get(nodes.system(1)).restore(target, step -> {}));
 
@@ -68,7 +68,7 @@ final class BackedUpEntities {
   /** An import gives new offsets. */
   private static void checkImport(Path directory, Engine engine) {
     String settings = Entities.settings(engine) + ONE_NODE;
-    try (Systems nodes = new Systems(directory.resolve("imported"), engine, settings)) {
+    try (Systems nodes = new Systems(directory.resolve("imported"), 1, engine, settings)) {
       Notebooks notebooks = Entities.start(nodes, 1, directory, name -> {});
       ShardingAdmin admin = ShardingAdmin.get(nodes.system(1));
       assertThat(done(admin.importFrom(directory.resolve(EXPORT), step -> {})).refused()).isEmpty();
@@ -77,7 +77,7 @@ final class BackedUpEntities {
     }
   }
 
-  private static <T> T done(CompletionStage<AdminResult<T>> asked) {
+  static <T> T done(CompletionStage<AdminResult<T>> asked) {
     AdminResult<T> result = Systems.get(asked);
     assertThat(result).isInstanceOf(AdminResult.Done.class);
     return ((AdminResult.Done<T>) result).value();

@@ -60,7 +60,8 @@ class BuiltReleasesTest {
   /** Entities are left out: their nodes raise the compatibility level. */
   static List<Arguments> withoutEntities() {
     return all().stream()
-        .filter(each -> each.get()[0] == Release.LATEST && each.get()[1] != Scenario.BACKUPS)
+        .filter(each -> each.get()[0] == Release.LATEST)
+        .filter(each -> each.get()[1] == Scenario.JOURNAL || each.get()[1] == Scenario.GROUPS)
         .toList();
   }
 

@@ -33,9 +33,14 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
       new Release("468f6c9", 0, List.of(Scenario.JOURNAL, Scenario.GROUPS));
   static final Release SECOND =
       new Release("58752d80", 1, List.of(Scenario.JOURNAL, Scenario.GROUPS, Scenario.ENTITIES));
-  static final Release LATEST =
+  static final Release THIRD =
       new Release("2c5f7b03", 2, List.of(Scenario.JOURNAL, Scenario.GROUPS, Scenario.BACKUPS));
-  public static final List<Release> ALL = List.of(FIRST, SECOND, LATEST);
+  static final Release LATEST =
+      new Release(
+          "b4105cb2",
+          3,
+          List.of(Scenario.JOURNAL, Scenario.GROUPS, Scenario.BACKUPS, Scenario.EFFECTS));
+  public static final List<Release> ALL = List.of(FIRST, SECOND, THIRD, LATEST);
 
   private static final Path STORED = Path.of("src/test/resources/stored");
 
@@ -120,7 +125,7 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
 
   /** Returns the build directory in which the release writes the class path of its launcher. */
   private Path launcherIn(Path tree) {
-    return tree.resolve(equals(FIRST) || equals(SECOND) ? "app/target" : "demo/target");
+    return tree.resolve(level < 2 ? "app/target" : level == 2 ? "demo/target" : "dev/demo/target");
   }
 
   private synchronized Path build() throws Exception {

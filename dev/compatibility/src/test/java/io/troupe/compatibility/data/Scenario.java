@@ -49,6 +49,17 @@ enum Scenario {
     void check(Path directory, Engine engine) throws Exception {
       BackedUpEntities.check(directory, engine);
     }
+  },
+  EFFECTS {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      Effects.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      Effects.check(directory, engine);
+    }
   };
 
   /** The two implementations of LevelDB. */

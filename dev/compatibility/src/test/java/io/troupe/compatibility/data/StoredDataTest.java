@@ -1,7 +1,5 @@
 package io.troupe.compatibility.data;
 
-import static io.troupe.compatibility.data.Scenario.BACKUPS;
-import static io.troupe.compatibility.data.Scenario.ENTITIES;
 import static io.troupe.compatibility.data.Scenario.Engine.JAVA;
 import static io.troupe.compatibility.data.Scenario.Engine.NATIVE;
 import static io.troupe.compatibility.data.Scenario.GROUPS;
@@ -33,8 +31,8 @@ class StoredDataTest {
         for (Engine writer : Engine.values()) {
           boolean isUsual =
               scenario == JOURNAL
-                  || (scenario == GROUPS && writer == JAVA)
-                  || ((scenario == ENTITIES || scenario == BACKUPS) && writer == NATIVE);
+                  || (scenario == Scenario.EFFECTS && writer == NATIVE)
+                  || (release != Release.LATEST && writer == (scenario == GROUPS ? JAVA : NATIVE));
           for (Engine reader : Engine.values()) {
             if (takesAll || (isUsual && reader == writer)) {
               all.add(Arguments.of(release, scenario, writer, reader));

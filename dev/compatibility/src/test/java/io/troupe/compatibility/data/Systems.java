@@ -29,10 +29,15 @@ final class Systems implements AutoCloseable {
 
   private final Path directory;
   private final Config common;
-  private final List<Integer> ports = FreePorts.take(3);
+  private final List<Integer> ports;
   private final Map<Integer, ActorSystem<Void>> running = new TreeMap<>();
 
   Systems(Path directory, Engine engine, String settings) {
+    this(directory, 3, engine, settings);
+  }
+
+  Systems(Path directory, int size, Engine engine, String settings) {
+    this.ports = FreePorts.take(size);
     this.directory = directory;
     this.common = config(engine, settings);
   }
