@@ -16,10 +16,10 @@ import java.util.Collection;
  */
 public interface Compatibility {
   /**
-   * The highest level that this release understands. Level 1 is that of release 58752d80, and level
-   * 2 that of release 2c5f7b03.
+   * The highest level that this release understands. Level 1 is that of release 58752d80, level 2
+   * that of release 2c5f7b03, and level 3 that of release b4105cb2.
    */
-  int NEWEST = 3;
+  int NEWEST = 4;
 
   /** Returns the level that this node may use, which is durable. Does not block. */
   int level();
