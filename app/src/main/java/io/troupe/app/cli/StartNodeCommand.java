@@ -47,7 +47,7 @@ final class StartNodeCommand implements Callable<Integer> {
     AppNode node = AppNode.start(config);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
-        "%s is up: http://%s:%d%n",
+        "%s is up: http://%s:%s%n",
         config.getString("troupe.node-id"),
         node.httpAddress().getHostString(),
         node.httpAddress().getPort());

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -185,7 +186,7 @@ final class CommitLog implements AutoCloseable {
   }
 
   static Path fileOf(Path directory, long first) {
-    return directory.resolve(String.format("%019d%s", first, SUFFIX));
+    return directory.resolve(String.format(Locale.ROOT, "%019d%s", first, SUFFIX));
   }
 
   /** Returns all files, needed or not, by the numbers of their first entries. */

@@ -4,10 +4,7 @@ import io.troupe.persistence.engine.JavaLeveldb;
 import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An implementation of LevelDB. Both write the same files, so a directory may change its engine.
@@ -38,8 +35,6 @@ enum Engine {
   /** A write buffer of the Java engine takes at most the heap divided by this. */
   private static final int SHARE_OF_HEAP = 16;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
-
   /** Opens the database in a directory, or makes one there. */
   abstract Leveldb open(Path directory, DatabaseOptions options) throws IOException;
 
@@ -55,23 +50,9 @@ enum Engine {
   }
 
   /** Returns the native engine if it is wanted and can be loaded, or else the Java engine. */
-  static Engine choose(boolean useNative) {
-    if (!useNative || isJavaDemanded(System.getenv(VARIABLE))) {
-      return JAVA;
-    }
-    String architecture = System.getProperty("os.arch", "unknown");
-    if (!architecture.equals("amd64") && !architecture.equals("x86_64")) {
-      LOG.info("No native LevelDB for {}: using the slower pure-Java engine", architecture);
-      return JAVA;
-    }
-    try {
-      // Initialising the class extracts and links the library.
-      Class.forName(JniDBFactory.class.getName());
-      return NATIVE;
-    } catch (LinkageError | ReflectiveOperationException e) {
-      LOG.warn(
-          "Native LevelDB does not load ({}): using the slower pure-Java engine", e.toString());
-      return JAVA;
-    }
+  static Engine choose(boolean useNative, Path database) {
+    return useNative && !isJavaDemanded(System.getenv(VARIABLE)) && NativeLibrary.load(database)
+        ? NATIVE
+        : JAVA;
   }
 }

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -111,7 +112,7 @@ public final class FoundDatabase {
   public static Database create(Path database, DatabaseOptions options) throws IOException {
     Directories.deleteAll(database);
     Files.createDirectories(database);
-    return open(database, Engine.choose(options.useNative()), options);
+    return open(database, Engine.choose(options.useNative(), database), options);
   }
 
   /**
@@ -128,7 +129,7 @@ public final class FoundDatabase {
       }
     }
     cutTails(cuts);
-    Engine engine = javaTables ? Engine.JAVA : Engine.choose(options.useNative());
+    Engine engine = javaTables ? Engine.JAVA : Engine.choose(options.useNative(), database);
     if (javaTables && options.useNative()) {
       LOG.warn(
           "{} has tables from the pure-Java engine of an earlier release, which native LevelDB"
@@ -234,6 +235,6 @@ public final class FoundDatabase {
   }
 
   static String name(long number, String suffix) {
-    return String.format("%06d%s", number, suffix);
+    return String.format(Locale.ROOT, "%06d%s", number, suffix);
   }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +27,10 @@ import java.util.regex.Pattern;
  */
 final class SnapshotDirectory implements Leases.Shared {
   private static final Map<String, String> OWNER = Map.of("holds", "snapshots");
-  private static final Pattern NAME = Pattern.compile("(\\d+)-(\\d+)\\.snapshot");
+
+  /** Earlier releases wrote the digits of the default locale. */
+  private static final Pattern NAME = Pattern.compile("(\\p{Nd}+)-(\\p{Nd}+)\\.snapshot");
+
   private static final int MAX_NAME_LENGTH = 180;
   private static final int PREFIX_LENGTH = 100;
 
@@ -56,7 +60,7 @@ final class SnapshotDirectory implements Leases.Shared {
   Path fileFor(String persistenceId, long sequenceNr, long timestamp) throws IOException {
     Path parent = directoryOf(persistenceId);
     Directories.create(parent);
-    return parent.resolve(String.format("%020d-%d.snapshot", sequenceNr, timestamp));
+    return parent.resolve(String.format(Locale.ROOT, "%020d-%d.snapshot", sequenceNr, timestamp));
   }
 
   /** Returns the snapshots of a persistence id, newest first. */

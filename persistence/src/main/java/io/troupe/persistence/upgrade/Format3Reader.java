@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
@@ -147,7 +148,7 @@ final class Format3Reader {
   }
 
   private Path logFile(long firstEntry) {
-    return journal.resolve("log").resolve(String.format("%019d.log", firstEntry));
+    return journal.resolve("log").resolve(String.format(Locale.ROOT, "%019d.log", firstEntry));
   }
 
   private void passBatch(byte[] record, long after) {

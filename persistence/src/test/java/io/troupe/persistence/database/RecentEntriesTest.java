@@ -34,7 +34,7 @@ class RecentEntriesTest {
   void open() throws IOException {
     Path path = directory.resolve("db");
     DatabaseOptions options = DatabaseOptions.of(true, 1 << 20);
-    database = new Database(path, () -> Engine.choose(true).open(path, options));
+    database = new Database(path, () -> Engine.choose(true, path).open(path, options));
     recent = database.recent();
     beginFile();
   }

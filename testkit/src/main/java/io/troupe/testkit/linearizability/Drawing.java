@@ -54,7 +54,7 @@ final class Drawing<I, O> {
   private String lane(int lane) {
     int top = Timeline.TOP + lane * Timeline.LANE_HEIGHT;
     return """
-    <rect class="lane" y="%d" width="%d" height="%d"/>
+    <rect class="lane" y="%s" width="%s" height="%s"/>
     """
         .formatted(top - 6, timeline.width(), Timeline.LANE_HEIGHT - 4);
   }
@@ -69,7 +69,7 @@ final class Drawing<I, O> {
               int top = Timeline.TOP + lane * Timeline.LANE_HEIGHT;
               names.append(
                   """
-                  <rect y="%d" width="%d" height="%d"/><text x="12" y="%d">process %d</text>
+                  <rect y="%s" width="%s" height="%s"/><text x="12" y="%s">process %s</text>
                   """
                       .formatted(
                           top - 6, Timeline.LEFT - 10, Timeline.LANE_HEIGHT, top + 20, process));
@@ -92,7 +92,7 @@ final class Drawing<I, O> {
   private String bar(Operation<I, O> operation) {
     int left = timeline.left(operation);
     return """
-    <g class="bar %s"><title>%s</title><rect x="%d" y="%d" width="%d" height="%d" rx="5"%s/></g>
+    <g class="bar %s"><title>%s</title><rect x="%s" y="%s" width="%s" height="%s" rx="5"%s/></g>
     """
         .formatted(
             kind(operation),
@@ -107,7 +107,7 @@ final class Drawing<I, O> {
   /** Draws the text above the paths, so that it can be read. */
   private String text(Operation<I, O> operation) {
     return """
-    <text class="label %s" x="%d" y="%d">%s</text>
+    <text class="label %s" x="%s" y="%s">%s</text>
     """
         .formatted(
             kind(operation),
@@ -159,7 +159,7 @@ final class Drawing<I, O> {
   }
 
   private String details(Operation<I, O> operation) {
-    return "process %d: %s\n%s\ninvoked at %d, %s"
+    return "process %s: %s\n%s\ninvoked at %s, %s"
         .formatted(
             operation.process(),
             Vocabulary.show(operation.input()),

@@ -44,7 +44,7 @@ public final class HistoryPicture {
     <script>
     const scroll = document.querySelector(".scroll"), names = document.querySelector(".names");
     scroll.onscroll = () => names.setAttribute("transform", `translate(${scroll.scrollLeft})`);
-    scroll.scrollLeft = %d;
+    scroll.scrollLeft = %s;
     </script>
     </body></html>
     """

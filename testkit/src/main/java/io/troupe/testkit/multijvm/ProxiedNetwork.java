@@ -65,11 +65,11 @@ public final class ProxiedNetwork implements AutoCloseable {
       return """
       pekko.remote.artery {
         transport = tcp
-        canonical { hostname = "127.0.0.1", port = %d }
-        bind.port = %d
+        canonical { hostname = "127.0.0.1", port = %s }
+        bind.port = %s
         advanced.tcp.outbound-client-hostname = "%s"
       }
-      troupe.gateway.direct { port = %d, bind-port = %d }
+      troupe.gateway.direct { port = %s, bind-port = %s }
       """
           .formatted(
               publishedPort,

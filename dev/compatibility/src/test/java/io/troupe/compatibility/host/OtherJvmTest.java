@@ -13,7 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class OtherJvmTest {
@@ -29,6 +34,36 @@ class OtherJvmTest {
     assertThat(run(2, MODULES))
         .contains("the count is 1", "the count is 2")
         .doesNotContain("a thread is left", "Native LevelDB does not load");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void data_that_is_written_under_one_locale_opens_under_another(boolean isNative)
+      throws Exception {
+    String turkishWithArabicDigits = "-Duser.language=tr -Duser.extensions=u-nu-arab";
+    String engine =
+        " -Dtroupe.sharding.state.native=%s -Dtroupe.persistence.leveldb.journal.native=%<s"
+            .formatted(isNative);
+
+    run(1, (turkishWithArabicDigits + " -Dfile.encoding=US-ASCII" + engine).split(" "));
+
+    assertThat(run(1, "-Duser.language=en", "-Dfile.encoding=UTF-8")).contains("the count is 2");
+  }
+
+  /** Nobody can write to a directory that is missing, while root can to a read-only one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"relative", "missing"})
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  @DisabledIfEnvironmentVariable(named = "TROUPE_LEVELDB", matches = "java")
+  void native_leveldb_loads_without_a_usable_temporary_directory(String name) throws Exception {
+    Files.createDirectory(directory.resolve("relative"));
+
+    assertThat(run(1, "-Djava.io.tmpdir=" + name, "-Dtests.log=INFO"))
+        .contains("the count is 1", "engine NATIVE")
+        .doesNotContain("engine JAVA");
+    try (Stream<Path> files = Files.walk(directory.resolve("data"))) {
+      assertThat(files).noneMatch(file -> file.toString().contains("native-library"));
+    }
   }
 
   private String run(int times, String... options) throws Exception {

@@ -42,7 +42,7 @@ public record NodeAddress(String url) {
       // The same advice as for any other wrong address.
     }
     throw CommandFailure.usage(
-        "%s '%s' is no address: write HOST:PORT, or a URL such as https://node-1:%d"
+        "%s '%s' is no address: write HOST:PORT, or a URL such as https://node-1:%s"
             .formatted(option, text, DEFAULT_PORT));
   }
 

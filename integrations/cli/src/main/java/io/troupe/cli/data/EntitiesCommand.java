@@ -45,7 +45,7 @@ public final class EntitiesCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     String route =
-        "/entities?type=%s&limit=%d%s"
+        "/entities?type=%s&limit=%s%s"
             .formatted(
                 Request.encoded(type),
                 limit,

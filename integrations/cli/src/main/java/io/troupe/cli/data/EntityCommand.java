@@ -139,7 +139,7 @@ public final class EntityCommand implements Callable<Integer> {
       int count = Math.min(PAGE, limit - events.size());
       JsonNode page =
           client.send(
-              Request.get("/entity/events?from=%d&limit=%d&%s".formatted(next, count, query)));
+              Request.get("/entity/events?from=%s&limit=%s&%s".formatted(next, count, query)));
       page.path("events").forEach(events::add);
       long following = page.path("next").asLong();
       next = following > next ? following : 0;
@@ -156,7 +156,7 @@ public final class EntityCommand implements Callable<Integer> {
     while (hasMore && deliveries.size() < limit) {
       int count = Math.min(PAGE, limit - deliveries.size());
       Request request =
-          Request.get("/entity/deliveries?limit=%d%s&%s".formatted(count, start, query));
+          Request.get("/entity/deliveries?limit=%s%s&%s".formatted(count, start, query));
       Answer answer = client.answerTo(request);
       // A node of an earlier release has no such route, and its store has no sends or timers.
       JsonNode page = answer.status() == 404 ? MissingNode.getInstance() : answer.orFail(request);

@@ -76,7 +76,7 @@ public final class ViewsCommand implements Callable<Integer> {
   }
 
   private String rowsRoute() {
-    return "/views/rows?view=%s&prefix=%s&order=%s&limit=%d%s"
+    return "/views/rows?view=%s&prefix=%s&order=%s&limit=%s%s"
         .formatted(
             Request.encoded(view),
             Request.encoded(prefix),

@@ -69,10 +69,11 @@ final class DiskEnv implements Env {
     throw new UnsupportedOperationException("LevelDB must not reuse a log file: " + file);
   }
 
+  /** Writes the file {@code CURRENT}, whose content is the name of the manifest. */
   @Override
   public void writeStringToFileSync(File file, String content) throws IOException {
     try (WritableFile output = newWritableFile(file)) {
-      output.append(new Slice(content.getBytes(UTF_8)));
+      output.append(new Slice(DiskFile.withAsciiDigits(content).getBytes(UTF_8)));
       output.force();
     }
   }

@@ -15,9 +15,19 @@ record DiskFile(Path path) implements File {
     return ((DiskFile) file).path;
   }
 
+  /** The port writes the numbers of its files with the digits of the default locale. */
+  static String withAsciiDigits(String name) {
+    StringBuilder ascii = new StringBuilder();
+    name.codePoints()
+        .map(each -> Character.isDigit(each) ? '0' + Character.digit(each, 10) : each)
+        .forEach(ascii::appendCodePoint);
+    return ascii.toString();
+  }
+
   /** The port would name new tables {@code .ldb}, which the native engine does not know. */
   @Override
-  public File child(String name) {
+  public File child(String given) {
+    String name = withAsciiDigits(given);
     boolean isRenamed = name.endsWith(".ldb") && !Files.exists(path.resolve(name));
     return new DiskFile(path.resolve(isRenamed ? name.replace(".ldb", ".sst") : name));
   }

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.LeaveSettings;
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class StoreModule implements NodeModule {
             .anyMatch(key -> config.hasPath(key) && config.getString(key).startsWith(SECTION));
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
+    ScratchSpace.read(config);
     StoreSettings.downAfter(config);
     LeaveSettings.read(config).warning().ifPresent(warnings::add);
     RestoreGate.isEnabledIn(config);

@@ -101,7 +101,7 @@ final class MachineRunner<C, Q, R> {
     if (!MachineFailure.isOfDisk(machine, thrown)) {
       doing +=
           "; deploy one that handles this command, or leave it out on all nodes:"
-              + " troupe.groups.%s.skip-indexes = [%d]".formatted(group, index);
+              + " troupe.groups.%s.skip-indexes = [%s]".formatted(group, index);
     }
     return MachineFailure.of(machine, doing, thrown);
   }

@@ -11,7 +11,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 final class SnapshotFiles {
   private static final int MAGIC = 0x5452534E; // "TRSN"
   private static final int FORMAT = 1;
-  private static final Pattern NAME = Pattern.compile("(\\d{19})-(\\d{19})\\.snapshot");
+  private static final Pattern NAME = Pattern.compile("(\\p{Nd}{19})-(\\p{Nd}{19})\\.snapshot");
 
   private final Path directory;
 
@@ -37,11 +39,18 @@ final class SnapshotFiles {
   void prepare() throws IOException {
     Directories.create(directory);
     DurableFile.deleteLeftovers(directory);
+    // Earlier releases wrote the digits of the default locale.
+    for (Path file : list()) {
+      Path renamed = parse(file).map(this::path).orElse(file);
+      if (!renamed.equals(file)) {
+        Files.move(file, renamed, StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
   }
 
   Path path(LogPosition position) {
     return directory.resolve(
-        String.format("%019d-%019d.snapshot", position.index(), position.term()));
+        String.format(Locale.ROOT, "%019d-%019d.snapshot", position.index(), position.term()));
   }
 
   boolean exists(LogPosition position) {

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.group.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.internal.common.ByteBudget;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -57,6 +59,20 @@ class SnapshotActorTest {
     SnapshotReply.ChunkRead read = replica.expectMessageClass(SnapshotReply.ChunkRead.class);
     assertThat(read.to()).isEqualTo(PEER);
     assertThat(read.message().file().position()).isEqualTo(POSITION);
+  }
+
+  @Test
+  void a_snapshot_that_is_named_in_the_digits_of_another_locale_is_found() throws IOException {
+    withSnapshot();
+    Locale arabic = Locale.forLanguageTag("ar-u-nu-arab");
+    String name = String.format(arabic, "%019d-%019d.snapshot", POSITION.index(), POSITION.term());
+    assumeTrue(
+        "UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names are not Unicode");
+    Files.move(fileOf(""), directory.resolve(name));
+
+    spawn("");
+
+    assertThat(snapshotIn("")).endsWith("state");
   }
 
   @Test

@@ -7,11 +7,6 @@ import io.troupe.persistence.internal.settings.Section;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -29,6 +24,10 @@ final class Credentials {
   Credentials(Section section) {
     this.token = Token.read(section).orElse(null);
     this.clientNames = section.list("tls.client-names");
+    section.require(
+        clientNames.isEmpty() || ModuleLayer.boot().findModule("java.naming").isPresent(),
+        "tls.client-names",
+        "names of clients need the module java.naming; add it to this Java runtime");
     this.trustsLoopback = section.flag("trust-loopback");
   }
 
@@ -94,19 +93,7 @@ final class Credentials {
   private boolean hasCertificate(HttpRequest request) {
     return !clientNames.isEmpty()
         && request.getAttribute(AttributeKeys.sslSession).stream()
-            .flatMap(info -> commonNames(info.getSession()))
+            .flatMap(info -> CommonNames.of(info.getSession()))
             .anyMatch(clientNames::contains);
-  }
-
-  /** The handshake has verified the certificate, if there is one. */
-  private static Stream<String> commonNames(SSLSession session) {
-    try {
-      return new LdapName(session.getPeerPrincipal().getName())
-          .getRdns().stream()
-              .filter(part -> part.getType().equalsIgnoreCase("CN"))
-              .map(part -> part.getValue().toString());
-    } catch (SSLPeerUnverifiedException | InvalidNameException e) {
-      return Stream.empty();
-    }
   }
 }

@@ -43,7 +43,7 @@ public final class Guard {
   /** Returns what an operator should know of a port beyond loopback; empty if nothing. */
   public Optional<String> warning(InetSocketAddress bound, boolean hasTls) {
     String start =
-        "listens on %s:%d, beyond loopback".formatted(bound.getHostString(), bound.getPort());
+        "listens on %s:%s, beyond loopback".formatted(bound.getHostString(), bound.getPort());
     if (bound.getAddress().isLoopbackAddress()) {
       return Optional.empty();
     } else if (!credentials.areConfigured()) {

@@ -66,7 +66,7 @@ public final class BoundedServer {
           max-uri-length = 16k
           uri-parsing-mode = relaxed
           max-content-length = infinite
-          max-chunk-size = %d
+          max-chunk-size = %s
           modeled-header-parsing = off
           ssl-session-attribute = on
         }

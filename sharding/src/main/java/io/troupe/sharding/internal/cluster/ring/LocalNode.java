@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -205,7 +206,7 @@ public final class LocalNode {
   /** Deleted when the ActorSystem ends. */
   private static Path temporaryDirectory(ActorSystem<?> system) {
     try {
-      Path temporary = Files.createTempDirectory("troupe-");
+      Path temporary = ScratchSpace.read(system.settings().config()).newDirectory("troupe-");
       // Called in the reverse order of registration: after the node has closed its files.
       Adapter.toClassic(system).registerOnTermination(() -> deleteAll(temporary));
       return temporary;

@@ -5,6 +5,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.export.ExportReader;
 import io.troupe.sharding.internal.data.export.Scope;
@@ -46,11 +47,13 @@ public final class Copies {
   private final ActorSystem system;
   private final StoreNode store;
   private final StoreReader reader;
+  private final ScratchSpace scratch;
 
   public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system) {
     this.system = Adapter.toClassic(system);
     this.store = StoreNode.get(system);
     this.reader = new StoreReader(system);
+    this.scratch = ScratchSpace.read(system.settings().config());
   }
 
   /** Adds the records of an exported file to the store. */
@@ -65,7 +68,7 @@ public final class Copies {
             new Positions(
                 new ProjectionStates(store.shards(), store.run()),
                 Steps.of(Adapter.toTyped(system))));
-    try (Staging staging = new Staging(destination);
+    try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job);
         RowImport rows =
             new RowImport(storeRows, destination.records(), refusals, staging.directory())) {
@@ -139,7 +142,7 @@ public final class Copies {
     StoreRecords records = destination.records();
     CopyNotes notes = new CopyNotes(records, journal);
     Refusals refusals = new Refusals();
-    try (Staging staging = new Staging(destination);
+    try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job)) {
       EntityReads reads =
           new EntityReads(system, source, events, staging.spool(), store.shards().maxObjectBytes());
@@ -204,7 +207,7 @@ public final class Copies {
       Job job)
       throws IOException {
     RowsLeftBehind rows = new RowsLeftBehind();
-    try (Staging staging = new Staging(destination);
+    try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, new Refusals(), job)) {
       DestinationIndex index = new DestinationIndex(system, plugins);
       reader.read(

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.persistence.ScratchFile;
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.export.StagedPlace;
 import java.io.Closeable;
@@ -51,8 +52,8 @@ final class Spool implements Closeable {
   /** Returns the error for a write to any temporary file of the copy. */
   IllegalStateException noRoom(IOException failure) {
     return new IllegalStateException(
-        "cannot write to %s (java.io.tmpdir), which needs room for three times the data: %s"
-            .formatted(directory.getParent(), failure.getMessage()),
+        "cannot write to %s (%s), which needs room for three times the data: %s"
+            .formatted(directory.getParent(), ScratchSpace.KEY, failure.getMessage()),
         failure);
   }
 

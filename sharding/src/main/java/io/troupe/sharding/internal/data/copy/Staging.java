@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.copy;
 
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.data.export.RecordSink;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -16,15 +17,19 @@ import java.nio.file.Path;
  */
 final class Staging implements RecordSink, Closeable {
   private final Destination destination;
-  private final Path directory = Files.createTempDirectory("troupe-copy-");
-  private final Spool spool = new Spool(directory);
-  private final StagedIds ids = newIds();
+  private final Path directory;
+  private final Spool spool;
+  private final StagedIds ids;
 
   /** Of the history that is being added. */
-  private EventPages events = new EventPages(spool);
+  private EventPages events;
 
-  Staging(Destination destination) throws IOException {
+  Staging(Destination destination, ScratchSpace scratch) throws IOException {
     this.destination = destination;
+    this.directory = scratch.newDirectory("troupe-copy-");
+    this.spool = new Spool(directory);
+    this.ids = newIds();
+    this.events = new EventPages(spool);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.rehearsal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.data.copy.DiskSorter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,9 +30,9 @@ final class ChosenIds implements Closeable {
   private static final int MAX_EXAMPLES = 10;
 
   private final RehearsalPlan plan;
-  private final Path directory = Files.createTempDirectory("troupe-rehearsal-");
-  private final DiskSorter listed = new DiskSorter(directory, MEMORY_BYTES);
-  private final DiskSorter chosen = new DiskSorter(directory, MEMORY_BYTES);
+  private final Path directory;
+  private final DiskSorter listed;
+  private final DiskSorter chosen;
   private final Map<String, Long> idsByPrefix = new HashMap<>();
   private final Set<String> idsWithLastHash = new HashSet<>();
 
@@ -42,8 +43,11 @@ final class ChosenIds implements Closeable {
   private long count;
   private long withoutBehavior;
 
-  ChosenIds(RehearsalPlan plan) throws IOException {
+  ChosenIds(RehearsalPlan plan, ScratchSpace scratch) throws IOException {
     this.plan = plan;
+    this.directory = scratch.newDirectory("troupe-rehearsal-");
+    this.listed = new DiskSorter(directory, MEMORY_BYTES);
+    this.chosen = new DiskSorter(directory, MEMORY_BYTES);
   }
 
   /** Takes an id, which may have been added before. */

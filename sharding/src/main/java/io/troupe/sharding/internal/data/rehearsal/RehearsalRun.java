@@ -5,6 +5,7 @@ import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.data.source.BlockingStreams;
 import io.troupe.sharding.internal.data.source.SourceIds;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
@@ -81,7 +82,7 @@ public final class RehearsalRun {
   }
 
   public Rehearsal.Result run() throws IOException {
-    try (ChosenIds ids = new ChosenIds(plan)) {
+    try (ChosenIds ids = new ChosenIds(plan, ScratchSpace.read(system.settings().config()))) {
       job.report(new Progress("listing ids", 0, 0));
       List<String> warnings =
           new ArrayList<>(

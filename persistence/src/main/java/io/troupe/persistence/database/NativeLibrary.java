@@ -1,0 +1,82 @@
+package io.troupe.persistence.database;
+
+import io.troupe.persistence.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.fusesource.leveldbjni.JniDBFactory;
+import org.fusesource.leveldbjni.internal.NativeDB;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads native LevelDB, once. Its jar unpacks it into {@code java.io.tmpdir}. If that directory is
+ * relative, read-only or mounted {@code noexec}, the library is unpacked beside the first database.
+ */
+final class NativeLibrary {
+  private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
+
+  /** The system property that names another directory to unpack into. */
+  private static final String DIRECTORY = "library.leveldbjni.path";
+
+  private static @Nullable Boolean isLoaded;
+
+  private NativeLibrary() {}
+
+  /** Returns whether the library is loaded. The first call tries, and logs a failure. */
+  static synchronized boolean load(Path database) {
+    if (isLoaded == null) {
+      isLoaded = tryToLoad(database.toAbsolutePath().resolveSibling("native-library"));
+    }
+    return isLoaded;
+  }
+
+  private static boolean tryToLoad(Path spareDirectory) {
+    String architecture = System.getProperty("os.arch", "unknown");
+    if (!architecture.equals("amd64") && !architecture.equals("x86_64")) {
+      LOG.info("No native LevelDB for {}: using the slower pure-Java engine", architecture);
+      return false;
+    }
+    try {
+      link(spareDirectory);
+      Class.forName(JniDBFactory.class.getName());
+      return true;
+    } catch (LinkageError | ReflectiveOperationException | IOException e) {
+      LOG.warn(
+          "Native LevelDB does not load ({}): using the slower pure-Java engine. If neither"
+              + " java.io.tmpdir nor the data directory allows programs, name a directory that does"
+              + " with -D{}",
+          e,
+          DIRECTORY);
+      return false;
+    }
+  }
+
+  private static void link(Path spareDirectory) throws IOException {
+    try {
+      NativeDB.LIBRARY.load();
+    } catch (UnsatisfiedLinkError notFromTmpdir) {
+      if (System.getProperty(DIRECTORY) != null) {
+        throw notFromTmpdir;
+      }
+      delete(spareDirectory); // a crash may have left it
+      System.setProperty(DIRECTORY, Files.createDirectories(spareDirectory).toString());
+      try {
+        NativeDB.LIBRARY.load();
+      } finally {
+        System.clearProperty(DIRECTORY);
+        delete(spareDirectory);
+      }
+    }
+  }
+
+  private static void delete(Path directory) {
+    try {
+      Directories.deleteAll(directory);
+    } catch (IOException e) {
+      // Windows deletes no library that is loaded. The next start tries again.
+      LOG.debug("{} is not deleted", directory, e);
+    }
+  }
+}
