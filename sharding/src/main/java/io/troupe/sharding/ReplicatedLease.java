@@ -47,7 +47,8 @@ public final class ReplicatedLease extends Lease {
   /**
    * Returns the fencing token of a lease from {@value #CONFIG_PATH}, or empty unless that owner
    * holds it on this node. The token stays the same until the lease is released or lost. Each later
-   * acquisition, by any owner, has a greater token, also after a restore.
+   * acquisition, by any owner, has a greater token, whatever the clocks say. That holds across a
+   * restore, unless a time of day was wrong by more than a day after the backup.
    */
   public static OptionalLong fencingToken(
       ClassicActorSystemProvider system, String leaseName, String ownerName) {
@@ -76,7 +77,7 @@ public final class ReplicatedLease extends Lease {
   }
 
   /**
-   * Acquires the lease if it is free, or if earlier calls have seen it without a heartbeat for the
+   * Acquires the lease if it is free, or if the store has seen it without a heartbeat for the
    * holder's {@code heartbeat-timeout}. Otherwise the result is false; it does not wait.
    *
    * <p>Fails with {@code LeaseTimeoutException} after {@code lease-operation-timeout}. This owner

@@ -67,6 +67,74 @@ class LeaseFaultsTest {
   }
 
   @Test
+  void a_dead_holders_lease_goes_to_an_owner_that_tries_once_after_a_failover() {
+    run(
+        world -> {
+          int holder = leader(world, "troupe-lease|" + NAME);
+          insist(world, holder);
+          world.all().get(holder).crash(Loss.NOTHING);
+
+          world.pass(Duration.ofMillis(9_500));
+          assertThat(tryOnce(world, (holder + 1) % 3)).isFalse();
+          world.pass(Duration.ofSeconds(2));
+          assertThat(tryOnce(world, (holder + 2) % 3)).isTrue();
+        });
+  }
+
+  @Test
+  void a_dead_holders_lease_goes_to_a_node_that_has_just_started() {
+    run(
+        world -> {
+          insist(world, 0);
+          world.all().get(0).crash(Loss.NOTHING);
+          world.pass(Duration.ofSeconds(12));
+          restartAll(world);
+          assertThat(tryOnce(world, 0)).as("the expiry is stored").isTrue();
+
+          restartAll(world);
+          assertThat(tryOnce(world, 1)).as("no clock tells for how long all were down").isFalse();
+          world.pass(Duration.ofSeconds(11));
+          assertThat(tryOnce(world, 2)).isTrue();
+        });
+  }
+
+  @Test
+  void wrong_times_of_day_neither_end_a_lease_nor_prolong_it() {
+    run(
+        world -> {
+          insist(world, 0);
+          long token = token(world, 0);
+          for (int days : List.of(-3, 3)) {
+            world.setTimeOfDayError(0, Duration.ofDays(days));
+            world.setTimeOfDayError(1, Duration.ofDays(-days));
+            world.pass(Duration.ofSeconds(12));
+            assertThat(tryOnce(world, 1)).isFalse();
+            assertThat(token(world, 0)).isEqualTo(token);
+          }
+
+          world.all().get(0).crash(Loss.NOTHING);
+          world.pass(Duration.ofSeconds(12));
+          assertThat(answer(world, lease(world, 1).acquire())).isTrue();
+          assertThat(token(world, 1)).isGreaterThan(token);
+        });
+  }
+
+  private static void restartAll(StoreWorld world) {
+    world.all().stream().filter(it -> it.life() != null).forEach(it -> it.crash(Loss.NOTHING));
+    world.all().forEach(ActorNode::restart);
+  }
+
+  /** Asks under a name that has never asked before. */
+  private static boolean tryOnce(StoreWorld world, int node) {
+    String owner = "run-" + world.time().nowNanos();
+    return answer(
+        world,
+        LeaseProvider.get(system(world, node))
+            .getLease(NAME, ReplicatedLease.CONFIG_PATH, owner)
+            .acquire());
+  }
+
+  @Test
   void an_acquisition_that_commits_after_its_timeout_is_given_back() {
     run(
         world -> {

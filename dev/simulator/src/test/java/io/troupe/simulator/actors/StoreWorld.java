@@ -7,6 +7,8 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.Recipe;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,6 +29,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   private final Function<EntityContext<String>, Behavior<String>> entities;
   private final Consumer<StoreWorld> test;
+  private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private Predicate<Parcel> isLost = parcel -> false;
 
   /**
@@ -70,6 +73,15 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   @Override
   void recover() {
     test.accept(this);
+  }
+
+  void setTimeOfDayError(int node, Duration error) {
+    clockErrors.put(nodes().get(node), error);
+  }
+
+  @Override
+  Duration timeOfDayAhead(NodeId node) {
+    return clockErrors.getOrDefault(node, Duration.ZERO);
   }
 
   /** Shows each parcel to {@code which} from now on, and loses those that it accepts. */

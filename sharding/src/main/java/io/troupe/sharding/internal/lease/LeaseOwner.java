@@ -153,7 +153,7 @@ public final class LeaseOwner {
         .read()
         .thenCompose(
             found -> {
-              if (!mayTake(found) || mine.isDone() || writesLeft == 0) {
+              if (!mayTake(lease, found) || mine.isDone() || writesLeft == 0) {
                 return completedStage(false);
               }
               ChangeState change = lease.replacing(found.revision(), own);
@@ -170,10 +170,13 @@ public final class LeaseOwner {
             });
   }
 
-  /** The timeout is that of the holder, whose settings may differ. */
-  private synchronized boolean mayTake(Reading found) {
+  /**
+   * The shard's replicas free a lease that has expired. Those of an earlier release do not, so this
+   * owner counts, too. The timeout is that of the holder, whose settings may differ.
+   */
+  private synchronized boolean mayTake(StoredLease lease, Reading found) {
     long holder = found.lease().getHolder();
-    if (holder == 0 || holder == own.getHolder()) {
+    if (holder == 0 || holder == own.getHolder() || lease.hasExpired(found)) {
       return true;
     }
     long now = run.clock().getAsLong();

@@ -12,18 +12,17 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.HeldLeases;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /** Reads and replaces the durable state of one lease. Thread-safe. */
 record StoredLease(Shard shard, String id, NodeRun run) {
-  private static final int VERSION = 1;
-
   /** The id of Pekko's serializer for arrays of bytes, so that any reader can load the state. */
   private static final int BYTES_SERIALIZER = 4;
 
-  static final LeaseRecord FREE = LeaseRecord.newBuilder().setVersion(VERSION).build();
+  static final LeaseRecord FREE = HeldLeases.FREE;
 
   /**
    * The state at one moment.
@@ -57,6 +56,11 @@ record StoredLease(Shard shard, String id, NodeRun run) {
                     state.getRevision(), state.getChange(), state.getOffset(), decode(id, state)));
   }
 
+  /** Returns whether this node's replica, if it has one, knows that a write has expired. */
+  boolean hasExpired(Reading found) {
+    return shard.link().leases().hasExpired(id, found.change());
+  }
+
   static Serialized encode(LeaseRecord lease) {
     return Serialized.newBuilder()
         .setSerializerId(BYTES_SERIALIZER)
@@ -71,10 +75,10 @@ record StoredLease(Shard shard, String id, NodeRun run) {
     String what = "the durable state " + Printable.of(id);
     try {
       LeaseRecord lease = LeaseRecord.parseFrom(state.getState().getPayload());
-      if (lease.getVersion() != VERSION) {
+      if (lease.getVersion() != HeldLeases.VERSION) {
         throw new IllegalStateException(
             "%s is no lease of version %d: upgrade this node, or give the lease another name"
-                .formatted(what, VERSION));
+                .formatted(what, HeldLeases.VERSION));
       }
       return lease;
     } catch (InvalidProtocolBufferException e) {

@@ -101,7 +101,7 @@ final class Tenure {
     if (isStored == null) {
       stored.shard().schedule(interval, () -> send(heartbeat, firstSentNanos));
     } else if (!isStored) {
-      lose("another owner has taken it");
+      lose("it has expired in the store, or another owner has taken it");
     } else if (extend(firstSentNanos)) {
       scheduleHeartbeat(heartbeat.getRevision(), firstSentNanos);
     }

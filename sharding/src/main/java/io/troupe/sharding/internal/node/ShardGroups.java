@@ -42,7 +42,7 @@ record ShardGroups(
     ShardMemory memory =
         new ShardMemory(shared.settings().unwrittenBytes(), shared.settings().cacheBytes());
     for (int number = 0; number < count; number++) {
-      ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock());
+      ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock(), shared.clock());
       LocalReplica<Command, Query, Reply> replica =
           LocalReplica.open(
               host,

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Does for this node's replicas what no request asks for: has them remove deleted events and
- * compare their {@link Digest}s, has their receipts expire, and raises the level of compatibility
- * when all nodes understand it. It sends nothing for a shard that is idle.
+ * compare their {@link Digest}s, has their receipts and leases expire, and raises the level of
+ * compatibility when all nodes understand it. It sends nothing for a shard that is idle.
  */
 final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -73,6 +73,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private final long[] reportedIndex;
   private final boolean[] isWriting;
   private final List<ReceiptExpiry> expiries;
+  private final List<LeaseExpiry> leases;
   private final long ticksPerCheckpoint;
   private boolean isPurging;
   private long ticks;
@@ -86,6 +87,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     this.ticksPerCheckpoint = setup.shared().settings().compareInterval().dividedBy(INTERVAL);
     ActorRef<Event> self = context.getSelf();
     this.expiries = setup.shards().stream().map(shard -> expiryOf(shard, setup, self)).toList();
+    this.leases = setup.shards().stream().map(LeaseExpiry::new).toList();
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
   }
 
@@ -131,6 +133,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     setup.links().forEach(link -> link.cuts().age(INTERVAL));
     setup.shards().forEach(this::compareDigests);
     expiries.forEach(ReceiptExpiry::tick);
+    leases.forEach(expiry -> expiry.tick(INTERVAL));
     return isPurging ? this : onPurge(new PurgeRound(0, false));
   }
 

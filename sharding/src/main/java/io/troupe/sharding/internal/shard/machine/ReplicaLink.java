@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ public final class ReplicaLink {
 
   private final LargeItems largeItems;
   private final OffsetClock offsetClock;
+  private final HeldLeases leases;
   private final FrozenCuts cuts = new FrozenCuts();
   private final LeaderPromises promises = new LeaderPromises();
   private volatile Status status = new Status(false, false, false, 0, 0);
@@ -46,7 +48,8 @@ public final class ReplicaLink {
   private volatile boolean hasAnnouncedViews;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
-  public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock) {
+  public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
+    this.leases = new HeldLeases(nanos);
     this.largeItems = largeItems;
     this.offsetClock = offsetClock;
   }
@@ -128,6 +131,10 @@ public final class ReplicaLink {
 
   void publish(StoredReceipts now) {
     receipts = now;
+  }
+
+  public HeldLeases leases() {
+    return leases;
   }
 
   boolean isWatched() {

@@ -134,7 +134,17 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.events =
         new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
     this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
-    this.states = new States(keys, overlay, events, digest, counters, stateIndex, recent, changes);
+    this.states =
+        new States(
+            keys,
+            overlay,
+            events,
+            digest,
+            counters,
+            stateIndex,
+            recent,
+            changes,
+            link.leases()::onStored);
     this.views = new ShardViews(keys, overlay, digest, streams);
     this.rows =
         new ShardRows(
@@ -219,6 +229,15 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     publishStatus();
     publishNoRows();
     publishRows();
+    readLeases();
+  }
+
+  /** The timeout of a lease that a restore has loaded begins when the shard is opened. */
+  private void readLeases() {
+    link.leases().clear();
+    if (!loading.isLoading()) {
+      states.announceLeases();
+    }
   }
 
   private void publishNoRows() {
@@ -283,7 +302,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return switch (command.getBodyCase()) {
       case LOAD -> {
         views.startOver();
-        yield loading.apply(command.getLoad());
+        Reply reply = loading.apply(command.getLoad());
+        readLeases();
+        yield reply;
       }
       case CLAIM -> events.claim(command.getClaim());
       case CLAIM_TYPE -> events.claim(command.getClaimType());
@@ -476,6 +497,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   public void destroy() {
     memory.remove(keys.shard());
     link.cuts().endAll();
+    link.leases().clear();
     overlay.forget();
     streams.reset();
     offsetIndex.reset();

@@ -40,7 +40,7 @@ public final class OneShard implements AutoCloseable {
   private final int cacheBytes;
   private final List<Command> log = new ArrayList<>();
   private final ReplicaLink link =
-      new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0));
+      new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0), () -> 0);
   private final LongAdder bytesMoved = new LongAdder();
   private final LongAdder compactions = new LongAdder();
   private final LongAdder reads = new LongAdder();

@@ -19,7 +19,7 @@ class ShardMemoryTest {
         1_021,
         Durability.atOpening(database, shard),
         memory,
-        new ReplicaLink(new LargeItems(1 << 20), new OffsetClock(() -> 0)));
+        new ReplicaLink(new LargeItems(1 << 20), new OffsetClock(() -> 0), () -> 0));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Refused;
@@ -13,6 +14,7 @@ import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /** The durable states of a shard's persistence ids. A deletion keeps its revision, for ever. */
 public final class States {
@@ -28,7 +30,11 @@ public final class States {
   private final StateIndex index;
   private final RecentChanges recent;
   private final ChangeIndex changes;
+  private final BiConsumer<String, StateRecord> onLease;
 
+  /**
+   * @param onLease is told of each state that is stored under the id of a lease
+   */
   public States(
       ShardKeys keys,
       Overlay overlay,
@@ -37,7 +43,9 @@ public final class States {
       Counters counters,
       StateIndex index,
       RecentChanges recent,
-      ChangeIndex changes) {
+      ChangeIndex changes,
+      BiConsumer<String, StateRecord> onLease) {
+    this.onLease = onLease;
     this.changes = changes;
     this.keys = keys;
     this.overlay = overlay;
@@ -143,6 +151,21 @@ public final class States {
     digest.add(value);
     overlay.put(keys.state(id), value);
     changes.stateChanged(id);
+    if (LeaseIds.includes(id)) {
+      onLease.accept(id, record.build());
+    }
+  }
+
+  /** Tells of all stored leases, after the state was opened or replaced. */
+  public void announceLeases() {
+    byte[] prefix = keys.state(LeaseIds.of(""));
+    overlay.scan(
+        prefix,
+        prefix,
+        (key, value) -> {
+          onLease.accept(ShardKeys.idInState(key), Overlay.parse(value, StateRecord.parser()));
+          return true;
+        });
   }
 
   /**

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Targets;
@@ -33,11 +34,13 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
+import io.troupe.sharding.internal.shard.machine.HeldLeases;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +53,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
@@ -359,6 +363,45 @@ class LoadingTest {
 
     assertThat(restore(BackupChoice.withId("1-1.0"))).isInstanceOf(AdminResult.Done.class);
     assertThat(fresh.passed()).isGreaterThan(yearsAhead);
+  }
+
+  /** Writes the only lease of a store, and returns the fencing token. */
+  private static long acquire(MachineStore store, long revision, long millis) {
+    String id = LeaseIds.of("billing");
+    Command.Builder write = putState(id, revision, millis, "").toBuilder();
+    write
+        .getChangeStateBuilder()
+        .setRevision(revision)
+        .setChange(millis)
+        .setTimestamp(millis)
+        .getStateBuilder()
+        .setPayload(HeldLeases.FREE.toBuilder().setHolder(1).build().toByteString());
+    assertThat(store.write(id, write.build()).hasDone()).isTrue();
+    return store.heldLeases().get(0).state().getOffset();
+  }
+
+  @Test
+  void a_replica_watches_a_lease_that_came_with_a_restore_or_a_snapshot() throws IOException {
+    acquire(old, 1, NOW);
+    backUp();
+
+    restore(BackupChoice.newest());
+    assertThat(fresh.heldLeases()).hasSize(1);
+    fresh.reload();
+    assertThat(fresh.heldLeases()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "300, 0"})
+  void tokens_grow_with_any_clock_before_the_backup_and_one_a_day_ahead_after_it(
+      int daysBefore, int daysAfter) throws IOException {
+    acquire(old, 1, NOW + Duration.ofDays(daysBefore).toMillis());
+    backUp();
+    long last = acquire(old, 2, NOW + Duration.ofDays(daysAfter).toMillis());
+
+    restore(BackupChoice.newest());
+
+    assertThat(acquire(fresh, 2, NOW + 1)).isGreaterThan(last);
   }
 
   @Test

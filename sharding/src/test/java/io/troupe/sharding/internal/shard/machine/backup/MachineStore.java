@@ -48,6 +48,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Durability;
+import io.troupe.sharding.internal.shard.machine.HeldLeases;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
@@ -94,7 +95,7 @@ final class MachineStore implements Destination, AutoCloseable {
     this.founded = founded;
     this.database = StateDatabase.open(directory.resolve("store-" + founded), useNative, 1 << 20);
     for (int shard = 0; shard < shards; shard++) {
-      links.add(new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0)));
+      links.add(new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0), () -> 0));
       machines.add(newMachine(shard));
     }
   }
@@ -119,6 +120,10 @@ final class MachineStore implements Destination, AutoCloseable {
       }
       machine.restore(new ByteArrayInputStream(snapshot));
     }
+  }
+
+  List<HeldLeases.Held> heldLeases() {
+    return links.stream().flatMap(link -> link.leases().all().stream()).toList();
   }
 
   /** Applies a command as a numbered request. */
