@@ -35,17 +35,17 @@ public record HttpSettings(
     requireKnown(config.getConfig("troupe.app"), "troupe.app", Set.of("http"));
     Config http = config.getConfig(PATH);
     requireKnown(http, PATH, KEYS);
-    int port = http.getInt("port");
+    int port = config.getInt(PATH + ".port");
     require(port >= 0 && port <= 65_535, http, "port", "use 1 to 65535, or 0 for any free port");
-    long maxBodyBytes = http.getBytes("max-body-bytes");
+    long maxBodyBytes = config.getBytes(PATH + ".max-body-bytes");
     require(maxBodyBytes >= 1, http, "max-body-bytes", "it must be at least 1");
     requireFits(maxBodyBytes, config, http);
-    Duration bodyTimeout = http.getDuration("body-timeout");
+    Duration bodyTimeout = config.getDuration(PATH + ".body-timeout");
     require(bodyTimeout.toMillis() >= 1, http, "body-timeout", "it must be at least 1 ms");
-    Duration shutdownTimeout = http.getDuration("shutdown-timeout");
+    Duration shutdownTimeout = config.getDuration(PATH + ".shutdown-timeout");
     require(!shutdownTimeout.isNegative(), http, "shutdown-timeout", "it must not be negative");
     return new HttpSettings(
-        http.getString("host"), port, (int) maxBodyBytes, bodyTimeout, shutdownTimeout);
+        config.getString(PATH + ".host"), port, (int) maxBodyBytes, bodyTimeout, shutdownTimeout);
   }
 
   private static void requireKnown(Config config, String path, Set<String> known) {

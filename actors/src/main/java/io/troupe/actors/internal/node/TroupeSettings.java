@@ -59,6 +59,7 @@ record TroupeSettings(
       KnownKeys.check(system, loader);
       TroupeSettings settings = read(system, self, NodeModules.load(system, loader));
       settings.checkSections();
+      LateKeys.check(system, loader);
       requireFrames(system);
       return settings;
     } catch (ConfigException wrong) {
@@ -121,9 +122,7 @@ record TroupeSettings(
     GroupSettingsReader groups = new GroupSettingsReader(this);
     namesIn("troupe.groups").forEach(groups::check);
     modules.forEach(module -> module.groupOptions().forEach(groups::check));
-    if (journalPluginId.isEmpty()) {
-      NodeJournal.checkEmbedded(config);
-    }
+    NodeJournal.checkEmbedded(config);
     namesIn("troupe.synods").forEach(id -> QuorumChoice.read(config, Addressee.synod(id)));
     namesIn("troupe.registers").forEach(id -> QuorumChoice.read(config, Addressee.register(id)));
   }

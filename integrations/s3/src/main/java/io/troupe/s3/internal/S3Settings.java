@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,8 @@ record S3Settings(
     Duration timeout,
     int maxAttempts) {
   private static final String SECTION = "troupe.s3.";
+  private static final Set<String> REQUIRED =
+      Set.of("region", "access-key-id", "secret-access-key");
   private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,62}");
   private static final Pattern KEY_ID = Pattern.compile("\\p{Graph}+");
 
@@ -37,24 +40,38 @@ record S3Settings(
    * @param values returns the value of a whole key, such as {@code troupe.s3.region}
    */
   static S3Settings read(Function<String, Optional<String>> values) throws IOException {
-    Function<String, Optional<String>> section = key -> values.apply(SECTION + key);
     try {
-      Optional<URI> endpoint = section.apply("endpoint").map(S3Settings::endpoint);
-      return new S3Settings(
-          endpoint,
-          section
-              .apply("region")
-              .or(() -> endpoint.map(any -> "us-east-1"))
-              .filter(REGION.asMatchPredicate())
-              .orElseThrow(() -> wrong("region", "the bucket's region, such as eu-central-1")),
-          flag(section, "path-style", endpoint.isPresent()),
-          flag(section, "conditional-writes", true),
-          keys(section),
-          Duration.ofSeconds(number(section, "timeout-seconds", 60, 3_600)),
-          number(section, "max-attempts", 5, 20));
+      return of(key -> values.apply(SECTION + key));
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * Checks the values that a section has. The environment may give those that it lacks.
+   *
+   * @throws IllegalArgumentException if a value is wrong
+   */
+  static void checkGiven(Function<String, Optional<String>> section) {
+    of(
+        key ->
+            section.apply(key).or(() -> Optional.of("any").filter(any -> REQUIRED.contains(key))));
+  }
+
+  private static S3Settings of(Function<String, Optional<String>> section) {
+    Optional<URI> endpoint = section.apply("endpoint").map(S3Settings::endpoint);
+    return new S3Settings(
+        endpoint,
+        section
+            .apply("region")
+            .or(() -> endpoint.map(any -> "us-east-1"))
+            .filter(REGION.asMatchPredicate())
+            .orElseThrow(() -> wrong("region", "the bucket's region, such as eu-central-1")),
+        flag(section, "path-style", endpoint.isPresent()),
+        flag(section, "conditional-writes", true),
+        keys(section),
+        Duration.ofSeconds(number(section, "timeout-seconds", 60, 3_600)),
+        number(section, "max-attempts", 5, 20));
   }
 
   private static URI endpoint(String text) {
@@ -76,7 +93,7 @@ record S3Settings(
   private static Optional<Keys> keys(Function<String, Optional<String>> section) {
     Optional<String> id = section.apply("access-key-id");
     Optional<String> secret = section.apply("secret-access-key");
-    if (id.isEmpty() && secret.isEmpty() && flag(section, "default-credentials", false)) {
+    if (flag(section, "default-credentials", false) && id.isEmpty() && secret.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -28,7 +28,7 @@ final class SettingSources {
   }
 
   /** A secret that comes from a file often ends with a line break. */
-  private static Optional<String> unlessBlank(@Nullable String value) {
+  static Optional<String> unlessBlank(@Nullable String value) {
     return Optional.ofNullable(value).map(String::strip).filter(text -> !text.isEmpty());
   }
 

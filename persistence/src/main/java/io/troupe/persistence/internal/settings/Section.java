@@ -132,6 +132,11 @@ public final class Section {
     return within(key, "use a number from " + least + " to " + most, config::getInt, least, most);
   }
 
+  /** Returns a number of 0 or more, which need not be whole. */
+  public double factor(String key) {
+    return within(key, "use a number of 0 or more, such as 0.5", config::getDouble, 0.0, null);
+  }
+
   public long bytes(String key, long least) {
     return within(key, "use a size of " + size(least) + " or more", config::getBytes, least, null);
   }

@@ -10,9 +10,11 @@ import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.EntitySettings;
+import io.troupe.sharding.internal.common.LeaseTimes;
 import io.troupe.sharding.internal.common.LeaveSettings;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.common.ViewSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,17 +59,21 @@ public final class StoreModule implements NodeModule {
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
     ScratchSpace.read(config);
+    ViewSettings.read(config);
+    LeaseTimes.check(config);
     StoreSettings.downAfter(config);
     LeaveSettings.read(config).warning().ifPresent(warnings::add);
     RestoreGate.isEnabledIn(config);
     EntitySettings entities = EntitySettings.read(config);
+    Section store = StoreSettings.section(config);
+    store.text("query.write-plugin");
     WritePlugin.of(
         config,
         config.getConfig(SECTION + "query"),
         SECTION + "query",
         SECTION + "journal",
         "class");
-    Section store = StoreSettings.section(config);
+
     if (entities.maxHeldMessages() < 1) {
       warnings.add(
           tooSmall(store, "entities.max-held-messages", "messages that must wait are dropped"));

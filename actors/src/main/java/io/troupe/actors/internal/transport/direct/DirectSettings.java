@@ -30,12 +30,12 @@ public record DirectSettings(
    */
   public static Optional<DirectSettings> read(Config system, Address self) {
     Section direct = Section.of(system, SECTION, TroupeConfigurationException::new);
-    if (!direct.flag("enabled") || !self.hasGlobalScope()) {
-      return Optional.empty();
-    }
     int port = direct.number("port", 0, 65_535);
     int boundPort =
         direct.text("bind-port").isEmpty() ? port : direct.number("bind-port", 0, 65_535);
+    if (!direct.flag("enabled") || !self.hasGlobalScope()) {
+      return Optional.empty();
+    }
     String client = system.getString(ARTERY + "advanced.tcp.outbound-client-hostname");
     return Optional.of(
         new DirectSettings(

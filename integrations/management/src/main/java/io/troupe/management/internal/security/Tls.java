@@ -66,15 +66,16 @@ public record Tls(SSLContext context, boolean asksForCertificates) {
   }
 
   private static Optional<KeyStore> load(Section section, String key) {
-    return section.file(key).map(file -> load(section, key, file));
+    char[] password = section.text(key + "-password").toCharArray();
+    return section.file(key).map(file -> load(section, key, file, password));
   }
 
-  private static KeyStore load(Section section, String key, Path file) {
+  private static KeyStore load(Section section, String key, Path file, char[] password) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw section.invalid(key, file + " is not a file that this process can read");
     }
     try {
-      return KeyStore.getInstance(file.toFile(), section.text(key + "-password").toCharArray());
+      return KeyStore.getInstance(file.toFile(), password);
     } catch (IOException | GeneralSecurityException e) {
       throw section.invalid(
           key,
