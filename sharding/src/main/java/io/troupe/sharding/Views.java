@@ -50,9 +50,9 @@ public final class Views {
   }
 
   /**
-   * Reads a page, from all types that this node has started with the view. While the view is being
-   * built, the read waits if little is left to do, and otherwise fails with {@link
-   * ViewNotReadyException}.
+   * Reads a page, from all types that this node or the leader of a shard has started with the view.
+   * While the view is being built, the read waits if little is left to do, and otherwise fails with
+   * {@link ViewNotReadyException}.
    *
    * @throws IllegalStateException if this node has started no type with the view
    * @throws IllegalArgumentException if the view was declared with another class of values

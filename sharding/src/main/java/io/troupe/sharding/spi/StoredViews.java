@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.internal.common.ViewKeys;
@@ -18,10 +19,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -35,6 +32,7 @@ public final class StoredViews {
   /**
    * One view in all shards.
    *
+   * @param name with {@code @} and the version, unless that is 1
    * @param types that have rows in it
    * @param done the entities whose rows were made in the present build, of {@code total}
    * @param failure names an entity whose rows cannot be made, and says why
@@ -80,37 +78,36 @@ public final class StoredViews {
 
   /** Returns the views that any shard keeps, by name. */
   public CompletionStage<List<Summary>> list() {
-    return reads.kept().thenApply(StoredViews::summaries);
+    return reads
+        .kept()
+        .thenCompose(
+            kept ->
+                Stages.all(
+                    ViewState.typesByView(kept).entrySet().stream()
+                        .map(view -> summary(kept, view.getKey(), view.getValue()))));
   }
 
-  private static List<Summary> summaries(List<KeptViews> shards) {
-    SortedMap<String, SortedSet<String>> types = new TreeMap<>();
-    shards.stream()
-        .flatMap(shard -> shard.getViewsList().stream())
-        .filter(view -> !view.getIsDropped())
-        .forEach(
-            view ->
-                types.computeIfAbsent(view.getName(), name -> new TreeSet<>()).add(view.getType()));
-    return summaries(shards, types);
+  private CompletionStage<Summary> summary(
+      List<KeptViews> kept, String name, Collection<String> types) {
+    return reads.state(kept, name, types).thenApply(state -> summary(name, types, state));
+  }
+
+  private static Summary summary(String name, Collection<String> types, ViewState state) {
+    return new Summary(
+        name,
+        List.copyOf(types),
+        state.rows(),
+        state.isReady(),
+        state.done(),
+        state.total(),
+        state.failure());
   }
 
   /** Adds up what some shards keep of views, whose types are given by their names. */
   static List<Summary> summaries(
       List<KeptViews> shards, Map<String, ? extends Collection<String>> types) {
     List<Summary> all = new ArrayList<>();
-    types.forEach(
-        (name, its) -> {
-          ViewState state = ViewState.of(shards, name, its);
-          all.add(
-              new Summary(
-                  name,
-                  List.copyOf(its),
-                  state.rows(),
-                  state.isReady(),
-                  state.done(),
-                  state.total(),
-                  state.failure()));
-        });
+    types.forEach((name, its) -> all.add(summary(name, its, ViewState.of(shards, name, its))));
     return all;
   }
 

@@ -50,6 +50,32 @@ final class Note {
     };
   }
 
+  /** Has the number of its events as its text, so that a lost event shows. */
+  static Behavior<Write> counting(PersistenceId id) {
+    return new EventSourcedBehavior<Write, String, String>(id) {
+      @Override
+      public String emptyState() {
+        return "0";
+      }
+
+      @Override
+      public CommandHandler<Write, String, String> commandHandler() {
+        return (state, write) ->
+            Effect().persist(write.text()).thenReply(write.replyTo(), after -> after);
+      }
+
+      @Override
+      public EventHandler<String, String> eventHandler() {
+        return (state, text) -> Integer.toString(Integer.parseInt(state) + 1);
+      }
+
+      @Override
+      public RetentionCriteria retentionCriteria() {
+        return RetentionCriteria.snapshotEvery(10, 1).withDeleteEventsOnSnapshot();
+      }
+    };
+  }
+
   /** Only Pekko's Scala API can delete a state. */
   @SuppressWarnings("unchecked") // Java does not see that this Scala trait is a behavior
   static Behavior<Write> withState(PersistenceId id) {

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Views and lists as an application uses them, on one node with several shards. */
 class ViewsTest {
 
-  private static final String SETTINGS =
+  static final String SETTINGS =
       """
       pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
       pekko.persistence.journal.plugin = troupe.sharding.journal
@@ -62,7 +62,7 @@ class ViewsTest {
       troupe.sharding.shards = 3
       """;
 
-  private static final Consumer<Progress> UNSEEN = progress -> {};
+  static final Consumer<Progress> UNSEEN = progress -> {};
 
   private static TestCluster cluster;
   private static ActorSystem<?> node;
@@ -87,8 +87,8 @@ class ViewsTest {
     }
   }
 
-  /** The types whose names end with "State" have durable states. */
-  private static EntityTypeKey<Write> start(
+  /** The types whose names end with "State" have durable states. "Counted" counts. */
+  static EntityTypeKey<Write> start(
       ActorSystem<?> on, String name, UnaryOperator<DurableEffects<Write, Void, Object>> views) {
     EntityTypeKey<Write> type = EntityTypeKey.create(Write.class, name);
     ReplicatedSharding.get(on)
@@ -97,18 +97,21 @@ class ViewsTest {
                 type,
                 it -> {
                   PersistenceId id = PersistenceId.of(name, it.getEntityId());
+                  if (name.equals("Counted")) {
+                    return Note.counting(id);
+                  }
                   return name.endsWith("State") ? Note.withState(id) : Note.withEvents(id);
                 }),
             views.apply(DurableEffects.none(type)));
     return type;
   }
 
-  private static EntityTypeKey<Write> start(ActorSystem<?> on, String name, View<Integer> view) {
+  static EntityTypeKey<Write> start(ActorSystem<?> on, String name, View<Integer> view) {
     return start(
         on, name, effects -> effects.view(view, (text, rows) -> words((String) text, rows)));
   }
 
-  private static CompletionStage<String> ask(
+  static CompletionStage<String> ask(
       ActorSystem<?> on, EntityTypeKey<Write> type, String id, String text) {
     return ReplicatedSharding.get(on)
         .entityRefOnce(type, id)
@@ -119,21 +122,21 @@ class ViewsTest {
     get(ask(node, type, id, text));
   }
 
-  private static List<String> all(ActorSystem<?> on, ViewQuery<?> query) {
+  static List<String> all(ActorSystem<?> on, ViewQuery<?> query) {
     return get(
         Views.get(on).stream(query)
             .map(row -> row.key().text(0) + ":" + row.entityId())
             .runWith(Sink.seq(), on));
   }
 
-  private static Throwable failureOf(CompletionStage<?> stage) {
+  static Throwable failureOf(CompletionStage<?> stage) {
     return Stages.causeOf(
         get(
             stage.handle(
                 (value, failure) -> failure == null ? new AssertionError(value) : failure)));
   }
 
-  private static void done(CompletionStage<? extends AdminResult<?>> job) {
+  static void done(CompletionStage<? extends AdminResult<?>> job) {
     assertThat(get(job)).isInstanceOf(AdminResult.Done.class);
   }
 

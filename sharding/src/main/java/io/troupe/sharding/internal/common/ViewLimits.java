@@ -24,6 +24,9 @@ public final class ViewLimits {
   /** The most rows or ids of a page. */
   public static final int MAX_PAGE = 1_000;
 
+  /** From this compatibility level on, the shards say which types a view has. */
+  public static final int LEVEL_OF_TYPES = 4;
+
   private ViewLimits() {}
 
   /**

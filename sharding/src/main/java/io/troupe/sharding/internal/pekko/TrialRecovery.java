@@ -57,8 +57,8 @@ public final class TrialRecovery {
 
   /** The stores to recover from. A method throws if there is no such store. */
   public interface Stores {
-    /** Returns the journal for a behavior that names {@code own}. */
-    Plugin journal(Plugin own);
+    /** Returns the journal for a behavior that names these plugins. */
+    Plugin journal(Plugin own, Plugin ownSnapshots);
 
     Plugin snapshotStore(Plugin own);
 
@@ -135,16 +135,16 @@ public final class TrialRecovery {
       throw new IllegalArgumentException(
           "Replicated Event Sourcing writes after a recovery: leave this type out");
     }
-    Plugin journal =
-        stores.journal(
-            new Plugin(
-                own.journalPluginId().getOrElse(() -> ""),
-                OptionConverters.toJava(own.journalPluginConfig())));
-    Plugin snapshots =
-        stores.snapshotStore(
-            new Plugin(
-                own.snapshotPluginId().getOrElse(() -> ""),
-                OptionConverters.toJava(own.snapshotPluginConfig())));
+    Plugin ownJournal =
+        new Plugin(
+            own.journalPluginId().getOrElse(() -> ""),
+            OptionConverters.toJava(own.journalPluginConfig()));
+    Plugin ownSnapshots =
+        new Plugin(
+            own.snapshotPluginId().getOrElse(() -> ""),
+            OptionConverters.toJava(own.snapshotPluginConfig()));
+    Plugin journal = stores.journal(ownJournal, ownSnapshots);
+    Plugin snapshots = stores.snapshotStore(ownSnapshots);
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
     return (Behavior<Object>)
         ((EventSourcedBehaviorImpl<Object, Object, Object>) WrappedHandlers.copy(own, noCommands))

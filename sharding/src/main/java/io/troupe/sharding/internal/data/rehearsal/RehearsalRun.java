@@ -78,7 +78,8 @@ public final class RehearsalRun {
     this.plan = plan;
     this.job = job;
     this.source = new SourceStores(system.classicSystem(), plan.source());
-    this.troupe = new ReadOnlyStores(system.classicSystem());
+    this.troupe =
+        ReadOnlyStores.ofCopy(system.classicSystem(), plan.source().snapshotStore().isPresent());
   }
 
   public Rehearsal.Result run() throws IOException {

@@ -29,7 +29,7 @@ final class SourceStores implements TrialRecovery.Stores {
   }
 
   @Override
-  public Plugin journal(Plugin own) {
+  public Plugin journal(Plugin own, Plugin ownSnapshots) {
     return new Plugin(
         source.journal().orElseThrow(() -> lacks("journal", "withJournal")), own.config());
   }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -29,16 +30,18 @@ import org.jspecify.annotations.Nullable;
 public final class NodeViews {
 
   private final ActorSystem<?> system;
+  private final Steps steps;
   private final Executor usersCode;
   private final ViewReads reads;
   private final ConcurrencyLimit recoveries;
   private final Map<String, RecoveredRows> types = new ConcurrentSkipListMap<>();
   private final CompletionStage<List<ViewBuilder>> builders;
+  private final AtomicLong lastStartNanos = new AtomicLong();
   private @Nullable ReadOnlyStores stores;
 
   public NodeViews(ActorSystem<?> system, NodeId self, ShardAccess access) {
     Section settings = StoreSettings.section(system.settings().config());
-    Steps steps = Steps.of(system);
+    this.steps = Steps.of(system);
     this.system = system;
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.reads = new ViewReads(system, access);
@@ -49,7 +52,8 @@ public final class NodeViews {
             self,
             steps,
             types,
-            settings.duration("views.drop-after", Duration.ofSeconds(1), Duration.ofDays(366)));
+            settings.duration("views.drop-after", Duration.ofSeconds(1), Duration.ofDays(366)),
+            lastStartNanos::get);
     this.builders =
         access
             .open()
@@ -123,8 +127,9 @@ public final class NodeViews {
     if (type.views().isEmpty()) {
       return;
     } else if (stores == null) {
-      stores = new ReadOnlyStores(system.classicSystem());
+      stores = ReadOnlyStores.ofEntities(system.classicSystem());
     }
+    lastStartNanos.set(steps.nowNanos());
     types.put(
         type.type(), new RecoveredRows(system, type, behaviors, stores, recoveries, usersCode));
     builders.thenAccept(all -> all.forEach(ViewBuilder::wake));

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
@@ -57,13 +58,29 @@ final class ViewBuilder {
   private static final Duration LASTING_FAILURE = Duration.ofSeconds(3);
   private static final Duration LAST_RETRY = Duration.ofMinutes(1);
 
+  /** A node may take so long between the starts of two types of a view. */
+  private static final Duration BETWEEN_TYPES = Duration.ofSeconds(30);
+
   /**
    * The parts that the builders of a node share.
    *
    * @param types those that this node has started with views, by name
    * @param dropAfter how long this node must lead a shard before it drops a view that it lacks
+   * @param lastStartNanos when the last of the types was started
    */
-  record Setup(NodeId self, Steps steps, Map<String, RecoveredRows> types, Duration dropAfter) {}
+  record Setup(
+      NodeId self,
+      Steps steps,
+      Map<String, RecoveredRows> types,
+      Duration dropAfter,
+      LongSupplier lastStartNanos) {
+
+    /** Returns from when on this node is taken to have started all types of its views. */
+    long allStartedNanos() {
+      return lastStartNanos.getAsLong()
+          + Math.min(dropAfter.toNanos() / 20, BETWEEN_TYPES.toNanos());
+    }
+  }
 
   /** A pass through the marked entities of one view. */
   private static final class Pass {
@@ -180,6 +197,11 @@ final class ViewBuilder {
         waitNanos = view.getIsDropped() ? 0 : leadsFromNanos + setup.dropAfter().toNanos() - now;
         if (waitNanos <= 0) {
           work.add(() -> drop(view));
+        } else if (goesOnWithoutType(view)) {
+          waitNanos = Math.min(waitNanos, setup.allStartedNanos() - now);
+          if (waitNanos <= 0) {
+            work.add(() -> withdraw(view));
+          }
         }
       } else if (view.getOutdated() > 0 && !view.hasNextId()) {
         Pass pass = passes.computeIfAbsent(view.getNumber(), number -> new Pass(now));
@@ -197,15 +219,36 @@ final class ViewBuilder {
     return work.get(Math.floorMod(turn++, work.size())).get().thenApply(done -> true);
   }
 
-  /** Returns the views that the shard does not keep, or whose entities it has not all marked. */
+  /**
+   * Returns the views that the shard does not keep, has withdrawn, or whose entities it has not all
+   * marked.
+   */
   private static List<String> unlisted(TypeViews type, KeptViews kept) {
     List<String> names = new ArrayList<>(type.names());
     for (KeptView view : kept.getViewsList()) {
-      if (view.getType().equals(type.type()) && !view.getIsDropped() && !view.hasNextId()) {
+      if (view.getType().equals(type.type())
+          && !view.getIsDropped()
+          && !view.getIsWithdrawn()
+          && !view.hasNextId()) {
         names.remove(view.getName());
       }
     }
     return names;
+  }
+
+  /** Returns whether readers are told of a type, although this node has the view without it. */
+  private boolean goesOnWithoutType(KeptView view) {
+    return shard.namesTypesOfViews()
+        && !view.getIsWithdrawn()
+        && setup.types().values().stream()
+            .anyMatch(other -> other.views().names().contains(view.getName()));
+  }
+
+  private CompletionStage<?> withdraw(KeptView view) {
+    return write(
+        Command.newBuilder()
+            .setKeepViews(
+                KeepViews.newBuilder().setType(view.getType()).addWithdrawn(view.getName())));
   }
 
   private void wakeAfter(long nanos) {

@@ -10,21 +10,19 @@ import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.views.KeptViews;
-import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadEntities;
 import io.troupe.sharding.internal.proto.views.ReadKeptViews;
-import io.troupe.sharding.internal.proto.views.ReadView;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -46,6 +44,8 @@ public final class ViewReads {
   private static final int REPORTS_WITHOUT_PROGRESS = 10;
 
   private static final ViewKeys.Range ALL = ViewKeys.prefix(List.of());
+  private static final PageRequest NO_ROWS =
+      new PageRequest(new ViewKeys.Range(ALL.from(), ALL.from()), false, 1, Optional.empty());
 
   private final ShardAccess access;
   private final Steps steps;
@@ -63,7 +63,7 @@ public final class ViewReads {
         .thenCompose(open -> open.all().get(0).awaitViews().thenApply(level -> open.all()));
   }
 
-  /** Reads a page of a view of some types. */
+  /** Reads a page of a view, from the given types and from all others that the shards name. */
   public CompletionStage<MergedRows> rows(
       String view, Collection<String> types, PageRequest request) {
     return shards().thenCompose(shards -> rows(shards, view, types, request, steps.nowNanos()));
@@ -75,39 +75,13 @@ public final class ViewReads {
       Collection<String> types,
       PageRequest request,
       long startNanos) {
-    AtomicBoolean lacksRows = new AtomicBoolean();
-    List<MergedPage.Part> parts = new ArrayList<>();
-    for (Shard shard : shards) {
-      for (String type : types) {
-        ReadView which =
-            ReadView.newBuilder()
-                .setType(type)
-                .setView(view)
-                .setIsDescending(request.isDescending())
-                .build();
-        parts.add((range, limit) -> read(shard, which, range, limit, lacksRows));
-      }
-    }
-    return MergedPage.read(parts, request, steps)
+    return PageAttempt.read(shards, view, types, request, steps)
         .thenCompose(
             page ->
-                lacksRows.get()
-                    ? waitOrFail(view, types, startNanos)
-                        .thenCompose(waited -> rows(shards, view, types, request, startNanos))
-                    : CompletableFuture.completedStage(page));
-  }
-
-  private static CompletionStage<Listing> read(
-      Shard shard, ReadView which, ViewKeys.Range range, int limit, AtomicBoolean lacksRows) {
-    ReadView.Builder query =
-        which.toBuilder().setFrom(range.from()).setUntil(range.until()).setLimit(limit);
-    return shard
-        .readRows(Query.newBuilder().setView(query))
-        .thenApply(
-            reply -> {
-              lacksRows.compareAndSet(false, reply.getListing().getIsNotReady());
-              return reply.getListing();
-            });
+                page.isPresent()
+                    ? CompletableFuture.completedStage(page.get())
+                    : waitOrFail(view, types, startNanos)
+                        .thenCompose(waited -> rows(shards, view, types, request, startNanos)));
   }
 
   private CompletionStage<?> waitOrFail(String view, Collection<String> types, long startNanos) {
@@ -175,7 +149,26 @@ public final class ViewReads {
   }
 
   private CompletionStage<ViewState> state(String view, Collection<String> types) {
-    return kept().thenApply(shards -> ViewState.of(shards, view, types));
+    return kept().thenCompose(kept -> state(kept, view, types));
+  }
+
+  /** Returns the progress of the view that {@link #rows} would read. */
+  public CompletionStage<ViewState> state(
+      List<KeptViews> kept, String view, Collection<String> types) {
+    return shards()
+        .thenCompose(
+            shards -> {
+              Set<String> all = new TreeSet<>(types);
+              if (shards.get(0).namesTypesOfViews()) {
+                all.addAll(ViewState.typesByView(kept).getOrDefault(view, Set.of()));
+              }
+              ViewState state = ViewState.of(kept, view, all);
+              // Only a read shows whether the shards that lack a type have entities of it.
+              return state.isListed() || state.done() < state.total()
+                  ? CompletableFuture.completedStage(state)
+                  : PageAttempt.read(shards, view, all, NO_ROWS, steps)
+                      .thenApply(page -> page.isPresent() ? state.listed() : state);
+            });
   }
 
   /** Completes when a view of some types is ready, and fails if its build is stuck at a failure. */

@@ -6,7 +6,11 @@ import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The progress of a view in all shards together.
@@ -46,6 +50,22 @@ public record ViewState(
                             Printable.of(it.getFailure()))));
   }
 
+  /** Returns the types of each view that some shard has not withdrawn, all sorted by name. */
+  public static Map<String, Set<String>> typesByView(List<KeptViews> shards) {
+    Map<String, Set<String>> types = new TreeMap<>();
+    shards.stream()
+        .flatMap(shard -> shard.getViewsList().stream())
+        .filter(view -> !view.getIsDropped() && !view.getIsWithdrawn())
+        .forEach(
+            view ->
+                types.computeIfAbsent(view.getName(), name -> new TreeSet<>()).add(view.getType()));
+    return types;
+  }
+
+  ViewState listed() {
+    return new ViewState(rows, done, total, true, failure);
+  }
+
   public boolean isReady() {
     return isListed && done == total;
   }
@@ -55,10 +75,9 @@ public record ViewState(
         failure
             .map(why -> ", but " + why + ". Correct the view's function, or the entity")
             .orElse(
-                isListed
-                    ? ": read again later, or wait with Views.whenReady"
-                    : ", and more may follow: read again later. If this lasts, see that all nodes"
-                        + " start the type with this view");
+                (isListed ? "" : ", and more may follow")
+                    + ": read again later, or wait with Views.whenReady. If this lasts, see that"
+                    + " all nodes declare this version of the view, with the same types");
     return new ViewNotReadyException(
         "the view %s is being built. It has %d of %d entities%s"
             .formatted(view, done, total, advice),

@@ -36,11 +36,35 @@ record EventReplay(
    * @param endsWithEvent whether {@code to} is known to be the number of an event
    */
   CompletionStage<Done> read(long from, long to, long max, boolean endsWithEvent) {
-    return read(from, to, max, endsWithEvent, /* isFirst= */ true);
+    return read(from, to, max, endsWithEvent, page -> {});
+  }
+
+  /**
+   * Reads as {@link #read} does, but fails if the first of these events are deleted.
+   *
+   * @param to the highest sequence number of the id
+   * @param acceptsEmptied whether a replay from the first event may find no event at all
+   */
+  CompletionStage<Done> readWhole(long from, long to, long max, boolean acceptsEmptied) {
+    return read(
+        from,
+        to,
+        max,
+        /* endsWithEvent= */ true,
+        page -> {
+          boolean isEmpty = page.getItemsCount() == 0;
+          long before = isEmpty ? to : codec.previous(page.getItems(0).getBytes());
+          if (before >= from && !(isEmpty && from <= 1 && acceptsEmptied)) {
+            throw new IllegalStateException(
+                ("its events %d to %d are deleted, and no snapshot stands for them: bring its"
+                        + " snapshots into troupe.sharding.snapshot-store, and use that plugin")
+                    .formatted(from, before));
+          }
+        });
   }
 
   private CompletionStage<Done> read(
-      long from, long to, long max, boolean endsWithEvent, boolean isFirst) {
+      long from, long to, long max, boolean endsWithEvent, Consumer<Page> check) {
     if (max <= 0 || from > to || to <= 0) {
       return DONE;
     }
@@ -52,9 +76,7 @@ record EventReplay(
             Query.newBuilder().setEvents(which),
             isAbandoned,
             page -> {
-              if (!isFirst) {
-                requireFollows(page, from - 1, endsWithEvent);
-              }
+              check.accept(page);
               page.getItemsList().stream()
                   .limit(max)
                   .takeWhile(item -> !isAbandoned.getAsBoolean())
@@ -70,7 +92,13 @@ record EventReplay(
               long next = page.getItems(count - 1).getNumber() + 1;
               return room.get()
                   .thenCompose(
-                      made -> read(next, to, max - count, endsWithEvent, /* isFirst= */ false));
+                      made ->
+                          read(
+                              next,
+                              to,
+                              max - count,
+                              endsWithEvent,
+                              following -> requireFollows(following, next - 1, endsWithEvent)));
             });
   }
 

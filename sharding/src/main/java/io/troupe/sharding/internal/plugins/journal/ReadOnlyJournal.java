@@ -8,10 +8,27 @@ import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import scala.concurrent.Future;
 
-/** Replays the store's events without taking a persistence id over, and fails every change. */
-public final class ReadOnlyJournal extends AsyncWriteJournal {
+/**
+ * Replays the store's events without taking a persistence id over, and fails every change. A replay
+ * fails if it needs deleted events, as it would give a state that the entity has never had. But an
+ * id that has neither an event nor a snapshot left was emptied on purpose.
+ */
+public sealed class ReadOnlyJournal extends AsyncWriteJournal {
+
+  /** Also fails for an id that seems emptied. For entities whose snapshots may be elsewhere. */
+  public static final class Strict extends ReadOnlyJournal {
+    @Override
+    boolean acceptsEmptied() {
+      return false;
+    }
+  }
+
   private final Plugins plugins = Plugins.get(context().system());
   private final EventCodec codec = new EventCodec(context().system());
+
+  boolean acceptsEmptied() {
+    return true;
+  }
 
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
@@ -31,7 +48,7 @@ public final class ReadOnlyJournal extends AsyncWriteJournal {
                 replay,
                 () -> false,
                 () -> CompletableFuture.completedStage(true))
-            .read(from, to, max, /* endsWithEvent= */ false));
+            .readWhole(from, to, max, acceptsEmptied()));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
@@ -208,6 +209,11 @@ public final class Shard {
                         ("%s compatibility level %d: upgrade all nodes, and do not set"
                                 + " troupe.compatibility.max-level below %d")
                             .formatted(whatNeeds, level, level))));
+  }
+
+  /** Returns whether the shards say which types a view has. */
+  public boolean namesTypesOfViews() {
+    return shared.compatibility().level() >= ViewLimits.LEVEL_OF_TYPES;
   }
 
   /** Returns whether all nodes understand rows. */

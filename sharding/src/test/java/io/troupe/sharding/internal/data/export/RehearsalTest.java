@@ -330,6 +330,34 @@ class RehearsalTest {
   }
 
   @Test
+  void a_history_without_its_beginning_fails_although_both_stores_agree() {
+    for (String id : List.of("Cut|bare", "Cut|early", "Cut|whole", "Cut|emptied")) {
+      for (long number = 1; number <= 3; number++) {
+        writeBoth(id, number, "1");
+      }
+      for (String journal : List.of(OLD_JOURNAL, JOURNAL)) {
+        await(store.journal(journal).deleteTo(id, id.equals("Cut|emptied") ? 3 : 2));
+      }
+    }
+    for (String plugin : List.of(OLD_SNAPSHOTS, SNAPSHOTS)) {
+      await(snapshots(plugin).save(new SnapshotMetadata("Cut|early", 1, 1), 1L));
+      await(snapshots(plugin).save(new SnapshotMetadata("Cut|whole", 2, 1), 2L));
+    }
+
+    Rehearsal.Result result = rehearse(accounts("Cut"));
+
+    assertThat(result.findings()).containsOnlyKeys("Cut|bare", "Cut|early");
+    assertThat(result.findings().get("Cut|bare")).contains("events 1 to 2 are deleted");
+    assertThat(result.findings().get("Cut|early")).contains("events 2 to 2 are deleted");
+    assertThat(result.same()).isEqualTo(2);
+
+    CopySource withoutSnapshots =
+        CopySource.empty().withJournal(OLD_JOURNAL).withReadJournal(LeveldbReadJournal.IDENTIFIER);
+    Rehearsal blind = Rehearsal.of(withoutSnapshots).withType("Cut", id -> new Account("Cut", id));
+    assertThat(rehearse(blind).findings().get("Cut|emptied")).contains("events 1 to 3 are deleted");
+  }
+
+  @Test
   void nothing_is_written_or_taken_over_and_no_handler_runs() {
     String id = "Busy|a";
     writeBoth(id, 1, "1");

@@ -156,6 +156,16 @@ class ShardFormatTest {
   }
 
   @Test
+  void a_shard_at_level_4_stores_the_withdrawn_types_of_views_as_ever() throws IOException {
+    requireGolden(
+        "shard-level-4-views.txt",
+        List.of(
+            request(1, 1, 1, ViewCommands.keep("a", "one", "two")),
+            request(1, 2, 2, ViewCommands.withdraw("a", "one", "two")),
+            request(1, 3, 3, ViewCommands.keep("a", "two"))));
+  }
+
+  @Test
   void so_does_it_with_imported_histories_and_states() throws IOException {
     Command.Builder history = deleteEvents("a|1", 5).toBuilder();
     history.getDeleteEventsBuilder().setIsStart(true);

@@ -23,6 +23,12 @@ public final class ViewCommands {
         .build();
   }
 
+  public static Command withdraw(String type, String... views) {
+    return Command.newBuilder()
+        .setKeepViews(KeepViews.newBuilder().setType(type).addAllWithdrawn(List.of(views)))
+        .build();
+  }
+
   public static Command drop(int number) {
     return Command.newBuilder().setDropView(DropView.newBuilder().setNumber(number)).build();
   }

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -187,6 +188,11 @@ public final class ShardViews {
       if (view.record.hasNextId()) {
         markSome(view);
       }
+      view.record.clearIsWithdrawn();
+      overlay.put(stored);
+    }
+    for (String name : keep.getWithdrawnList()) {
+      find(keep.getType(), name).ifPresent(view -> view.record.setIsWithdrawn(true));
       overlay.put(stored);
     }
     hasNewWork = true;
@@ -258,10 +264,12 @@ public final class ShardViews {
   }
 
   private Optional<StoredView> find(String type, String name) {
+    return ofAllTypes(name).filter(view -> view.record.getType().equals(type)).findAny();
+  }
+
+  private Stream<StoredView> ofAllTypes(String name) {
     return views.stream()
-        .filter(view -> !view.record.getIsDropped())
-        .filter(view -> view.record.getType().equals(type) && view.record.getName().equals(name))
-        .findAny();
+        .filter(view -> !view.record.getIsDropped() && view.record.getName().equals(name));
   }
 
   /** Returns the answer to a query about views; empty for any other query. Writes nothing. */
@@ -278,10 +286,30 @@ public final class ShardViews {
   }
 
   private Listing.Builder read(ReadView query) {
-    return find(query.getType(), query.getView())
-        .filter(StoredView::isReady)
-        .map(view -> view.read(query))
-        .orElseGet(() -> Listing.newBuilder().setIsNotReady(true));
+    Listing.Builder listing =
+        find(query.getType(), query.getView())
+            .filter(StoredView::isReady)
+            .map(view -> view.read(query))
+            .orElseGet(() -> Listing.newBuilder().setIsNotReady(!hasNothingToBuild(query)));
+    if (query.getWantsOtherTypes()) {
+      ofAllTypes(query.getView())
+          .filter(view -> !view.record.getIsWithdrawn())
+          .map(view -> view.record.getType())
+          .filter(type -> !type.equals(query.getType()))
+          .forEach(listing::addOtherTypes);
+    }
+    return listing;
+  }
+
+  /**
+   * A type without entities has no rows, whether the leader knows the type or not. But a shard that
+   * has never heard of the view cannot name its other types.
+   */
+  private boolean hasNothingToBuild(ReadView query) {
+    Listing.Builder first = entities.read(query.getType(), ByteString.EMPTY, 1);
+    return first.getRowsCount() == 0
+        && !first.hasCompleteTo()
+        && ofAllTypes(query.getView()).findAny().isPresent();
   }
 
   private Listing.Builder read(ReadEntities query) {

@@ -9,6 +9,7 @@ import static io.troupe.sharding.internal.shard.machine.ViewCommands.drop;
 import static io.troupe.sharding.internal.shard.machine.ViewCommands.keep;
 import static io.troupe.sharding.internal.shard.machine.ViewCommands.rebuild;
 import static io.troupe.sharding.internal.shard.machine.ViewCommands.rows;
+import static io.troupe.sharding.internal.shard.machine.ViewCommands.withdraw;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -127,6 +128,7 @@ class ShardViewsTest {
             .setFrom(from)
             .setUntil(until)
             .setIsDescending(isDescending)
+            .setWantsOtherTypes(true)
             .setLimit(limit);
     return shard.machine().query(Query.newBuilder().setView(which).build()).getListing();
   }
@@ -272,6 +274,28 @@ class ShardViewsTest {
     assertThat(isReady()).isFalse();
     shard.apply(rebuild(kept().getLastMark(), "t|b", rows("v", one("again"))));
     assertThat(values()).containsExactly("newer", "again");
+  }
+
+  @Test
+  void a_type_that_the_shard_does_not_keep_is_ready_only_while_it_has_no_entity() {
+    assertThat(isReady()).isFalse();
+    shard.apply(keep("other", "v"));
+    assertThat(values()).isEmpty();
+
+    write("t|a", one("not kept"));
+    assertThat(isReady()).isFalse();
+  }
+
+  @Test
+  void a_page_names_the_other_types_of_its_view_unless_they_are_withdrawn() throws IOException {
+    shard.applyAll(List.of(keep("t", "v"), keep("a", "v"), keep("b", "v"), keep("c", "v@2")));
+    shard.apply(withdraw("a", "v"));
+    shard.restart();
+    assertThat(page(ALL.from(), ALL.until(), false, 1).getOtherTypesList()).containsExactly("b");
+
+    shard.apply(keep("a", "v"));
+    assertThat(page(ALL.from(), ALL.until(), false, 1).getOtherTypesList())
+        .containsExactly("a", "b");
   }
 
   @Test

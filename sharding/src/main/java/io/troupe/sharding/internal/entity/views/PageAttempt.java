@@ -1,0 +1,74 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.proto.views.ReadView;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/**
+ * One attempt to read a page of a view from all shards. If a shard names a type of the view that
+ * the reader does not know, the page is read again with that type.
+ */
+final class PageAttempt {
+
+  private final Set<String> otherTypes = new ConcurrentSkipListSet<>();
+  private volatile boolean lacksRows;
+
+  private PageAttempt() {}
+
+  /** Returns the page; empty if some shard lacks rows. */
+  static CompletionStage<Optional<MergedRows>> read(
+      List<Shard> shards, String view, Collection<String> types, PageRequest request, Steps steps) {
+    PageAttempt attempt = new PageAttempt();
+    List<MergedPage.Part> parts = new ArrayList<>();
+    for (Shard shard : shards) {
+      for (String type : types) {
+        ReadView.Builder which =
+            ReadView.newBuilder()
+                .setType(type)
+                .setView(view)
+                .setIsDescending(request.isDescending())
+                .setWantsOtherTypes(shard.namesTypesOfViews());
+        parts.add(attempt.partOf(shard, which.build()));
+      }
+    }
+    return MergedPage.read(parts, request, steps)
+        .thenCompose(
+            page -> {
+              if (attempt.lacksRows) {
+                return CompletableFuture.completedStage(Optional.empty());
+              } else if (types.containsAll(attempt.otherTypes)) {
+                return CompletableFuture.completedStage(Optional.of(page));
+              }
+              attempt.otherTypes.addAll(types);
+              return read(shards, view, attempt.otherTypes, request, steps);
+            });
+  }
+
+  private MergedPage.Part partOf(Shard shard, ReadView which) {
+    return (range, limit) -> {
+      ReadView.Builder query =
+          which.toBuilder().setFrom(range.from()).setUntil(range.until()).setLimit(limit);
+      return shard
+          .readRows(Query.newBuilder().setView(query))
+          .thenApply(reply -> note(reply.getListing()));
+    };
+  }
+
+  private Listing note(Listing listing) {
+    otherTypes.addAll(listing.getOtherTypesList());
+    if (listing.getIsNotReady()) {
+      lacksRows = true;
+    }
+    return listing;
+  }
+}
