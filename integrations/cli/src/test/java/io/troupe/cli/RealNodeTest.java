@@ -4,12 +4,15 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.sharding.spi.ProjectionFeed;
 import io.troupe.sharding.spi.StoredProjections;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +64,22 @@ class RealNodeTest {
         .containsPattern("mail +0-511 +stopped +- +77 ")
         .containsPattern("mail +512-1023 +paused +- +- ");
     assertThat(node.run("projection", "pause", "post").failed(1)).contains("No projection");
+  }
+
+  @Test
+  void a_failing_projection_is_listed_with_its_next_event_and_the_offset_that_skips_it() {
+    new StoredProjections(node.system())
+        .slot("stuck", "all")
+        .claim(Optional.of(new ProjectionFeed(false, "Notes", 0, 1023, false)), () -> false)
+        .thenCompose(it -> it.release(Optional.empty(), Optional.of(new ArithmeticException())))
+        .toCompletableFuture()
+        .join();
+
+    Waiting.untilAsserted(
+        () ->
+            assertThat(node.run("projection", "list").done())
+                .contains("failing: java.lang.ArithmeticException", "before number 1 of Notes|anna")
+                .containsPattern("--worker all --to [0-9]+"));
   }
 
   @Test

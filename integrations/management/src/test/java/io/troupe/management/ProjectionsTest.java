@@ -62,6 +62,9 @@ class ProjectionsTest {
 
     assertThat(failing.get("state").asText()).isEqualTo("failing");
     assertThat(failing.get("failure").asText()).isEqualTo("java.lang.ArithmeticException");
+    assertThat(failing.at("/next/persistenceId").asText()).isEqualTo("Notes|anna");
+    assertThat(failing.at("/next/sequenceNr").asInt()).isOne();
+    assertThat(failing.at("/next/offset").textValue()).containsOnlyDigits();
     assertThat(failing.at("/lag/waiting").asInt()).isEqualTo(2);
     assertThat(metrics).containsPattern("troupe_projection_waiting\\{[^}]*mail[^}]*} 2.0");
     assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))

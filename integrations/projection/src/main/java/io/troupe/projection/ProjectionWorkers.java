@@ -2,6 +2,8 @@ package io.troupe.projection;
 
 import io.troupe.projection.internal.RangeHost;
 import io.troupe.projection.internal.pekko.StoredProjection;
+import io.troupe.projection.internal.pekko.UsersCode;
+import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -59,8 +61,24 @@ public final class ProjectionWorkers {
         ProjectionBehavior.Command.class,
         name,
         workers,
-        number -> ProjectionBehavior.create(StoredProjection.require(projection.apply(number))),
+        number -> worker(name, number, projection),
         ProjectionBehavior.stopMessage());
+  }
+
+  /**
+   * A projection that cannot be made has no id, so its failure is listed under the worker's number.
+   */
+  private Behavior<ProjectionBehavior.Command> worker(
+      String name, int number, IntFunction<Projection<?>> projection) {
+    ProjectionSlot unstarted = store.slot(name, "unstarted-worker-" + number);
+    try {
+      Projection<?> made = StoredProjection.require(UsersCode.call(() -> projection.apply(number)));
+      unstarted.removeIfOnlyFailed();
+      return ProjectionBehavior.create(made);
+    } catch (Exception failure) { // Scala code throws checked exceptions, too
+      unstarted.fail(failure);
+      throw failure;
+    }
   }
 
   /**

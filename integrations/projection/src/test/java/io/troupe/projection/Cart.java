@@ -3,6 +3,8 @@ package io.troupe.projection;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.InvalidObjectException;
+import java.io.ObjectStreamException;
 import java.io.Serializable;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -18,9 +20,19 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 final class Cart extends EventSourcedBehavior<Cart.Add, Cart.Added, Long> {
   static final EntityTypeKey<Add> TYPE = EntityTypeKey.create(Add.class, "Cart");
 
+  /** An event with this quantity can be stored, but not deserialized. */
+  static final long UNREADABLE = -1;
+
   record Add(String item, long quantity, ActorRef<Long> replyTo) implements Serializable {}
 
-  record Added(String item, long quantity) implements Serializable {}
+  record Added(String item, long quantity) implements Serializable {
+    private Object readResolve() throws ObjectStreamException {
+      if (quantity == UNREADABLE) {
+        throw new InvalidObjectException("planted");
+      }
+      return this;
+    }
+  }
 
   private Cart(String id) {
     super(PersistenceId.of(TYPE.name(), id));

@@ -2,6 +2,7 @@ package io.troupe.sharding.spi;
 
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.plugins.query.UnreadableException;
 import io.troupe.sharding.internal.proto.projection.Position;
 import java.time.Duration;
 import java.util.Optional;
@@ -109,11 +110,19 @@ public final class ProjectionClaim {
                           it -> !(it instanceof Sequence at) || at.value() > position.getSequence())
                       .map(it -> StoredOffsets.movedTo(position, it))
                       .orElseGet(position::toBuilder);
-              // A message may hold users' data, which an erasure would not find here.
-              failure.ifPresent(it -> next.setFailure(it.getClass().getName()));
+              failure.ifPresent(it -> next.setFailure(classOf(it)));
               return next.clearOwner().build();
             });
     return positions.steps().atMost(MAX_RELEASE_TIME, released);
+  }
+
+  /** Only the class is stored: a message may hold users' data, which no erasure would find. */
+  static String classOf(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause != null
+            && (failure instanceof UnreadableException || cause instanceof LinkageError)
+        ? cause.getClass().getName()
+        : failure.getClass().getName();
   }
 
   private CompletionStage<Positions.Read> whileOwner(UnaryOperator<Position> change) {

@@ -133,6 +133,27 @@ public final class ProjectionSlot {
         .thenApply(read -> new ProjectionClaim(positions, read, owner));
   }
 
+  /**
+   * Takes the offset from any earlier worker, and notes that this node's worker has failed before
+   * it could {@link #claim} the offset.
+   */
+  public CompletionStage<Done> fail(Throwable failure) {
+    String node = positions.states().run().self().toString();
+    String why = ProjectionClaim.classOf(failure);
+    return done(
+        positions.update(
+            slot,
+            it ->
+                Positions.isHalted(it)
+                    ? it
+                    : it.toBuilder().clearOwner().setNode(node).setFailure(why).build()));
+  }
+
+  /** Removes this slot from the store if it has a failure, and has never had an offset. */
+  public CompletionStage<Done> removeIfOnlyFailed() {
+    return done(positions.removeIf(slot, it -> !it.getFailure().isEmpty() && !it.getIsBegun()));
+  }
+
   private static Feed encode(ProjectionFeed feed) {
     Feed.Builder encoded = Feed.newBuilder().setOfStates(feed.isOfStates());
     if (feed.isByTag()) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param node where its last worker has run; empty if none has
  * @param failure the class of the exception, if the state is {@code FAILING}
  * @param lag empty if it reads no query of this store that Troupe recognises, or a shard is silent
+ * @param next where the worker stands, if the state is {@code FAILING} and the lag shows an event
  */
 public record ProjectionStatus(
     String name,
@@ -18,7 +19,28 @@ public record ProjectionStatus(
     Optional<Object> offset,
     Optional<String> node,
     Optional<String> failure,
-    Optional<Lag> lag) {
+    Optional<Lag> lag,
+    Optional<Next> next) {
+
+  /** Creates a status that names no next event. */
+  public ProjectionStatus(
+      String name,
+      String key,
+      State state,
+      Optional<Object> offset,
+      Optional<String> node,
+      Optional<String> failure,
+      Optional<Lag> lag) {
+    this(name, key, state, offset, node, failure, lag, Optional.empty());
+  }
+
+  /**
+   * The first event or change after the stored offset.
+   *
+   * @param sequenceNr of a durable state: its revision
+   * @param offset a reset to this offset skips this event, and no other
+   */
+  public record Next(String persistenceId, long sequenceNr, long offset) {}
 
   /** The states of a worker. */
   public enum State {

@@ -172,23 +172,26 @@ public final class StoredProjections {
                 return CompletableFuture.completedStage(false);
               }
               Positions.Read read = left.next();
-              return lag(read.position(), Duration.ofNanos(deadlineNanos - steps.nowNanos()))
-                  .thenApply(lag -> found.add(status(read, lag)));
+              return backlog(read.position(), Duration.ofNanos(deadlineNanos - steps.nowNanos()))
+                  .thenApply(backlog -> found.add(status(read, backlog)));
             })
         .thenApply(end -> List.copyOf(found));
   }
 
-  private CompletionStage<Optional<Lag>> lag(Position position, Duration limit) {
+  private CompletionStage<Optional<Backlog>> backlog(Position position, Duration limit) {
     if (!position.hasFeed() || limit.isNegative()) {
       return CompletableFuture.completedStage(Optional.empty());
     }
-    CompletableFuture<Optional<Lag>> lag =
+    CompletableFuture<Optional<Backlog>> backlog =
         node.shards()
             .open()
             .thenCompose(shards -> Backlog.read(shards, position))
-            .handle((backlog, failure) -> Optional.ofNullable(backlog).flatMap(this::lagOf))
+            .handle((read, failure) -> Optional.ofNullable(read))
             .toCompletableFuture();
-    return positions.steps().atMost(limit, lag).thenApply(waited -> lag.getNow(Optional.empty()));
+    return positions
+        .steps()
+        .atMost(limit, backlog)
+        .thenApply(waited -> backlog.getNow(Optional.empty()));
   }
 
   private Optional<Lag> lagOf(Backlog backlog) {
@@ -199,7 +202,8 @@ public final class StoredProjections {
             new Lag(backlog.count(), !backlog.isComplete(), Duration.ofMillis(ageMillis)));
   }
 
-  private static ProjectionStatus status(Positions.Read read, Optional<Lag> lag) {
+  private ProjectionStatus status(Positions.Read read, Optional<Backlog> backlog) {
+    Optional<Lag> lag = backlog.flatMap(this::lagOf);
     Position position = read.position();
     State state = stateOf(position, lag.filter(it -> it.waiting() == 0).isPresent());
     return new ProjectionStatus(
@@ -209,7 +213,14 @@ public final class StoredProjections {
         StoredOffsets.of(position),
         Optional.of(position.getNode()).filter(it -> !it.isEmpty()),
         Optional.of(position.getFailure()).filter(it -> state == State.FAILING),
-        lag);
+        lag,
+        backlog
+            .flatMap(Backlog::first)
+            .filter(it -> state == State.FAILING)
+            .map(
+                it ->
+                    new ProjectionStatus.Next(
+                        it.getPersistenceId(), it.getNumber(), it.getOffset())));
   }
 
   private static State stateOf(Position position, boolean hasCaughtUp) {

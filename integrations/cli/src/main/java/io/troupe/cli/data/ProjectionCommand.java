@@ -72,9 +72,26 @@ public final class ProjectionCommand {
                 "projections",
                 List.of("name", "key", "state", "node", "offset", "waiting", "lag"),
                 rows));
+        answer.path("projections").forEach(worker -> printNext(worker, out));
       }
     }
     return ExitCode.OK;
+  }
+
+  private static void printNext(JsonNode worker, Printer out) {
+    JsonNode next = worker.path("next");
+    if (next.isObject()) {
+      out.warning(
+          ("the worker %1$s of %2$s stands before number %3$s of %4$s. If the log blames that"
+               + " event, and you can do without it, reset the projection with --worker %1$s --to"
+               + " %5$s")
+              .formatted(
+                  worker.path("key").asText(),
+                  worker.path("name").asText(),
+                  next.path("sequenceNr").asText(),
+                  next.path("persistenceId").asText(),
+                  next.path("offset").asText()));
+    }
   }
 
   private static List<String> rowOf(JsonNode worker) {

@@ -1,12 +1,15 @@
 package io.troupe.projection.internal;
 
 import io.troupe.projection.internal.pekko.StoredProjection;
+import io.troupe.projection.internal.pekko.UsersCode;
 import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.sharding.spi.StoredProjections.Ranges;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -59,6 +62,7 @@ public final class RangeHost extends AbstractBehavior<RangeHost.Command> {
   private final int number;
   private final TimerScheduler<Command> timers;
   private final Map<Part, ActorRef<ProjectionBehavior.Command>> children = new LinkedHashMap<>();
+  private final Set<Part> unstarted = new HashSet<>();
   private long generation;
   private int count;
   private boolean isStopping;
@@ -122,15 +126,32 @@ public final class RangeHost extends AbstractBehavior<RangeHost.Command> {
       count = ranges.count();
       generation = ranges.generation();
       stopChildren();
+      unstarted.clear();
     }
     for (int range = number; range < ranges.count(); range += COUNT) {
       Part part = new Part(generation, count, range);
       if (!children.containsKey(part)) {
-        children.put(part, start(ranges, part));
+        tryToStart(ranges, part);
       }
     }
     timers.startSingleTimer(new Look(), LOOK_INTERVAL);
     return this;
+  }
+
+  /** A range that cannot start is listed as failing, and leaves the host's other ranges alone. */
+  private void tryToStart(Ranges ranges, Part part) {
+    try {
+      children.put(part, start(ranges, part));
+      unstarted.remove(part);
+    } catch (Exception failure) { // Scala code throws checked exceptions, too
+      ProjectionSlot slot = ranges.slot(part.range());
+      slot.fail(failure);
+      if (unstarted.add(part)) {
+        getContext()
+            .getLog()
+            .error("The {} cannot be made, which is tried again each second", slot, failure);
+      }
+    }
   }
 
   private ActorRef<ProjectionBehavior.Command> start(Ranges ranges, Part part) {
@@ -139,7 +160,7 @@ public final class RangeHost extends AbstractBehavior<RangeHost.Command> {
     int min = ranges.firstSlice(part.range());
     int max = ranges.firstSlice(part.range() + 1) - 1;
     StoredProjection<?, ?> projection =
-        StoredProjection.require(setup.factory().create(id, min, max));
+        StoredProjection.require(UsersCode.call(() -> setup.factory().create(id, min, max)));
     ActorRef<ProjectionBehavior.Command> child =
         getContext()
             .spawnAnonymous(ProjectionBehavior.create(projection.asRange(id, min, max, slot)));

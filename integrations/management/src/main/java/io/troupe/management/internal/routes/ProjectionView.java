@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offset a text, as JavaScript would round the number; null at the beginning
  * @param lag null if it is not known
+ * @param next the first event that a failing worker has not handled
  */
 record ProjectionView(
     String name,
@@ -19,7 +20,10 @@ record ProjectionView(
     @Nullable String offset,
     @Nullable String node,
     @Nullable String failure,
-    @Nullable LagView lag) {
+    @Nullable LagView lag,
+    @Nullable NextView next) {
+
+  record NextView(String persistenceId, long sequenceNr, String offset) {}
 
   record LagView(long waiting, boolean more, long millis) {}
 
@@ -34,6 +38,11 @@ record ProjectionView(
         status
             .lag()
             .map(it -> new LagView(it.waiting(), it.hasMore(), it.age().toMillis()))
+            .orElse(null),
+        status
+            .next()
+            .map(
+                it -> new NextView(it.persistenceId(), it.sequenceNr(), Long.toString(it.offset())))
             .orElse(null));
   }
 

@@ -34,8 +34,9 @@ function newRow(worker) {
   return {cells, toggle, element: el('tr', '', el('th', '', worker.name), ...cells, el('td', '', toggle, ' ', reset))};
 }
 
-function fill({cells, toggle}, {key, state, failure, node, offset, lag}) {
-  [key, failure === null ? state : `${state}: ${failure}`, node ?? '–', offset ?? '–',
+function fill({cells, toggle}, {key, state, failure, node, offset, lag, next}) {
+  const where = next ? `, before number ${next.sequenceNr} of ${next.persistenceId} (offset ${next.offset})` : '';
+  [key, failure === null ? state : `${state}: ${failure}${where}`, node ?? '–', offset ?? '–',
     lag === null ? '?' : count(lag.waiting) + (lag.more ? '+' : ''),
     lag === null ? '?' : lag.millis < 10_000 ? millis(lag.millis) : age(lag.millis),
   ].forEach((text, index) => setText(cells[index], text));

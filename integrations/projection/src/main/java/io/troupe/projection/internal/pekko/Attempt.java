@@ -16,6 +16,7 @@ import org.apache.pekko.projection.RunningProjection;
 import org.apache.pekko.projection.internal.AtMostOnce;
 import org.apache.pekko.projection.internal.InternalProjectionState;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 import scala.concurrent.ExecutionContext;
@@ -44,7 +45,7 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
       LastHandled<E> handled) {
     super(
         plan.id(),
-        new ClaimedSource<>(plan.source(), claim),
+        new ClaimedSource<>(plan.source(), claim, handled::sourceFailed),
         plan.offsets(),
         plan.handler(),
         handled,
@@ -57,11 +58,31 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
 
   /** Runs the stream. Completes, after the claim has ended, with whether to run again at once. */
   CompletionStage<Boolean> run() {
-    Future<Done> handlerStopped = mappedSource().asJava().to(Sink.ignore()).run(system);
+    Future<Done> handlerStopped;
+    try {
+      handlerStopped = UsersCode.call(() -> mappedSource().asJava().to(Sink.ignore()).run(system));
+    } catch (Exception failure) { // of the status observer, or of a flow's materialization
+      isEnding = true;
+      return plan.slot().fail(failure).thenCompose(noted -> CompletableFuture.failedStage(failure));
+    }
     claim.minimalCompletionStage().thenAccept(this::lookLater);
     return Futures.toJava(handlerStopped)
         .handle((done, failure) -> release(failure))
         .thenCompose(again -> again);
+  }
+
+  /** Returns the stream for a caller that runs it once, in place of {@link #run}. */
+  org.apache.pekko.stream.scaladsl.Source<Done, Future<Done>> forTestKit() {
+    return mappedSource()
+        .asJava()
+        .concatLazy(
+            Source.lazySource(
+                () -> handled.failureOfSource().map(Source::<Done>failed).orElseGet(Source::empty)))
+        .mapMaterializedValue(
+            ended ->
+                Futures.toScala(
+                    Futures.toJava(ended).whenComplete((done, failure) -> plan.actor().stop())))
+        .asScala();
   }
 
   /** Lets the stream end: a handler that runs completes, and its offset is stored. */
@@ -102,6 +123,7 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
     isEnding = true;
     Optional<Throwable> failure =
         Optional.ofNullable(thrown)
+            .or(handled::failureOfSource)
             .map(Futures::causeOf)
             .filter(it -> !(it instanceof RunningProjection.AbortProjectionException$));
     return claim.thenCompose(

@@ -3,13 +3,17 @@ package io.troupe.projection.internal.pekko;
 import io.troupe.sharding.spi.ProjectionClaim;
 import io.troupe.sharding.spi.ProjectionSlot;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.persistence.query.DurableStateChange;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
 import org.apache.pekko.projection.OffsetVerification;
 import org.apache.pekko.projection.scaladsl.SourceProvider;
 import org.apache.pekko.projection.scaladsl.VerifiableSourceProvider;
+import org.apache.pekko.stream.Graph;
+import org.apache.pekko.stream.SourceShape;
 import org.apache.pekko.stream.scaladsl.Source;
 import scala.Function0;
 import scala.Option;
@@ -20,18 +24,39 @@ import scala.concurrent.Future;
  * The application's source, without what earlier slice ranges have handled. It fails at an offset
  * that cannot be stored, before the handler gets its envelope.
  *
+ * <p>If the application's source fails, this one completes. A failure would overtake the envelopes
+ * in a group or a flow, and an operator who then skips the bad event would skip those too.
+ *
+ * @param onFailure gets the failure of the application's source
  * @param claim is complete before the source is asked for
  */
-record ClaimedSource<O, E>(SourceProvider<O, E> all, CompletableFuture<ProjectionClaim> claim)
+record ClaimedSource<O, E>(
+    SourceProvider<O, E> all,
+    CompletableFuture<ProjectionClaim> claim,
+    Consumer<Throwable> onFailure)
     implements VerifiableSourceProvider<O, E> {
   private static final int SLICES = 1024;
 
   @Override
   public Future<Source<E, NotUsed>> source(Function0<Future<Option<O>>> offset) {
-    return all.source(offset)
+    return UsersCode.call(() -> all.source(offset))
         .map(
-            source -> source.asJava().filter(this::isNew).asScala(),
+            source ->
+                source
+                    .asJava()
+                    .recoverWithRetries(
+                        1,
+                        new PFBuilder<Throwable, Graph<SourceShape<E>, NotUsed>>()
+                            .matchAny(this::endAfter)
+                            .build())
+                    .filter(this::isNew)
+                    .asScala(),
             ExecutionContext.parasitic$.MODULE$);
+  }
+
+  private Source<E, NotUsed> endAfter(Throwable failure) {
+    onFailure.accept(failure);
+    return Source.empty();
   }
 
   private boolean isNew(E envelope) {

@@ -16,6 +16,8 @@ final class LastHandled<E> extends StatusObserver<E> {
   private final StatusObserver<E> observer;
   private volatile @Nullable E last;
   private volatile boolean isFailing;
+  private volatile @Nullable Throwable ofSource;
+  private volatile boolean hasToldFailure;
 
   LastHandled(StatusObserver<E> observer) {
     this.observer = observer;
@@ -28,6 +30,15 @@ final class LastHandled<E> extends StatusObserver<E> {
   /** Returns whether the handler's last call has failed. */
   boolean isFailing() {
     return isFailing;
+  }
+
+  /** Notes a failure that Pekko does not see, as {@link ClaimedSource} completes instead. */
+  void sourceFailed(Throwable failure) {
+    ofSource = failure;
+  }
+
+  Optional<Throwable> failureOfSource() {
+    return Optional.ofNullable(ofSource);
   }
 
   @Override
@@ -44,12 +55,17 @@ final class LastHandled<E> extends StatusObserver<E> {
 
   @Override
   public void failed(ProjectionId id, Throwable cause) {
+    hasToldFailure = true;
     observer.failed(id, cause);
   }
 
   @Override
   public void stopped(ProjectionId id) {
-    observer.stopped(id);
+    try {
+      failureOfSource().filter(cause -> !hasToldFailure).ifPresent(cause -> failed(id, cause));
+    } finally {
+      observer.stopped(id);
+    }
   }
 
   @Override

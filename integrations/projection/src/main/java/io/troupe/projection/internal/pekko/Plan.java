@@ -18,5 +18,6 @@ record Plan<O, E>(
     ProjectionSlot slot,
     OffsetStrategy offsets,
     HandlerStrategy handler,
+    HandlerActor actor,
     StatusObserver<E> observer,
     ProjectionSettings settings) {}

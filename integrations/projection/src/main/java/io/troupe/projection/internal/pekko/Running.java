@@ -62,7 +62,10 @@ final class Running<O, E> implements RunningProjection, RunningProjectionManagem
     if (attempt != null) {
       attempt.end();
     }
-    return Futures.toScala(ended.handle((again, failure) -> Done.getInstance()));
+    return Futures.toScala(
+        ended
+            .whenComplete((again, failure) -> plan.actor().stop())
+            .handle((again, failure) -> Done.getInstance()));
   }
 
   @Override

@@ -21,7 +21,6 @@ import org.apache.pekko.projection.internal.ActorHandlerInit;
 import org.apache.pekko.projection.internal.AtLeastOnce;
 import org.apache.pekko.projection.internal.AtMostOnce;
 import org.apache.pekko.projection.internal.FlowHandlerStrategy;
-import org.apache.pekko.projection.internal.GroupedHandlerAdapter;
 import org.apache.pekko.projection.internal.GroupedHandlerStrategy;
 import org.apache.pekko.projection.internal.HandlerAdapter;
 import org.apache.pekko.projection.internal.HandlerStrategy;
@@ -119,7 +118,8 @@ public final class StoredProjection<O, E>
       ProjectionId id,
       org.apache.pekko.projection.javadsl.SourceProvider<O, E> source,
       Supplier<org.apache.pekko.projection.javadsl.Handler<List<E>>> handler) {
-    Function0<Handler<Seq<E>>> adapted = () -> new GroupedHandlerAdapter<>(handler.get());
+    Function0<Handler<Seq<E>>> adapted =
+        () -> new JavaGroups<>(HandlerAdapter.apply(handler.get()));
     return groupedWithin(id, new SourceProviderAdapter<>(source), adapted).reading(source);
   }
 
@@ -203,13 +203,15 @@ public final class StoredProjection<O, E>
 
   private Plan<O, E> plan(ActorSystem<?> system) {
     ProjectionSettings all = ProjectionSettings.apply(system);
+    HandlerActor actor = new HandlerActor(system);
     return new Plan<>(
         id,
         source,
         Optional.ofNullable(feed),
         slot == null ? new StoredProjections(system).slot(id.name(), id.key()) : slot,
         offsets,
-        handler,
+        LazyHandler.around(handler, actor, system.executionContext()),
+        actor,
         observer,
         new ProjectionSettings(
             backoff == null ? all.restartBackoff() : backoff,
@@ -230,7 +232,7 @@ public final class StoredProjection<O, E>
   /** Only Pekko's test kit calls this. */
   @Override
   public Source<Done, Future<Done>> mappedSource(ActorSystem<?> system) {
-    return new Attempt<>(plan(system), system).mappedSource();
+    return new Attempt<>(plan(system), system).forTestKit();
   }
 
   @Override
@@ -248,9 +250,10 @@ public final class StoredProjection<O, E>
     return observer;
   }
 
+  /** Keeps Pekko from starting an actor: {@link HandlerActor} does that. */
   @Override
   public <T> Option<ActorHandlerInit<T>> actorHandlerInit() {
-    return handler.actorHandlerInit();
+    return Option.empty();
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.query.Offset;
@@ -25,8 +26,11 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
  *
  * @param isComplete false if there may be more than were counted
  * @param oldestMillis when the oldest was written; {@code Long.MAX_VALUE} if none was counted
+ * @param firstOffset nothing waits before this offset
+ * @param first waits at that offset; empty if nothing waits, or a shard was not read far enough
  */
-public record Backlog(long count, boolean isComplete, long oldestMillis) {
+public record Backlog(
+    long count, boolean isComplete, long oldestMillis, long firstOffset, Optional<Item> first) {
   /** A page is empty if all its events are deleted, or of other slices. */
   private static final int MAX_EMPTY_PAGES = 8;
 
@@ -77,8 +81,13 @@ public record Backlog(long count, boolean isComplete, long oldestMillis) {
                 return read(shard, position, page.getCompleteTo(), pages - 1);
               }
               long oldest = items.isEmpty() ? Long.MAX_VALUE : millisOf(items.get(0), feed);
+              Optional<Item> first = items.stream().findFirst();
+              long firstOffset =
+                  first
+                      .map(Item::getOffset)
+                      .orElse(page.getIsEnd() ? Long.MAX_VALUE : page.getCompleteTo());
               return CompletableFuture.completedStage(
-                  new Backlog(items.size(), page.getIsEnd(), oldest));
+                  new Backlog(items.size(), page.getIsEnd(), oldest, firstOffset, first));
             });
   }
 
@@ -101,6 +110,8 @@ public record Backlog(long count, boolean isComplete, long oldestMillis) {
     return new Backlog(
         count + other.count,
         isComplete && other.isComplete,
-        Math.min(oldestMillis, other.oldestMillis));
+        Math.min(oldestMillis, other.oldestMillis),
+        Math.min(firstOffset, other.firstOffset),
+        firstOffset <= other.firstOffset ? first : other.first);
   }
 }

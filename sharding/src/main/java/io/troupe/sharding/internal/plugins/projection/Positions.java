@@ -83,6 +83,18 @@ public record Positions(ProjectionStates states, Steps steps) {
   }
 
   /**
+   * Removes a position that meets a condition, unless it changes meanwhile. Returns whether it has.
+   */
+  public CompletionStage<Boolean> removeIf(Slot slot, Predicate<Position> condition) {
+    return read(slot)
+        .thenCompose(
+            read ->
+                condition.test(read.stored())
+                    ? states.delete(slot.id(), read.revision())
+                    : CompletableFuture.completedStage(false));
+  }
+
+  /**
    * Makes a change that halts a position, and completes when it has no owner any more. So the owner
    * can store how far it has come.
    */

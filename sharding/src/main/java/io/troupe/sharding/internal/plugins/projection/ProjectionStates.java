@@ -68,6 +68,19 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
 
   /** Replaces a revision, and returns false if that is no longer the newest. */
   CompletionStage<Boolean> replace(String id, long revision, MessageLite value) {
+    Serialized.Builder state =
+        Serialized.newBuilder()
+            .setSerializerId(OwnStates.BYTES_SERIALIZER)
+            .setPayload(value.toByteString());
+    return write(id, revision, ChangeState.newBuilder().setState(state));
+  }
+
+  /** Deletes a revision, and returns false if that is no longer the newest. */
+  CompletionStage<Boolean> delete(String id, long revision) {
+    return write(id, revision, ChangeState.newBuilder());
+  }
+
+  private CompletionStage<Boolean> write(String id, long revision, ChangeState.Builder change) {
     return access
         .open()
         .thenApply(shards -> shards.of(id))
@@ -75,22 +88,18 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
             shard ->
                 shard
                     .awaitProjections()
-                    .thenCompose(level -> shard.write(change(id, revision + 1, value))))
+                    .thenCompose(level -> shard.write(command(id, revision + 1, change))))
         .thenApply(reply -> !reply.hasRefused());
   }
 
-  private Command change(String id, long revision, MessageLite value) {
+  private Command command(String id, long revision, ChangeState.Builder change) {
     return Command.newBuilder()
         .setChangeState(
-            ChangeState.newBuilder()
+            change
                 .setPersistenceId(id)
                 .setRevision(revision)
                 .setChange(run.newRequest())
-                .setTimestamp(run.currentMillis())
-                .setState(
-                    Serialized.newBuilder()
-                        .setSerializerId(OwnStates.BYTES_SERIALIZER)
-                        .setPayload(value.toByteString())))
+                .setTimestamp(run.currentMillis()))
         .build();
   }
 

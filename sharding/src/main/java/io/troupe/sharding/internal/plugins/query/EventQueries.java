@@ -162,6 +162,11 @@ public final class EventQueries {
 
   private List<EventEnvelope> envelopes(Item item, long offset) {
     return plugins.mayBlock(
-        () -> envelopes.of(codec.decode(item.getPersistenceId(), item.getBytes()), offset));
+        () ->
+            UnreadableException.naming(
+                "event",
+                item,
+                () ->
+                    envelopes.of(codec.decode(item.getPersistenceId(), item.getBytes()), offset)));
   }
 }

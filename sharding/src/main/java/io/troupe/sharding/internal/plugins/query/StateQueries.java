@@ -100,7 +100,11 @@ public final class StateQueries {
     if (!state.hasState()) {
       return new DeletedDurableState<>(id, state.getRevision(), offset, state.getTimestamp());
     }
-    Object value = plugins.mayBlock(() -> payloads.deserialize(state.getState()));
+    Object value =
+        plugins.mayBlock(
+            () ->
+                UnreadableException.naming(
+                    "revision", item, () -> payloads.deserialize(state.getState())));
     return new UpdatedDurableState<>(id, state.getRevision(), value, offset, state.getTimestamp());
   }
 
