@@ -1,6 +1,7 @@
 package io.troupe.projection;
 
 import io.troupe.projection.internal.RangeHost;
+import io.troupe.projection.internal.pekko.ProjectionContract;
 import io.troupe.projection.internal.pekko.StoredProjection;
 import io.troupe.projection.internal.pekko.UsersCode;
 import io.troupe.sharding.spi.ProjectionSlot;
@@ -34,6 +35,7 @@ public final class ProjectionWorkers {
   private final StoredProjections store;
 
   private ProjectionWorkers(ActorSystem<?> system) {
+    ProjectionContract.check(system);
     this.system = system;
     this.store = new StoredProjections(system);
   }

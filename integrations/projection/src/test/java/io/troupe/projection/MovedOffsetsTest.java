@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.ProjectionId;
@@ -197,6 +198,31 @@ class MovedOffsetsTest {
           .contains("[sliced, tea] are left out");
       byTag.awaitOnce(1, 13);
       bySlices.awaitOnce(1, 13);
+    }
+  }
+
+  @Test
+  void an_import_skips_no_event_for_a_source_whose_query_is_unknown(@TempDir Path directory) {
+    Path file = directory.resolve("hidden.jsonl");
+    try (TestCluster old =
+        TestCluster.in(directory.resolve("old")).size(1).onStart(Cart::init).start()) {
+      ActorSystem<?> system = old.system("node-1");
+      Cart.add(system, "tea", 1, 1);
+      // An offset that is stored without a query, as that of an application's own source is.
+      Offset offset = Offset.sequence(TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+      Waiting.get(ProjectionWorkers.get(system).startFrom(ProjectionId.of("tea", "all"), offset));
+      Results.done(ShardingAdmin.get(system).export(file, progress -> {}));
+    }
+    try (TestCluster next =
+        TestCluster.in(directory.resolve("next")).size(1).onStart(Cart::init).start()) {
+      ActorSystem<?> system = next.system("node-1");
+      Cart.add(system, "tea", 2, 2);
+
+      var copied = Results.done(ShardingAdmin.get(system).importFrom(file, progress -> {}));
+      ProjectionWorkers.get(system).init("tea", 1, number -> byTag.byTag(system, "tea"));
+
+      assertThat(copied.warnings()).singleElement().asString().contains("[tea] are left out");
+      byTag.awaitOnce(1, 2);
     }
   }
 }

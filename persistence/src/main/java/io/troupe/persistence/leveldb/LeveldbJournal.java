@@ -3,6 +3,7 @@ package io.troupe.persistence.leveldb;
 import com.typesafe.config.Config;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.internal.pekko.JournalAdapters;
+import io.troupe.persistence.internal.pekko.PluginContract;
 import io.troupe.persistence.internal.pekko.Recipients;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
@@ -74,6 +75,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   public LeveldbJournal(Config config, String path) {
+    PluginContract.JOURNALS.require(context().system(), IllegalStateException::new);
     JournalSettings settings = JournalSettings.of(config, path);
     this.codec = new PersistentReprCodec(context().system());
     this.reads = context().system().dispatchers().lookup(config.getString("replay-dispatcher"));

@@ -3,6 +3,7 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.ScalaStateStore;
+import io.troupe.sharding.internal.pekko.StoreContract;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
@@ -15,6 +16,7 @@ public final class ReplicatedStateStoreProvider implements DurableStateStoreProv
 
   public ReplicatedStateStoreProvider(ExtendedActorSystem system, Config config, String path) {
     PluginSections.check(config, path, ReplicatedStateStore.IDENTIFIER);
+    StoreContract.DURABLE_STATE.require(system);
     StateStorage states = new StateStorage(system, config, path);
     this.store = new ReplicatedStateStore(system, states);
     this.scalaStore = new ScalaReplicatedStateStore(store, states, Persistence.get(system));

@@ -2,6 +2,7 @@ package io.troupe.sharding.spi;
 
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.pekko.StateInMemory;
+import io.troupe.sharding.internal.pekko.StoreContract;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +28,7 @@ public final class RunningEntities {
    */
   public static <T> CompletionStage<Optional<T>> state(
       ActorSystem<?> system, String type, String entityId, StateView<T> view) {
+    StoreContract.RUNNING_STATES.require(system.classicSystem());
     return Regions.ifStarted(system)
         .flatMap(regions -> regions.pathOf(type, entityId))
         .map(path -> StateInMemory.read(system, path, it -> view.of(it.state(), it.sequenceNr())))

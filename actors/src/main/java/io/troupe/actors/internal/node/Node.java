@@ -9,6 +9,7 @@ import io.troupe.actors.Synod;
 import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.internal.pekko.RealTimeScheduler;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
@@ -75,6 +76,7 @@ public final class Node implements ReplicaHost, Extension {
   private volatile @Nullable RunningNode running;
 
   private Node(ActorSystem<?> system) {
+    NodeContract.check(system.classicSystem());
     this.system = system;
     Optional<SurroundingsSetup> others = system.settings().setup().get(SurroundingsSetup.class);
     this.surroundings =
@@ -109,6 +111,7 @@ public final class Node implements ReplicaHost, Extension {
    * @throws TroupeConfigurationException if a setting is unknown or wrong
    */
   public static void check(String systemName, Config config) {
+    NodeContract.checkVersion();
     // An ActorSystem that this thread makes takes the same class loader.
     ClassLoader loader =
         Objects.requireNonNullElse(

@@ -17,6 +17,14 @@ public final class Recipients {
 
   private Recipients() {}
 
+  /** Throws if this version of Pekko does not fit. */
+  static void check() throws ClassNotFoundException {
+    ClassLoader loader = Recipients.class.getClassLoader();
+    if (loader.getResource("org/apache/pekko/actor/typed/Behavior.class") != null) {
+      Class.forName(TYPED_ACTOR, false, loader);
+    }
+  }
+
   /**
    * Returns whether this is a persistent actor of this JVM, and not a tool or a test's probe that
    * speaks the journal's protocol. Among typed actors, only event-sourced ones ask for a replay.

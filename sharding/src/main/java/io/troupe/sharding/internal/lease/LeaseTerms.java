@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.lease;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.LeaseTimes;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import java.time.Duration;
 import org.apache.pekko.coordination.lease.LeaseSettings;
@@ -12,8 +13,6 @@ import org.apache.pekko.coordination.lease.TimeoutSettings;
 record LeaseTerms(
     String name, String owner, Duration interval, Duration timeout, Duration operationTimeout) {
   private static final int MAX_NAME_BYTES = 1 << 10;
-  private static final Duration SHORTEST = Duration.ofMillis(10);
-  private static final Duration LONGEST = Duration.ofDays(1);
 
   LeaseTerms {
     requireName("name of a lease", name);
@@ -42,7 +41,7 @@ record LeaseTerms(
   }
 
   private static void requireTime(String name, String key, Duration time) {
-    if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+    if (time.compareTo(LeaseTimes.SHORTEST) < 0 || time.compareTo(LeaseTimes.LONGEST) > 0) {
       throw Names.refused(
           "lease", name, "has a %s of %d ms: use 10 ms to 1 day".formatted(key, time.toMillis()));
     }

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.common.LeaveSettings;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.common.ViewSettings;
+import io.troupe.sharding.internal.pekko.StoreContract;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,7 @@ public final class StoreModule implements NodeModule {
 
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
+    StoreContract.check(system.classicSystem());
     LocalStore.get(Adapter.toClassic(system)).setHost(host, () -> StoreNode.get(system));
   }
 

@@ -1,13 +1,11 @@
 package io.troupe.sharding.internal.pekko;
 
-import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.lang.reflect.Field;
 import java.util.Map;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Enters Troupe's regions into the private maps of Pekko's own extension. Its health check, Pekko
@@ -15,7 +13,6 @@ import org.slf4j.LoggerFactory;
  * {@code entityRefFor}.
  */
 public final class PekkoRegions {
-  private static final Logger LOG = LoggerFactory.getLogger(PekkoRegions.class);
 
   private PekkoRegions() {}
 
@@ -40,8 +37,7 @@ public final class PekkoRegions {
       return;
     }
     try {
-      Field field = ClusterSharding.class.getDeclaredField(isProxy ? "proxies" : "regions");
-      field.setAccessible(true);
+      Field field = mapOf(isProxy);
       @SuppressWarnings("unchecked") // as Pekko declares both
       Map<String, ActorRef> regions =
           (Map<String, ActorRef>) field.get(ClusterSharding.get(system));
@@ -49,12 +45,23 @@ public final class PekkoRegions {
           isProxy ? type + "Proxy" : type,
           region,
           (earlier, now) -> isOfPekko(system, earlier) ? earlier : now);
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      LOG.warn(
-          "with this version of Pekko, ClusterSharding.shardRegion and"
-              + " pekko.cluster.sharding.healthcheck do not find entity type {}: {}",
-          Printable.of(type),
-          e.toString());
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(
+          "the regions of Pekko were found at the start, and are not any more", e);
     }
+  }
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check() throws NoSuchFieldException {
+    mapOf(true);
+    mapOf(false);
+  }
+
+  private static Field mapOf(boolean isProxy) throws NoSuchFieldException {
+    Field field = ClusterSharding.class.getDeclaredField(isProxy ? "proxies" : "regions");
+    PekkoFeature.expect(
+        Map.class.isAssignableFrom(field.getType()), "ClusterSharding keeps its regions in no Map");
+    field.setAccessible(true);
+    return field;
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.ClassFile;
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -47,20 +49,43 @@ public final class Singletons {
         .anyMatch(type -> sharding.shardRegion(type).path().parent().name().equals(guardian));
   }
 
+  /** Throws if this version of Pekko does not fit. */
+  static void check(ActorSystem system) throws ReflectiveOperationException {
+    PekkoFeature.expect(
+        tasksIn(
+                system,
+                CoordinatedShutdown.PhaseActorSystemTerminate(),
+                CoordinatedShutdown.class.getName())
+            > 0,
+        "Pekko's own task of the coordinated shutdown is not found");
+    ClassFile.of(
+            PEKKO_CLUSTER + "singleton.ClusterSingletonManager", Cluster.class.getClassLoader())
+        .requireNames("PhaseClusterExiting", "addTask");
+  }
+
   private static boolean hasSingletonManager(ActorSystem system) {
     try {
-      Object tasks = call(CoordinatedShutdown.get(system), "tasks");
-      Method get = tasks.getClass().getMethod("get", String.class);
-      Object phase =
-          ((Option<?>) get.invoke(tasks, CoordinatedShutdown.PhaseClusterExiting())).get();
-      int ofPekko = 0;
-      for (Object task : CollectionConverters.asJava((Iterable<?>) call(phase, "tasks"))) {
-        ofPekko += functionOf(task).getClass().getName().startsWith(PEKKO_CLUSTER) ? 1 : 0;
-      }
-      return ofPekko != TASKS_WITHOUT_SINGLETON;
+      return tasksIn(system, CoordinatedShutdown.PhaseClusterExiting(), PEKKO_CLUSTER)
+          != TASKS_WITHOUT_SINGLETON;
     } catch (ReflectiveOperationException | RuntimeException otherVersion) {
+      // A node refuses such a version. A member on which Troupe never starts takes the safe side.
       return true;
     }
+  }
+
+  /** Counts the tasks of a phase whose code is in classes with a prefix. */
+  private static int tasksIn(ActorSystem system, String phaseName, String prefix)
+      throws ReflectiveOperationException {
+    Object tasks = call(CoordinatedShutdown.get(system), "tasks");
+    Method get = tasks.getClass().getMethod("get", String.class);
+    Option<?> phase = (Option<?>) get.invoke(tasks, phaseName);
+    int count = 0;
+    if (phase.isDefined()) {
+      for (Object task : CollectionConverters.asJava((Iterable<?>) call(phase.get(), "tasks"))) {
+        count += functionOf(task).getClass().getName().startsWith(prefix) ? 1 : 0;
+      }
+    }
+    return count;
   }
 
   private static Object call(Object target, String name) throws ReflectiveOperationException {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,14 +18,10 @@ public final class StartedReadJournals {
   public static Optional<String> idOf(ActorSystem system, Object readJournal) {
     Object started;
     try {
-      Field plugins = PersistencePlugin.class.getDeclaredField("plugins");
-      plugins.setAccessible(true);
-      started = ((AtomicReference<?>) plugins.get(PersistenceQuery.get(system))).get();
+      started = ((AtomicReference<?>) plugins().get(PersistenceQuery.get(system))).get();
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(
-          "this version of Pekko does not tell the id of a read journal: use"
-              + " `troupe copy --from JOURNAL`",
-          e);
+      throw new LinkageError(
+          "the read journals of Pekko were found at the start, and are not any more", e);
     }
     return CollectionConverters.asJava((scala.collection.Map<?, ?>) started).entrySet().stream()
         .filter(entry -> isMadeBy((ExtensionId<?>) entry.getValue(), system, readJournal))
@@ -39,5 +36,18 @@ public final class StartedReadJournals {
     } catch (Exception couldNotStart) {
       return false;
     }
+  }
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check() throws NoSuchFieldException {
+    PekkoFeature.expect(
+        plugins().getType() == AtomicReference.class,
+        "PersistenceQuery keeps its plugins in another way");
+  }
+
+  private static Field plugins() throws NoSuchFieldException {
+    Field plugins = PersistencePlugin.class.getDeclaredField("plugins");
+    plugins.setAccessible(true);
+    return plugins;
   }
 }

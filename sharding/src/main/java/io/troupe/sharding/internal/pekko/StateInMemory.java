@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.lang.reflect.Field;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateInMemory {
   private static final String INTERNAL = "org.apache.pekko.persistence.typed.internal.";
+  private static final String VISIBLE = "visibleState";
 
   /** A state, and the number of the last event in it. */
   public record Found(@Nullable Object state, long sequenceNr) {}
@@ -72,15 +75,37 @@ public final class StateInMemory {
         : Optional.empty();
   }
 
+  /** Throws if this version of Pekko does not fit. */
+  static void check() throws ReflectiveOperationException {
+    for (String phase : List.of("HandlingCommands", "PersistingEvents", "StoringSnapshot")) {
+      Field field =
+          stateField(
+              Class.forName(
+                  INTERNAL + "Running$" + phase, false, StateInMemory.class.getClassLoader()));
+      PekkoFeature.expect(
+          !phase.equals("PersistingEvents") || field.getName().endsWith(VISIBLE),
+          "the state before a write is not found");
+      PekkoFeature.expect(
+          field.getType().getMethod("state").getReturnType() == Object.class
+              && field.getType().getMethod("seqNr").getReturnType() == long.class,
+          "RunningState has other types");
+    }
+  }
+
   /** During a write, the behavior has two states. The visible one is without the new events. */
+  private static Field stateField(Class<?> behavior) throws NoSuchFieldException {
+    Field found =
+        Stream.of(behavior.getDeclaredFields())
+            .filter(it -> it.getType().getName().equals(INTERNAL + "Running$RunningState"))
+            .max(Comparator.comparing(it -> it.getName().endsWith(VISIBLE)))
+            .orElseThrow(() -> new NoSuchFieldException("the state of " + behavior.getName()));
+    found.setAccessible(true);
+    return found;
+  }
+
   private static Found stateIn(Object behavior) {
     try {
-      Field field =
-          Stream.of(behavior.getClass().getDeclaredFields())
-              .filter(it -> it.getType().getName().equals(INTERNAL + "Running$RunningState"))
-              .max(Comparator.comparing(it -> it.getName().endsWith("visibleState")))
-              .orElseThrow(() -> new NoSuchFieldException("state"));
-      field.setAccessible(true);
+      Field field = stateField(behavior.getClass());
       Object running = field.get(behavior);
       return new Found(
           field.getType().getMethod("state").invoke(running),

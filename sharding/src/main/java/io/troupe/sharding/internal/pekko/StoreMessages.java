@@ -29,4 +29,13 @@ final class StoreMessages {
             && piped.adapter().getClass().getName().startsWith(DURABLE_STATE))
         || TIMERS.contains(message.getClass().getName());
   }
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check(boolean hasTypedPersistence) throws ClassNotFoundException {
+    for (String timer : TIMERS) {
+      if (hasTypedPersistence || !timer.contains(".persistence.typed.")) {
+        Class.forName(timer, false, StoreMessages.class.getClassLoader());
+      }
+    }
+  }
 }

@@ -202,6 +202,7 @@ public final class StoredProjection<O, E>
   }
 
   private Plan<O, E> plan(ActorSystem<?> system) {
+    ProjectionContract.check(system);
     ProjectionSettings all = ProjectionSettings.apply(system);
     HandlerActor actor = new HandlerActor(system);
     return new Plan<>(

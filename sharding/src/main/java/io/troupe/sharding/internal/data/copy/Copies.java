@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.data.source.QueryIndex;
 import io.troupe.sharding.internal.data.source.SourceIndex;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JournalClient;
+import io.troupe.sharding.internal.pekko.StoreContract;
 import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
@@ -98,6 +99,7 @@ public final class Copies {
 
   /** Makes the store equal to other plugins. */
   public Copied copyFrom(CopySource source, Job job) throws IOException {
+    StoreContract.COPIES.require(system);
     if (source.journal().isEmpty()
         && (source.stateStore().isEmpty() || source.snapshotStore().isPresent())) {
       throw new Refusal("name a journal to copy from, or a state store alone");
@@ -122,6 +124,7 @@ public final class Copies {
   /** Copies the events that a read journal lists. */
   public <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery> Copied copyFrom(
       J readJournal, Function<Object, Set<String>> tags, Job job) throws IOException {
+    StoreContract.COPIES.require(system);
     ReadJournalEvents events = new ReadJournalEvents(system, readJournal, tags);
     Copied copied =
         copyFrom(
@@ -193,6 +196,7 @@ public final class Copies {
   /** Copies the store into other plugins. */
   public Copied copyTo(CopySource plugins, boolean leaveSendsAndTimers, Job job)
       throws IOException {
+    StoreContract.COPIES.require(system);
     StoreRecords records = new StoreRecords(reader.shards());
     PluginDestination destination = new PluginDestination(system, plugins, records);
     return reader.onLatestCut(

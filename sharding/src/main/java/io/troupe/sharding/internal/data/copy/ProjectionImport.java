@@ -120,6 +120,9 @@ final class ProjectionImport implements Copy.Marks {
       return false; // an earlier run of this import has decided
     }
     return here.stream().anyMatch(Position::getIsBegun)
+        // An application's own source does not show its query, and may read any record.
+        || (arrivals.stream().anyMatch(it -> !it.position().hasFeed() && it.mark() > 0)
+            && store.hasAnyId())
         || arrivals.stream()
             .filter(it -> it.position().hasFeed())
             .map(it -> Position.newBuilder().setFeed(it.position().getFeed()).build())

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.data.source.BlockingStreams;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.pekko.StartedReadJournals;
+import io.troupe.sharding.internal.pekko.StoreContract;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +52,7 @@ final class ReadJournalEvents implements SourceEvents {
     this.readJournal = readJournal;
     this.tags = tags;
     Config config = system.settings().config();
+    StoreContract.EVENT_COPY.require(system);
     Optional<String> readJournalId = StartedReadJournals.idOf(system, readJournal);
     this.journalId = readJournalId.flatMap(id -> OtherPlugins.journalOf(config, id)).orElse(null);
     this.stored =

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.Parser;
 
@@ -74,36 +75,47 @@ record StoreRecords(Shards shards) {
 
   /** Lists the ids that have or had events. */
   void listEvents(Consumer<String> each) {
-    list(
-        last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber())),
-        item -> each.accept(item.getPersistenceId()));
+    eventIds().forEach(each);
   }
 
   /** Lists the ids of the states that are not deleted. */
   void listStates(Consumer<String> each) {
-    list(
-        last ->
-            Query.newBuilder()
-                .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')),
-        item -> {
-          if (item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId())) {
-            each.accept(item.getPersistenceId());
-          }
-        });
+    stateIds().forEach(each);
   }
 
-  private void list(Function<Item, Query.Builder> after, Consumer<Item> each) {
-    for (Shard shard : shards.all()) {
-      Item last = Item.getDefaultInstance();
-      Page page;
-      do {
-        page = read(shard, after.apply(last));
-        for (Item item : page.getItemsList()) {
-          each.accept(item);
-          last = item;
-        }
-      } while (!page.getIsEnd());
-    }
+  /** Returns whether either list has an id. */
+  boolean hasAnyId() {
+    return eventIds().findAny().isPresent() || stateIds().findAny().isPresent();
+  }
+
+  private Stream<String> eventIds() {
+    return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber())))
+        .map(Item::getPersistenceId);
+  }
+
+  private Stream<String> stateIds() {
+    return list(last ->
+            Query.newBuilder()
+                .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
+        .filter(item -> item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId()))
+        .map(Item::getPersistenceId);
+  }
+
+  /** Reads one shard after the other, a page at a time. */
+  private Stream<Item> list(Function<Item, Query.Builder> after) {
+    return shards.all().stream()
+        .mapMulti(
+            (shard, each) -> {
+              Item last = Item.getDefaultInstance();
+              Page page;
+              do {
+                page = read(shard, after.apply(last));
+                for (Item item : page.getItemsList()) {
+                  each.accept(item);
+                  last = item;
+                }
+              } while (!page.getIsEnd());
+            });
   }
 
   private Optional<Item> first(String id, Query.Builder query) {

@@ -1,18 +1,16 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.persistence.Printable;
-import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.common.ViewSettings;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -40,20 +38,14 @@ public final class NodeViews {
   private @Nullable ReadOnlyStores stores;
 
   public NodeViews(ActorSystem<?> system, NodeId self, ShardAccess access) {
-    Section settings = StoreSettings.section(system.settings().config());
+    ViewSettings settings = ViewSettings.read(system.settings().config());
     this.steps = Steps.of(system);
     this.system = system;
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.reads = new ViewReads(system, access);
-    this.recoveries =
-        new ConcurrencyLimit(settings.number("views.recoveries-at-once"), steps.executor());
+    this.recoveries = new ConcurrencyLimit(settings.recoveriesAtOnce(), steps.executor());
     ViewBuilder.Setup setup =
-        new ViewBuilder.Setup(
-            self,
-            steps,
-            types,
-            settings.duration("views.drop-after", Duration.ofSeconds(1), Duration.ofDays(366)),
-            lastStartNanos::get);
+        new ViewBuilder.Setup(self, steps, types, settings.dropAfter(), lastStartNanos::get);
     this.builders =
         access
             .open()

@@ -1,0 +1,50 @@
+package io.troupe.persistence.internal.pekko;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.pekko.Version;
+
+/** The versions of Pekko that Troupe runs on. */
+public final class PekkoVersion {
+  private static final String OLDEST = "1.1.3";
+
+  /** The build checks that Troupe links with {@link #OLDEST} and with this version. */
+  private static final String NEWEST = "1.7.0";
+
+  private static final String INCOMPATIBLE = "2.0.0";
+
+  static final String FIX = "use Pekko " + OLDEST + " to " + NEWEST;
+
+  private PekkoVersion() {}
+
+  /** Returns why the version on the class path is refused; empty if it is not. */
+  public static Optional<String> refusal() {
+    return compareWith(OLDEST) < 0 || compareWith(INCOMPATIBLE) >= 0
+        ? Optional.of(
+            "Troupe does not run on Pekko "
+                + Version.current()
+                + ": "
+                + FIX
+                + ". Import pekko-bom, so that all of Pekko's artifacts have that version")
+        : Optional.empty();
+  }
+
+  static boolean isNewerThanTheBuild() {
+    return compareWith(NEWEST) > 0;
+  }
+
+  private static int compareWith(String other) {
+    return Arrays.compare(numbersOf(Version.current()), numbersOf(other));
+  }
+
+  /** A milestone or a snapshot counts as its release. */
+  private static int[] numbersOf(String version) {
+    return Pattern.compile("\\d{1,9}")
+        .matcher(version)
+        .results()
+        .limit(3)
+        .mapToInt(it -> Integer.parseInt(it.group()))
+        .toArray();
+  }
+}
