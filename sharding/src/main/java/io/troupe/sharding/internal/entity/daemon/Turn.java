@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.daemon;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.entity.daemon.Predecessors.Fate;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,8 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Turn {
   private static final Logger LOG = LoggerFactory.getLogger(Turn.class);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(25);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(25), Duration.ofSeconds(1));
 
   /** A shorter wait is that of a hand-over, and no problem. */
   private static final Duration USUAL_WAIT = Duration.ofSeconds(5);
@@ -38,7 +38,7 @@ final class Turn {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Map<Runner, Long> removedSinceNanos = new HashMap<>();
-  private Duration pause = FIRST_PAUSE;
+  private long pauses;
   private boolean mayBeListed;
   private volatile @Nullable NodeId awaited;
 
@@ -145,8 +145,6 @@ final class Turn {
     if (failure != null) {
       LOG.debug("the shard of worker {} has not answered", runners.worker(), failure);
     }
-    Duration now = pause;
-    pause = now.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? now.multipliedBy(2) : LONGEST_PAUSE;
-    runners.shard().schedule(now, step);
+    runners.shard().schedule(PAUSES.pause(pauses++), step);
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.delivery;
 
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
@@ -34,8 +35,7 @@ final class ShardDeliveries {
   /** The attempts of one shard that may be under way, slow ones included. */
   private static final int MAX_UNDER_WAY = 1_024;
 
-  private static final long FIRST_PAUSE_MILLIS = 200;
-  private static final long LONGEST_PAUSE_MILLIS = Duration.ofMinutes(1).toMillis();
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
   /** The actor's part. */
   interface Owner {
@@ -120,7 +120,7 @@ final class ShardDeliveries {
   private void onRead(Optional<Reply> reply) {
     isReading = false;
     if (reply.isEmpty()) {
-      nextDue = owner.nowMillis() + FIRST_PAUSE_MILLIS;
+      nextDue = owner.nowMillis() + PAUSES.first().toMillis();
       return;
     }
     DueDeliveries due = reply.get().getDue();
@@ -143,9 +143,7 @@ final class ShardDeliveries {
     DeliveryId id = delivery.getId();
     attempts.remove(id.getNumber());
     if (failure.isPresent()) {
-      long pause =
-          Math.min(
-              FIRST_PAUSE_MILLIS << Math.min(delivery.getFailures(), 20), LONGEST_PAUSE_MILLIS);
+      long pause = PAUSES.pause(delivery.getFailures()).toMillis();
       ended.addFailed(
           FailedAttempt.newBuilder()
               .setId(id)

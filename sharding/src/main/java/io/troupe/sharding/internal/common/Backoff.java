@@ -1,0 +1,15 @@
+package io.troupe.sharding.internal.common;
+
+import java.time.Duration;
+
+/** Pauses between attempts, which double from {@code first} up to {@code longest}. */
+public record Backoff(Duration first, Duration longest) {
+  /** Returns the pause that follows so many earlier pauses. */
+  public Duration pause(long earlierPauses) {
+    Duration pause = first;
+    for (long i = 0; i < earlierPauses && pause.compareTo(longest) < 0; i++) {
+      pause = pause.multipliedBy(2);
+    }
+    return pause.compareTo(longest) < 0 ? pause : longest;
+  }
+}
