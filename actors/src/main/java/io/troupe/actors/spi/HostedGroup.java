@@ -5,10 +5,12 @@ import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.LeaderUser;
 import io.troupe.actors.Outcome;
 import io.troupe.protocols.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A group of a {@link ReplicaHost}, with the calls for code that runs only where the leader is.
@@ -65,6 +67,14 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    */
   @Override
   void offerLeadership(NodeId target);
+
+  /**
+   * Names the nodes that should follow this one in a hand-over without a target, as at a shutdown.
+   * If none of them is a voter with nearly the whole log, any voter follows.
+   *
+   * @param successors is called on a thread of consensus, so it must be short and must not block
+   */
+  void preferSuccessors(Supplier<List<NodeId>> successors);
 
   /**
    * Returns the facts of this node's replica; empty if none runs, or the group was destroyed. A

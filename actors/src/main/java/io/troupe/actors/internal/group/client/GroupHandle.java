@@ -35,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -205,6 +206,11 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   @Override
   public void beforeHandOver(LeaderUser user) {
     users.add(requireNonNull(user, "user"));
+  }
+
+  @Override
+  public void preferSuccessors(Supplier<List<NodeId>> successors) {
+    users.preferSuccessors(requireNonNull(successors, "successors"));
   }
 
   /** Returns the watchers and users that were registered with this handle. */

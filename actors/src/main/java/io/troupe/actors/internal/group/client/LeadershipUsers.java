@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ public final class LeadershipUsers {
   private final List<Consumer<Leadership>> watchers = new ArrayList<>();
   private final List<LeaderUser> users = new ArrayList<>();
   private final AtomicLong changes = new AtomicLong();
+  private volatile Supplier<List<NodeId>> successors = List::of;
   private volatile Leadership leadership = new Leadership(0, Optional.empty());
 
   LeadershipUsers(GroupId group) {
@@ -41,6 +43,15 @@ public final class LeadershipUsers {
   synchronized void add(LeaderUser user) {
     users.add(user);
     changes.incrementAndGet();
+  }
+
+  void preferSuccessors(Supplier<List<NodeId>> preferred) {
+    successors = preferred;
+  }
+
+  /** Returns the nodes that should lead after this one; none if any will do. */
+  public List<NodeId> successors() {
+    return successors.get();
   }
 
   Optional<NodeId> leader() {

@@ -11,10 +11,13 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RoleKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
@@ -30,6 +33,9 @@ final class HandOver {
 
   /** Election timeouts between two offers of leadership to the preferred leader. */
   private static final int TIMEOUTS_BETWEEN_OFFERS = 10;
+
+  /** A voter that lacks more entries may not get them in the time of a transfer. */
+  private static final long MAX_LAG_OF_SUCCESSOR = 1_000;
 
   /** The users that relied on this leader when {@code round} began have finished, or one failed. */
   record UsersFinished(Round round, boolean hasFailed) implements ReplicaCommand {}
@@ -171,8 +177,18 @@ final class HandOver {
       goOn();
     } else {
       giveUpNanos = context.now() + context.electionTimeoutNanos();
-      step.accept(new RaftInput.TransferLeadership(round.target()));
+      step.accept(new RaftInput.TransferLeadership(round.target().or(this::successor)));
     }
+  }
+
+  /** Returns the preferred successor that has most of the log. */
+  private Optional<NodeId> successor() {
+    Map<NodeId, Long> lags = raft.lag();
+    ToLongFunction<NodeId> lag = node -> lags.getOrDefault(node, Long.MAX_VALUE);
+    return users.successors().stream()
+        .filter(node -> raft.members().quorums().contains(node))
+        .filter(node -> lag.applyAsLong(node) <= MAX_LAG_OF_SUCCESSOR)
+        .min(Comparator.comparingLong(lag));
   }
 
   /** Leads on, unless a hand-over that cannot be refused was asked for meanwhile. */
