@@ -179,6 +179,11 @@ final class Run implements AutoCloseable {
     cluster.stop(node);
   }
 
+  /** Starts a node that was stopped, with no entity type but that of {@link Writers}. */
+  ActorSystem<?> startAgain(int node) {
+    return cluster.startAgain(node);
+  }
+
   /** Blocks all traffic to and from a node. Only within {@link #onThreeNodesWithProxies}. */
   void cutOff(Address node) {
     cluster.cutOff(node);

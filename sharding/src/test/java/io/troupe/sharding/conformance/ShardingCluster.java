@@ -111,6 +111,12 @@ final class ShardingCluster implements AutoCloseable {
     cluster.stop(cluster.nodes().get(node));
   }
 
+  ActorSystem<?> startAgain(int node) {
+    ActorSystem<?> system = cluster.start(cluster.nodes().get(node));
+    sharding(system).init(Writers.entity());
+    return system;
+  }
+
   void cutOff(Address node) {
     cluster.nodes().stream()
         .filter(it -> cluster.address(it).equals(node))

@@ -9,11 +9,11 @@ import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.UsedTypes;
 import io.troupe.sharding.internal.entity.Extractor.Addressed;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
-import io.troupe.sharding.internal.entity.hosting.Hosts.HandOver;
 import io.troupe.sharding.internal.entity.routing.Backlog;
 import io.troupe.sharding.internal.entity.routing.DroppedMessages;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
@@ -106,6 +106,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   private final Compatibility compatibility;
   private final RegionQueries queries;
   private final Measurements.OfType measured;
+  private final UsedTypes.OfType use;
   private final Backlog backlog;
   private final Routes routes;
   private Extractor extractor;
@@ -128,6 +129,7 @@ final class RegionActor extends AbstractBehavior<Object> {
     this.queries = new RegionQueries(context.getSystem(), setup);
     this.extractor = Extractor.typed(setup.type());
     this.measured = setup.run().measurements().ofType(setup.type());
+    this.use = setup.shards().usedTypes().of(setup.type());
     this.backlog =
         new Backlog(
             DroppedMessages.of(setup.type(), context, measured),
@@ -203,8 +205,6 @@ final class RegionActor extends AbstractBehavior<Object> {
   private Behavior<Object> onHostsCommand(Hosts.Command command) {
     if (hosts != null) {
       hosts.on(command);
-    } else if (command instanceof HandOver handOver) {
-      handOver.finished().complete(Done.getInstance());
     } else if (command instanceof Hosts.StopAll stop) {
       stop.stopped().complete(Done.getInstance());
     }
@@ -252,6 +252,9 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> route(Addressed addressed, Trace trace) {
     org.apache.pekko.actor.ActorRef sender = classic.sender();
+    if (!(addressed.message() instanceof ShardRegion.StartEntity)) {
+      use.asked();
+    }
     routes.send(
         new EntityMessage(
             addressed.entityId(),
@@ -364,12 +367,6 @@ final class RegionActor extends AbstractBehavior<Object> {
       int shard = number;
       HostedGroup<?, ?, ?> group = known.shards().all().get(number).group();
       group.watchLeader(leadership -> self.tell(new LeaderChanged(shard, leadership)));
-      group.beforeHandOver(
-          mayRefuse -> {
-            CompletableFuture<Done> finished = new CompletableFuture<>();
-            self.tell(new HandOver(shard, mayRefuse, finished));
-            return finished;
-          });
     }
     routes.onShardsKnown(known.shards());
     return this;

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
+import io.troupe.sharding.internal.common.UsedTypes;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
@@ -24,6 +25,7 @@ public final class ShardAccess {
   private final LargeItems largeItems;
   private final PromiseRounds promises;
   private final HostedEntities hosted = new HostedEntities();
+  private final UsedTypes usedTypes = new UsedTypes();
   private final CompletableFuture<Shards> placed = new CompletableFuture<>();
   private final CompletableFuture<Shards> open = new CompletableFuture<>();
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
@@ -78,6 +80,11 @@ public final class ShardAccess {
   /** Returns the entities that run here because this node leads their shard. */
   public HostedEntities hosted() {
     return hosted;
+  }
+
+  /** Returns the entity types that this node needs the leaders of shards to have. */
+  public UsedTypes usedTypes() {
+    return usedTypes;
   }
 
   /** Returns the counter of this node's writes to shards. */

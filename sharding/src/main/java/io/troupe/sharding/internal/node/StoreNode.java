@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.cluster.leave.Departure;
 import io.troupe.sharding.internal.cluster.maintenance.Maintenance;
 import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.cluster.placement.PlacementActor;
+import io.troupe.sharding.internal.cluster.placement.TypeWatch;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
@@ -205,10 +206,10 @@ public final class StoreNode implements Extension {
   private ActorRef<PlacementActor.Event> startShards(Placement first) {
     ShardGroups groups = ShardGroups.open(first, host, database, shards.largeItems(), shared);
     groups.replicas().forEach(replica -> health.watch(replica.group()));
+    TypeWatch types = new TypeWatch(host, health, shards.usedTypes());
     SystemActors.start(
         system,
-        LeaderSpreadActor.create(
-            self.node(), groups.shards(), health::isUnfitToLead, host.surroundings()),
+        LeaderSpreadActor.create(groups.shards(), types, health.problems()),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     maintenance.start(
@@ -224,7 +225,8 @@ public final class StoreNode implements Extension {
                 groups.shards(),
                 groups.replicas(),
                 first,
-                health::of)),
+                health::of,
+                types)),
         "troupe-placement",
         ShardingDispatcher.SELECTOR);
   }

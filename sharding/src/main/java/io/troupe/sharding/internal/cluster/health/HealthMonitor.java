@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -386,13 +387,28 @@ public final class HealthMonitor {
   }
 
   /**
-   * Returns whether a node has said that it is stopping, that a state machine lags, or that it is
-   * no voter of the shard yet.
+   * Returns the reachable nodes of the store, by the last reports. Nodes that cannot be asked are
+   * taken to be like this one.
    */
-  public boolean isUnfitToLead(NodeId node, int shard) {
-    View known = view;
-    return known != null
-        && known.now().report(node).filter(report -> report.isUnfitToLead(shard)).isPresent();
+  public Map<NodeId, Candidate> candidates() {
+    Optional<Survey> last = Optional.ofNullable(view).map(View::now);
+    Candidate own = new Candidate(Set.copyOf(entityTypes), shard -> true);
+    Map<NodeId, Candidate> candidates = new TreeMap<>();
+    for (NodeId node : setup.placement().get().map(nodesOf).orElse(List.of())) {
+      if (node.equals(self)) {
+        candidates.put(node, own);
+      } else if (host.isReachable(node)) {
+        Candidate unknown = surveyor.asksOthers() ? Candidate.SILENT : own;
+        candidates.put(
+            node, last.flatMap(it -> it.report(node)).map(Candidate::of).orElse(unknown));
+      }
+    }
+    return candidates;
+  }
+
+  /** Has the nodes surveyed within a second, also if the store is at rest. */
+  public void surveySoon() {
+    hasNews = true;
   }
 
   public HealthAnswer readiness() {

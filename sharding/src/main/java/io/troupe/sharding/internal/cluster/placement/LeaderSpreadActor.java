@@ -1,146 +1,244 @@
 package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.actors.Leadership;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.raft.LeaderPreference;
+import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Spreads the leaders of shards as the table prefers: makes the offers that each shard's {@link
- * LeaderPreference} has due, a few at a time, so that hardly anybody waits.
+ * Hands over the shards that another node should lead. A shard for which this node lacks an entity
+ * type goes at once. The others are spread as the table prefers, a few at a time, so that hardly
+ * anybody waits. {@link LeaderChoice} says which nodes may take them.
  */
 public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderSpreadActor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final int OFFERS_AT_ONCE = 4;
+  private static final int SPREAD_AT_ONCE = 4;
+  private static final int PASSED_ON_AT_ONCE = 64;
 
-  /** A shard whose leader has just changed stays so long. */
+  /** A shard whose leader has just changed is not spread for so long. */
   private static final Duration SETTLE = Duration.ofSeconds(2);
+
+  /** A node that lacks more entries would keep the shard's writers waiting in a hand-over. */
+  private static final long MAX_LAG_TO_PASS_ON = 1_000;
 
   /** The messages to this actor. */
   sealed interface Event {}
 
-  private record LeaderChanged(int shard, Leadership leadership) implements Event {}
+  private record LeaderChanged(Lead lead, Leadership leadership) implements Event {}
 
-  private record Offer() implements Event {}
+  private record Tick() implements Event {}
+
+  private record LagKnown(Offer offer, long entries) implements Event {}
+
+  private record Prepared(Offer offer, boolean haveAllStopped) implements Event {}
+
+  /**
+   * A hand-over that should be made.
+   *
+   * @param isUrgent whether this node lacks a type that the target has
+   */
+  private record Offer(Lead lead, NodeId target, boolean isUrgent) {}
+
+  /** This node's leadership of one shard. */
+  private static final class Lead {
+    private final Shard shard;
+    private final HandOverAttempts attempts = new HandOverAttempts();
+    private boolean isHere;
+    private long sinceNanos;
+
+    private Lead(Shard shard) {
+      this.shard = shard;
+    }
+  }
 
   private final NodeId self;
-  private final List<Shard> shards;
+  private final List<Lead> leads;
+  private final TypeWatch types;
   private final Surroundings surroundings;
   private final RandomGenerator random;
-
-  /** One for each shard, by number. */
-  private final List<LeaderPreference> preferences = new ArrayList<>();
-
+  private volatile List<String> problems = List.of();
   private long ledBefore;
   private long ledAsTold;
 
   private LeaderSpreadActor(
-      ActorContext<Event> context,
-      TimerScheduler<Event> timers,
-      NodeId self,
-      List<Shard> shards,
-      BiPredicate<NodeId, Integer> isUnfit,
-      Surroundings surroundings) {
+      ActorContext<Event> context, List<Shard> shards, TypeWatch types, ProblemSources health) {
     super(context);
-    this.self = self;
-    this.shards = shards;
-    this.surroundings = surroundings;
+    ReplicaHost host = ReplicaHost.get(context.getSystem());
+    this.self = host.self().orElseThrow();
+    this.leads = shards.stream().map(Lead::new).toList();
+    this.types = types;
+    this.surroundings = host.surroundings();
     this.random = surroundings.newRandom();
-    for (int number = 0; number < shards.size(); number++) {
-      int shard = number;
-      preferences.add(
-          new LeaderPreference(
-              self,
-              () ->
-                  Optional.of(shards.get(shard).preferredLeader())
-                      .filter(node -> !isUnfit.test(node, shard)),
-              SETTLE.toNanos(),
-              /* intervalNanos= */ 0,
-              surroundings.nanoTime()));
-      shards
-          .get(number)
-          .group()
-          .watchLeader(leadership -> context.getSelf().tell(new LeaderChanged(shard, leadership)));
+    for (Lead lead : leads) {
+      lead.shard.group().preferSuccessors(() -> types.choice().successors(lead.shard.number()));
+      lead.shard.group().watchLeader(now -> context.getSelf().tell(new LeaderChanged(lead, now)));
     }
-    timers.startTimerWithFixedDelay(new Offer(), INTERVAL);
+    health.add("the leaders", () -> problems);
   }
 
-  /**
-   * Returns the behavior.
-   *
-   * @param isUnfit says whether a node stops, hangs or lacks the state of a shard, and so must not
-   *     lead that shard
-   */
-  public static Behavior<Event> create(
-      NodeId self,
-      List<Shard> shards,
-      BiPredicate<NodeId, Integer> isUnfit,
-      Surroundings surroundings) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new LeaderSpreadActor(context, timers, self, shards, isUnfit, surroundings)));
+  public static Behavior<Event> create(List<Shard> shards, TypeWatch types, ProblemSources health) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+          return Behaviors.setup(context -> new LeaderSpreadActor(context, shards, types, health));
+        });
   }
 
   @Override
   public Receive<Event> createReceive() {
     return newReceiveBuilder()
         .onMessage(LeaderChanged.class, this::onLeader)
-        .onMessage(Offer.class, offer -> offer())
+        .onMessage(Tick.class, tick -> onTick())
+        .onMessage(LagKnown.class, this::onLag)
+        .onMessage(Prepared.class, this::onPrepared)
         .build();
   }
 
   private Behavior<Event> onLeader(LeaderChanged changed) {
-    preferences
-        .get(changed.shard())
-        .leaderIs(changed.leadership().leader(), surroundings.nanoTime());
+    Lead lead = changed.lead();
+    lead.isHere = changed.leadership().isOf(self);
+    lead.sinceNanos = surroundings.nanoTime();
+    if (changed.leadership().leader().isPresent()) {
+      lead.attempts.leaderIs(lead.isHere, lead.sinceNanos);
+    }
+    if (lead.isHere) {
+      offerOf(lead, types.choice()).filter(this::isDue).ifPresent(this::askForLag);
+    }
     return this;
+  }
+
+  private Behavior<Event> onTick() {
+    types.tick();
+    LeaderChoice choice = types.choice();
+    List<Lead> here = leads.stream().filter(lead -> lead.isHere).toList();
+    tellHowMany(here.size());
+    List<Offer> offers = here.stream().flatMap(lead -> offerOf(lead, choice).stream()).toList();
+    problems = Stream.concat(failures(offers), lackingTypes(here, choice).stream()).toList();
+    List<Offer> due = new ArrayList<>(offers.stream().filter(this::isDue).toList());
+    if (!due.isEmpty()) {
+      Collections.rotate(due, random.nextInt(due.size())); // the targets of some may be behind
+    }
+    due.stream().filter(Offer::isUrgent).limit(PASSED_ON_AT_ONCE).forEach(this::askForLag);
+    due.stream().filter(it -> !it.isUrgent()).limit(SPREAD_AT_ONCE).forEach(this::askForLag);
+    return this;
+  }
+
+  private Optional<Offer> offerOf(Lead lead, LeaderChoice choice) {
+    Shard shard = lead.shard;
+    return choice
+        .betterLeader(shard.number(), shard.nodes(), hasJustWon(lead))
+        .map(node -> new Offer(lead, node, true))
+        .or(
+            () ->
+                Optional.of(shard.preferredLeader())
+                    .filter(node -> !node.equals(self) && choice.mayTake(node, shard.number()))
+                    .map(node -> new Offer(lead, node, false)));
+  }
+
+  private boolean hasJustWon(Lead lead) {
+    return surroundings.nanoTime() - lead.sinceNanos < SETTLE.toNanos();
+  }
+
+  private boolean isDue(Offer offer) {
+    Lead lead = offer.lead();
+    return lead.isHere
+        && (offer.isUrgent() || !hasJustWon(lead))
+        && lead.attempts.isDue(offer.target(), surroundings.nanoTime());
+  }
+
+  private void askForLag(Offer offer) {
+    getContext()
+        .pipeToSelf(
+            offer
+                .lead()
+                .shard
+                .group()
+                .lag()
+                .thenApply(lags -> lags.getOrDefault(offer.target(), Long.MAX_VALUE)),
+            (lag, failure) -> new LagKnown(offer, failure == null ? lag : Long.MAX_VALUE));
+  }
+
+  private Behavior<Event> onLag(LagKnown lag) {
+    Offer offer = lag.offer();
+    if (!isDue(offer) || lag.entries() > (offer.isUrgent() ? MAX_LAG_TO_PASS_ON : 0)) {
+      return this;
+    }
+    Shard shard = offer.lead().shard;
+    offer.lead().attempts.begin(offer.target());
+    if (offer.isUrgent()) {
+      shard.group().transferLeadership(Optional.of(offer.target()));
+    } else {
+      getContext()
+          .pipeToSelf(
+              shard
+                  .handOver()
+                  .prepare(() -> types.choice().mayTake(offer.target(), shard.number())),
+              (stopped, never) -> new Prepared(offer, stopped));
+    }
+    return this;
+  }
+
+  private Behavior<Event> onPrepared(Prepared prepared) {
+    Offer offer = prepared.offer();
+    if (prepared.haveAllStopped()) {
+      offer.lead().shard.group().transferLeadership(Optional.of(offer.target()));
+    } else {
+      offer.lead().attempts.calledOff(surroundings.nanoTime());
+    }
+    return this;
+  }
+
+  private Stream<String> failures(List<Offer> offers) {
+    return offers.stream()
+        .flatMap(offer -> offer.lead().attempts.failureWith(offer.target()).stream())
+        .distinct()
+        .map(
+            cause ->
+                ("node %s could not hand a shard over, because %s. It tries again, with growing"
+                        + " pauses: check the other node's log, disk and network")
+                    .formatted(self, cause));
+  }
+
+  private Optional<String> lackingTypes(List<Lead> here, LeaderChoice choice) {
+    List<String> lacking =
+        here.stream()
+            .flatMap(lead -> choice.lacking(lead.shard.number()))
+            .distinct()
+            .sorted()
+            .map(Printable::of)
+            .toList();
+    return lacking.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("node %s leads shards but has not started the entity types %s, which are in use: start"
+                    + " them on every node that holds shards, or finish the deployment")
+                .formatted(self, lacking));
   }
 
   /** One line for all shards, once nothing has changed for a while. */
-  private void tellHowMany() {
-    long led = preferences.stream().filter(LeaderPreference::isLeader).count();
+  private void tellHowMany(long led) {
     if (led == ledBefore && led != ledAsTold) {
-      LOG.info("node {} leads {} of {} shards", self, led, preferences.size());
+      LOG.info("node {} leads {} of {} shards", self, led, leads.size());
       ledAsTold = led;
     }
     ledBefore = led;
-  }
-
-  /** Makes a few of the offers that are due. */
-  private Behavior<Event> offer() {
-    tellHowMany();
-    long now = surroundings.nanoTime();
-    List<Integer> due = new ArrayList<>();
-    for (int shard = 0; shard < preferences.size(); shard++) {
-      if (preferences.get(shard).dueNanos() <= now) {
-        due.add(shard);
-      }
-    }
-    if (!due.isEmpty()) {
-      Collections.rotate(due, random.nextInt(due.size())); // the nodes of some may be down
-    }
-    for (int shard : due.subList(0, Math.min(due.size(), OFFERS_AT_ONCE))) {
-      preferences.get(shard).takeOffer(now).ifPresent(shards.get(shard).group()::offerLeadership);
-    }
-    return this;
   }
 }

@@ -58,7 +58,8 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       List<Shard> shards,
       List<LocalReplica<?, ?, ?>> replicas,
       Placement placement,
-      Function<Placement, Health> health) {}
+      Function<Placement, Health> health,
+      TypeWatch types) {}
 
   private final Setup setup;
   private final TimerScheduler<Event> timers;
@@ -136,6 +137,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     List<NodeId> target = placement.moves().getOrDefault(shard, placement.nodesOf(shard));
     boolean hasArrived =
         found.status().isPresent()
+            && (target.contains(setup.self()) || setup.types().choice().mayMove(shard, target))
             && setup.replicas().get(shard).moveTo(target, found.status().get());
     if (hasArrived && placement.moves().containsKey(shard)) {
       setup.ring().finished(shard, target);

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.entity.daemon;
 
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +50,9 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
 
   private record KeepAlive() {}
 
-  private record Retry(Duration after) {}
+  private record Retry(int pauses) {}
+
+  private record Resumed(List<String> workers) {}
 
   private final Setup setup;
   private final TimerScheduler<Object> timers;
@@ -75,7 +79,8 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
         .onMessage(Shards.class, this::watchLeaders)
         .onMessage(LeaderChanged.class, this::onLeaderChanged)
         .onMessage(KeepAlive.class, keepAlive -> start(here))
-        .onMessage(Retry.class, retry -> startUnconfirmed(retry.after().multipliedBy(2)))
+        .onMessage(Retry.class, retry -> startUnconfirmed(retry.pauses()))
+        .onMessage(Resumed.class, this::onResumed)
         .onMessage(StartEntityAck.class, this::onStarted)
         .build();
   }
@@ -89,14 +94,23 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
     }
     ActorRef<Object> self = getContext().getSelf();
     byShard.forEach(
-        (shard, workers) ->
-            shards
-                .all()
-                .get(shard)
-                .group()
-                .watchLeader(
-                    now -> self.tell(new LeaderChanged(workers, now.isOf(setup.run().self())))));
+        (number, workers) -> {
+          Shard shard = shards.all().get(number);
+          shard.handOver().addWorkers(setup.type(), () -> self.tell(new Resumed(workers)));
+          shard
+              .group()
+              .watchLeader(
+                  now -> self.tell(new LeaderChanged(workers, now.isOf(setup.run().self()))));
+        });
+    if (!byShard.isEmpty()) {
+      setup.shards().usedTypes().of(setup.type()).runsByItselfIn(byShard.keySet());
+    }
     return this;
+  }
+
+  private Behavior<Object> onResumed(Resumed resumed) {
+    resumed.workers().stream().filter(here::contains).forEach(unconfirmed::add);
+    return startUnconfirmed(0);
   }
 
   private Behavior<Object> onLeaderChanged(LeaderChanged changed) {
@@ -107,12 +121,13 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
     }
     here.addAll(changed.workers());
     unconfirmed.addAll(changed.workers());
-    return startUnconfirmed(FIRST_RETRY);
+    return startUnconfirmed(0);
   }
 
-  private Behavior<Object> startUnconfirmed(Duration retryAfter) {
+  private Behavior<Object> startUnconfirmed(int pauses) {
+    Duration retryAfter = new Backoff(FIRST_RETRY, setup.interval()).pause(pauses);
     if (!unconfirmed.isEmpty() && retryAfter.compareTo(setup.interval()) < 0) {
-      timers.startSingleTimer(Retry.class, new Retry(retryAfter), retryAfter);
+      timers.startSingleTimer(Retry.class, new Retry(pauses + 1), retryAfter);
     }
     return start(unconfirmed);
   }

@@ -63,6 +63,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     String type = EntityTypes.of(receiver);
     ActorRef region = regions.apply(type).orElse(null);
     if (region == null) {
+      access.usedTypes().of(type).asked();
       return CompletableFuture.completedStage(
           failure(
               ("the type %s is not started on node %s: call ReplicatedSharding.init for it, with"

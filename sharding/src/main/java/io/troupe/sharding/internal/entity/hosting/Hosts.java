@@ -12,8 +12,10 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.ShardHandOver;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,10 +39,13 @@ import scala.concurrent.ExecutionContext;
  */
 public final class Hosts {
   /**
-   * A shard waits so long for its entities to stop before another node leads it. Less than a phase
-   * of the coordinated shutdown.
+   * An urgent hand-over waits so long for the entities to stop. Less than a phase of the
+   * coordinated shutdown.
    */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(4);
+
+  /** The time that a host has to end after it has stopped its entities by force. */
+  private static final Duration AFTER_STOP_TIMEOUT = Duration.ofSeconds(1);
 
   /** The messages that reach the hosts through their region's mailbox. */
   public sealed interface Command extends NoSerializationVerificationNeeded {}
@@ -48,9 +53,9 @@ public final class Hosts {
   /**
    * This node is about to hand over a shard.
    *
-   * @param mayRefuse whether it goes on leading if {@code finished} fails
+   * @param isUrgent whether the entities get less than their full time to stop
    */
-  public record HandOver(int shard, boolean mayRefuse, CompletableFuture<Done> finished)
+  public record HandOver(int shard, boolean isUrgent, CompletableFuture<Done> finished)
       implements Command {}
 
   /**
@@ -64,7 +69,21 @@ public final class Hosts {
 
   private record HostStopped(int shard) implements Command {}
 
-  private record HandOverTimeout(int shard, boolean mayRefuse) implements Command {}
+  private record HandOverTimeout(int shard) implements Command {}
+
+  private record Resume(int shard) implements Command {}
+
+  private record InShard(ActorRef<Object> region, int shard) implements ShardHandOver.Entities {
+    @Override
+    public void stop(boolean isUrgent, CompletableFuture<Done> stopped) {
+      region.tell(new HandOver(shard, isUrgent, stopped));
+    }
+
+    @Override
+    public void resume() {
+      region.tell(new Resume(shard));
+    }
+  }
 
   private final ActorContext<Object> context;
   private final TimerScheduler<Object> timers;
@@ -75,6 +94,10 @@ public final class Hosts {
   private final RandomGenerator random;
   private final BiConsumer<NodeId, RegionMessage> post;
   private final Map<Integer, ShardHost> hosts = new HashMap<>();
+
+  /** The shards whose hand-overs wait for this type: those in which it has had a host. */
+  private final Set<Integer> awaitedIn = new HashSet<>();
+
   private int activeEntityLimit;
   private boolean isShuttingDown;
 
@@ -99,6 +122,9 @@ public final class Hosts {
     this.random = random;
     this.post = post;
     this.activeEntityLimit = settings.activeEntityLimit();
+    if (settings.remembersEntities()) {
+      access.usedTypes().of(type.name()).runsByItselfIn(Set.of());
+    }
   }
 
   private ShardHost host(int shard) {
@@ -161,7 +187,10 @@ public final class Hosts {
     } else if (command instanceof HandOver handOver) {
       onHandOver(handOver);
     } else if (command instanceof HandOverTimeout timeout) {
-      host(timeout.shard()).onHandOverTimeout(timeout.mayRefuse());
+      host(timeout.shard()).onHandOverTimeout();
+    } else if (command instanceof Resume resume) {
+      host(resume.shard()).resume();
+      startHostIfRemembering(resume.shard());
     } else if (command instanceof StopAll stop) {
       onStopAll(stop.stopped());
     }
@@ -179,7 +208,11 @@ public final class Hosts {
     host.beginHandOver(handOver.finished());
     if (!handOver.finished().isDone()) {
       timers.startSingleTimer(
-          host, new HandOverTimeout(handOver.shard(), handOver.mayRefuse()), HAND_OVER_TIMEOUT);
+          host,
+          new HandOverTimeout(handOver.shard()),
+          handOver.isUrgent()
+              ? HAND_OVER_TIMEOUT
+              : settings.stopTimeout().plus(AFTER_STOP_TIMEOUT));
     }
   }
 
@@ -222,6 +255,9 @@ public final class Hosts {
       return;
     }
     Shard shard = access.placedNow().orElseThrow().all().get(number);
+    if (awaitedIn.add(number)) {
+      shard.handOver().add(type.name(), new InShard(context.getSelf(), number));
+    }
     long term = host.leadership().term();
     EntityLease lease = newLease(shard, term);
     ActorRef<Object> actor =

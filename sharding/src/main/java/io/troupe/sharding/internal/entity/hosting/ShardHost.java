@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -67,6 +66,11 @@ final class ShardHost {
   /** Notes who leads. That ends a hand-over, whether it has succeeded or not. */
   void setLeadership(Leadership now) {
     leadership = now;
+    resume();
+  }
+
+  /** Lets a host start again after {@link #beginHandOver}. */
+  void resume() {
     finishHandOver();
     handOver = null;
   }
@@ -145,14 +149,9 @@ final class ShardHost {
     }
   }
 
-  /** Entities that are still busy keep this node leading, if there is a choice. */
-  void onHandOverTimeout(boolean mayRefuse) {
-    if (handOver == null || handOver.isDone()) {
-      return;
-    }
-    if (mayRefuse) {
-      handOver.completeExceptionally(new TimeoutException("entities have not stopped in time"));
-    } else {
+  /** Stops the entities that are still busy by force. */
+  void onHandOverTimeout() {
+    if (handOver != null && !handOver.isDone()) {
       lease().ifPresent(EntityLease::end);
       finishHandOver();
     }

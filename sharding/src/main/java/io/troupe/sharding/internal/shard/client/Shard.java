@@ -97,6 +97,7 @@ public final class Shard {
   private final Shared shared;
   private final Retries retries;
   private final ShardWrites commands;
+  private final ShardHandOver handOver;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private volatile boolean isHere;
@@ -123,6 +124,7 @@ public final class Shard {
             shared.scheduler(),
             shared.executor());
     this.commands = new ShardWrites(number, group, retries, shared);
+    this.handOver = new ShardHandOver(group, shared::schedule);
     group.watchLeader(now -> leader = now.leader().orElse(null));
   }
 
@@ -139,6 +141,11 @@ public final class Shard {
   /** Returns the group that keeps the shard. */
   public HostedGroup<Command, Query, Reply> group() {
     return group;
+  }
+
+  /** Returns what stops the shard's entities on this node before another node leads. */
+  public ShardHandOver handOver() {
+    return handOver;
   }
 
   /** Returns the link to this node's replica, which is silent if there is none. */

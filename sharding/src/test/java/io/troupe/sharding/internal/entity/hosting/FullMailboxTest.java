@@ -110,7 +110,7 @@ class FullMailboxTest {
     region.tell(new ShardingEnvelope<>(neighbor, "late"));
     assertThat(events.receiveSeveralMessages(2)).containsExactly("started full", "block");
     CompletableFuture<Done> handedOver = new CompletableFuture<>();
-    region.tell(new Hosts.HandOver(shard, /* mayRefuse= */ false, handedOver));
+    region.tell(new Hosts.HandOver(shard, /* isUrgent= */ true, handedOver));
     assertThat(handedOver).succeedsWithin(TIMEOUT);
 
     released.release();

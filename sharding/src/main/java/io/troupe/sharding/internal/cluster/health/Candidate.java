@@ -1,0 +1,19 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/**
+ * A node of the store as a possible leader of shards.
+ *
+ * @param types the entity types that it has started
+ * @param isFit whether its replica of a shard could lead
+ */
+public record Candidate(Set<String> types, IntPredicate isFit) {
+  /** A node that is reachable, but has not reported yet. */
+  static final Candidate SILENT = new Candidate(Set.of(), shard -> false);
+
+  static Candidate of(NodeReport report) {
+    return new Candidate(Set.copyOf(report.entityTypes()), shard -> !report.isUnfitToLead(shard));
+  }
+}

@@ -1,0 +1,111 @@
+package io.troupe.sharding.internal.cluster.placement;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.Candidate;
+import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.common.UsedTypes;
+import io.troupe.sharding.internal.common.UsedTypes.Use;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gathers the facts for a {@link LeaderChoice}. The nodes' reports say which types each has
+ * started. While a node lacks a type, each node that uses the type says so in a {@link UseNote}.
+ * Thread-safe.
+ */
+public final class TypeWatch {
+  /** So long after a change of a node's types, a missing type is taken to be late, not removed. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** A note counts so long, unless the next one replaces it. */
+  private static final Duration NOTE_LIFE = Duration.ofSeconds(10);
+
+  private record Heard(List<Use> uses, long nanos) {}
+
+  private final ReplicaHost host;
+  private final NodeId self;
+  private final HealthMonitor health;
+  private final UsedTypes used;
+
+  // Guarded by this.
+  private final Map<NodeId, Heard> heard = new HashMap<>();
+  private final Map<NodeId, Set<String>> lastTypes = new HashMap<>();
+  private final Map<NodeId, Long> changedNanos = new HashMap<>();
+
+  public TypeWatch(ReplicaHost host, HealthMonitor health, UsedTypes used) {
+    this.host = host;
+    this.self = host.self().orElseThrow();
+    this.health = health;
+    this.used = used;
+    health.notes().listen(UseNote.TOPIC, this::onNote);
+  }
+
+  private synchronized void onNote(NodeId sender, String text) {
+    heard.put(sender, new Heard(UseNote.read(text), host.surroundings().nanoTime()));
+    health.surveySoon();
+  }
+
+  /** Sends this node's note, and keeps the reports fresh while they matter. Call it each second. */
+  void tick() {
+    LeaderChoice now = choice();
+    Collection<Candidate> all = now.candidates().values();
+    List<Use> own = lackedBySome(used.at(host.surroundings().nanoTime()).stream(), all).toList();
+    if (!own.isEmpty() && hasNotes()) {
+      String text = UseNote.write(own);
+      now.candidates().keySet().forEach(node -> health.notes().send(node, UseNote.TOPIC, text));
+    }
+    if (!now.uses().isEmpty()
+        || (!now.changedLately().isEmpty()
+            && all.stream().map(Candidate::types).distinct().count() > 1)) {
+      health.surveySoon();
+    }
+  }
+
+  /** Returns the choice by what is known at this moment. */
+  synchronized LeaderChoice choice() {
+    long now = host.surroundings().nanoTime();
+    Map<NodeId, Candidate> candidates = health.candidates();
+    lastTypes.keySet().retainAll(candidates.keySet());
+    candidates.forEach(
+        (node, candidate) -> {
+          if (!candidate.types().equals(lastTypes.put(node, candidate.types()))) {
+            changedNanos.put(node, now);
+          }
+        });
+    changedNanos.values().removeIf(nanos -> now - nanos > PATIENCE.toNanos());
+    heard.values().removeIf(note -> now - note.nanos() > NOTE_LIFE.toNanos());
+    Stream<Use> uses =
+        hasNotes()
+            ? Stream.concat(
+                used.at(now).stream(), heard.values().stream().flatMap(it -> it.uses().stream()))
+            : allAsAsked();
+    return new LeaderChoice(
+        self,
+        candidates,
+        lackedBySome(uses, candidates.values()).collect(Collectors.toSet()),
+        Set.copyOf(changedNanos.keySet()));
+  }
+
+  /** Without notes, any type may be in use. */
+  private Stream<Use> allAsAsked() {
+    return lastTypes.values().stream()
+        .flatMap(Set::stream)
+        .distinct()
+        .map(type -> new Use(type, true, Set.of()));
+  }
+
+  private static Stream<Use> lackedBySome(Stream<Use> uses, Collection<Candidate> all) {
+    return uses.filter(use -> all.stream().anyMatch(node -> !node.types().contains(use.type())));
+  }
+
+  private boolean hasNotes() {
+    return host.compatibility().level() >= UseNote.LEVEL;
+  }
+}
