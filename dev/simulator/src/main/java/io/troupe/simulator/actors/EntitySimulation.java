@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * admitted. What clients saw must be linearizable (L1), {@link ShardChecks} must hold, and no
  * entity may run twice (I30) or get the requests of a node out of order (I31). When all faults have
  * ended, every entity must answer at every node, and every shard must be where the table says, and
- * nowhere else (L2).
+ * nowhere else (L2), and the leaders must come to rest (L13).
  */
 public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private static final String CLIENTS = "clients";
@@ -49,6 +49,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   /** A leader that a new replica has voted for may have to wait for the time of a lease. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+
+  /** An urgent hand-over waits 4 s for the types that it stops last. */
+  private static final Duration LONGEST_WAIT_BESIDE_SLOW_TYPES = LONGEST_WAIT.plusSeconds(4);
 
   private static final long BETWEEN_PROBES_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -72,6 +75,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
 
   private final ShardChecks checks = new ShardChecks(this::fail);
   private final LateRequests lateRequests = new LateRequests(this::fail);
+  private @Nullable ApplicationFaults application;
   private long lastHost;
 
   private EntitySimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
@@ -131,6 +135,14 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     return new EntitySimulation(scenario, Optional.empty()).runWithBackups();
   }
 
+  /** Runs {@code scenario} with late types and slow stops among its faults. */
+  static SimulationResult runWithApplicationFaults(ActorScenario scenario) {
+    EntitySimulation world = new EntitySimulation(scenario, Optional.empty());
+    world.application =
+        new ApplicationFaults(world, new Seed(scenario.recipe().seed()).stream("application"));
+    return world.run();
+  }
+
   /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
   public static SimulationResult run(ActorScenario scenario, Appendable sink) {
     return new EntitySimulation(scenario, Optional.of(sink)).run();
@@ -139,6 +151,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   @Override
   ActorRef<ShardingEnvelope<String>> start(NodeId node, ActorSystem<?> system) {
     int life = node(node).lives();
+    if (application != null) {
+      application.strike(system, () -> isOver(node, life));
+    }
     ActorRef<String> answers =
         system.systemActorOf(
             Behaviors.receiveMessage(
@@ -262,7 +277,8 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   void checkWait(long request, long askedNanos) {
     Duration waited =
         Duration.ofNanos(time().nowNanos() - Math.max(askedNanos, FOUNDING.toNanos()));
-    if (scenario.isCalm() && waited.compareTo(LONGEST_WAIT) > 0) {
+    Duration longest = application == null ? LONGEST_WAIT : LONGEST_WAIT_BESIDE_SLOW_TYPES;
+    if (scenario.isCalm() && waited.compareTo(longest) > 0) {
       fail("L7", "request " + request + " waited for " + waited.toMillis() + " ms");
     }
   }
@@ -283,6 +299,8 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     }
     admitAll();
     await(() -> unsettled().isEmpty(), this::unsettled);
+    await("a type is not started", () -> application == null || application.haveAllStarted());
+    LeadersAtRest.check(this, application == null || !application.mixesReleases());
     clients.history().check(coverage());
     if (scenario.isCalm() && !clients.waiting().isEmpty()) {
       throw new InvariantViolation("L7", "requests are lost: " + clients.waiting());

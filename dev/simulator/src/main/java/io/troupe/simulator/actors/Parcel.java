@@ -6,6 +6,7 @@ import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
+import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
@@ -141,6 +142,16 @@ final class Parcel {
                 item ->
                     item instanceof ClientRequest request
                         && request.kind() == ClientRequest.Kind.WRITE);
+  }
+
+  /** Returns whether it tells a replica to take the leadership over. */
+  boolean hasTimeoutNow() {
+    return message instanceof Envelope envelope
+        && envelope.items().stream()
+            .anyMatch(
+                item ->
+                    item instanceof RaftItem raft
+                        && raft.message() instanceof RaftMessage.TimeoutNow);
   }
 
   /** Returns what sort of message it is. */

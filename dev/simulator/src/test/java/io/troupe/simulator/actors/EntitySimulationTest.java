@@ -72,6 +72,22 @@ class EntitySimulationTest {
     }
   }
 
+  /** Takes the same properties as the other tests, but for the trace. */
+  @Test
+  @Tag("ci")
+  void entities_keep_their_promises_beside_late_types_and_slow_stops() {
+    if (!GIVEN.isEmpty()) {
+      EntitySimulation.runWithApplicationFaults(EntityScenario.draw(Recipe.parse(GIVEN)));
+      return;
+    }
+    int from = Integer.getInteger("simulation.from", 1);
+    for (int seed = from;
+        seed < from + Integer.getInteger("simulation.seeds", SEEDS_OF_CI);
+        seed++) {
+      EntitySimulation.runWithApplicationFaults(scenario(seed));
+    }
+  }
+
   private static Coverage run(int from, int count) {
     Coverage coverage = new Coverage();
     if (!GIVEN.isEmpty()) {

@@ -4,16 +4,23 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.FaultPlan;
+import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -98,6 +105,35 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   ActorNode.Life<ActorRef<ShardingEnvelope<String>>> life(int node) {
     return Objects.requireNonNull(all().get(node).life());
+  }
+
+  /** Returns the shards as a node sees them. */
+  List<Shard> shardsAt(int node) {
+    return StoreNode.get(life(node).system()).shards().placedNow().orElseThrow().all();
+  }
+
+  /** Returns whether a node sees each shard led by the node that the table prefers. */
+  boolean areLeadersSpread(int node) {
+    return shardsAt(node).stream()
+        .allMatch(shard -> shard.leader().equals(Optional.of(shard.preferredLeader())));
+  }
+
+  List<String> problemsAt(int node) {
+    return StoreNode.get(life(node).system()).health().now().orElseThrow().problems();
+  }
+
+  /** Begins a node's shutdown, at whose end the process is gone. */
+  void shutDown(int node) {
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(life(node).system());
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+        "end",
+        () -> {
+          all().get(node).crash(Loss.NOTHING);
+          return new CompletableFuture<Done>();
+        });
+    shutdown.runAll(CoordinatedShutdown.jvmExitReason());
+    runAll();
   }
 
   /** Sends a message to an entity from the first node. */

@@ -1,0 +1,101 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.ReplicatedDaemonProcess;
+import io.troupe.sharding.ReplicatedSharding;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/**
+ * The faults of an application: each life of a node starts a daemon process and an entity type
+ * late, and their actors are slow to stop. In half of the runs the nodes have different releases,
+ * and some never start a type.
+ */
+final class ApplicationFaults {
+  private static final Duration LATEST_START = Duration.ofSeconds(15);
+  private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "slow");
+  private static final int ACTORS = 4;
+  private static final long BETWEEN_MESSAGES_NANOS = Duration.ofMillis(500).toNanos();
+
+  /** Below and above each time limit of a hand-over. */
+  private static final List<Integer> STOP_MILLIS = List.of(1, 500, 1_500, 3_500, 6_000, 30_000);
+
+  private final ActorWorld<?> world;
+  private final RandomGenerator random;
+  private final boolean mixesReleases;
+  private int startsToCome;
+
+  ApplicationFaults(ActorWorld<?> world, RandomGenerator random) {
+    this.world = world;
+    this.random = random;
+    this.mixesReleases = random.nextBoolean();
+  }
+
+  boolean mixesReleases() {
+    return mixesReleases;
+  }
+
+  boolean haveAllStarted() {
+    return startsToCome == 0;
+  }
+
+  /** Plans the starts of the types in one life of a node. */
+  void strike(ActorSystem<?> system, BooleanSupplier isOver) {
+    startLate(
+        isOver,
+        () ->
+            ReplicatedDaemonProcess.get(system)
+                .init(String.class, "slow", ACTORS, number -> slowToStop(), "stop"));
+    startLate(
+        isOver,
+        () ->
+            keepSending(
+                ReplicatedSharding.get(system)
+                    .init(Entity.of(TYPE, entity -> slowToStop()).withStopMessage("stop")),
+                isOver));
+  }
+
+  private void startLate(BooleanSupplier isOver, Runnable start) {
+    if (mixesReleases && random.nextInt(3) == 0) {
+      return;
+    }
+    startsToCome++;
+    long delayNanos = random.nextLong(LATEST_START.toNanos() >> random.nextInt(4));
+    world
+        .time()
+        .after(
+            delayNanos,
+            () -> {
+              startsToCome--;
+              if (!isOver.getAsBoolean()) {
+                start.run();
+              }
+            });
+  }
+
+  private void keepSending(ActorRef<ShardingEnvelope<String>> region, BooleanSupplier isOver) {
+    if (!isOver.getAsBoolean()) {
+      region.tell(new ShardingEnvelope<>(String.valueOf(random.nextInt(ACTORS)), "work"));
+      world.time().after(BETWEEN_MESSAGES_NANOS, () -> keepSending(region, isOver));
+    }
+  }
+
+  private Behavior<String> slowToStop() {
+    Duration time = Duration.ofMillis(STOP_MILLIS.get(random.nextInt(STOP_MILLIS.size())));
+    return Behaviors.receive(
+        (context, message) -> {
+          if (message.equals("stop")) {
+            context.scheduleOnce(time, context.getSelf(), "finished");
+          }
+          return message.equals("finished") ? Behaviors.stopped() : Behaviors.same();
+        });
+  }
+}
