@@ -245,6 +245,16 @@ class TypedShardingTest extends Cases {
     return askSix(ClusterSharding.get(run.system()), type);
   }
 
+  @Case(differs = "entityRefFor")
+  Object the_references_of_pekkos_own_extension_are_others(Run run) {
+    EntityTypeKey<Fill> type = run.typeKey(Fill.class);
+    run.init(Entity.of(type, entity -> filler()));
+    run.systems().forEach(system -> askSix(ClusterSharding.get(system), type));
+    return ClusterSharding.get(run.system())
+        .entityRefFor(type, "a")
+        .equals(run.sharding().entityRefFor(type, "a"));
+  }
+
   @Case
   Object a_role_that_all_nodes_have_and_their_own_data_center_change_nothing(Run run) {
     EntityTypeKey<Fill> type = run.typeKey(Fill.class);

@@ -52,6 +52,10 @@ public enum Difference {
   PROXY(
       "is not enough on this node, which holds shards: unless it also starts the type, messages to"
           + " the entities of the shards that it leads are held and then dropped"),
+  PEKKO_REFERENCE(
+      "of Pekko's own ClusterSharding reaches Troupe's entities, but its asks are missing from the"
+          + " metrics, are not refused in an overload, and wait for their timeout when a node dies:"
+          + " write ReplicatedSharding.get(system).entityRefFor(type, id)"),
   GRACEFUL_SHUTDOWN(
       "stops this node's entities and the region, but moves no shard: until the node ends,"
           + " remembered entities and those that other nodes send to start here again"),

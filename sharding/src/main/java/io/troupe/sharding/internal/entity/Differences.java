@@ -226,6 +226,10 @@ public final class Differences {
     log(Level.INFO, "shardId", Difference.SHARDS);
   }
 
+  void reportPekkoReference() {
+    report("entityRefFor", Difference.PEKKO_REFERENCE);
+  }
+
   void reportGracefulShutdown() {
     log(Level.INFO, "GracefulShutdown", Difference.GRACEFUL_SHUTDOWN);
   }

@@ -23,6 +23,7 @@ import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef;
+import io.troupe.sharding.internal.pekko.ObservedRegion;
 import io.troupe.sharding.internal.pekko.PekkoRegions;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import java.net.URLEncoder;
@@ -340,7 +341,10 @@ public final class Regions implements Extension {
     if (!isProxy) {
       running.add(type);
     }
-    PekkoRegions.add(system.classicSystem(), type, region, isProxy);
+    boolean isTyped = region.path().name().equals(actorName(type));
+    ActorRef shown =
+        isTyped ? ObservedRegion.of(region, differences::reportPekkoReference) : region;
+    PekkoRegions.add(system.classicSystem(), type, shown, isProxy);
   }
 
   private ActorRef region(String type, ClusterShardingSettings sharding) {
