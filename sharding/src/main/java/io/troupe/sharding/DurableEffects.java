@@ -215,12 +215,13 @@ public final class DurableEffects<M, E, S> {
   }
 
   /**
-   * Shows Troupe a persistent behavior that lies inside a supervisor or an interceptor: {@code
-   * Behaviors.supervise(DurableEffects.around(new Account(id)))}. In an actor that is no entity of
-   * a type with durable effects, as in a unit test, this changes nothing.
+   * Shows Troupe a persistent behavior that lies inside an interceptor of your own: {@code
+   * Behaviors.intercept(Audit::new, DurableEffects.around(new Account(id)))}. Supervisors and the
+   * interceptors of Pekko need no such mark. In an actor that is no entity of a type with durable
+   * effects, as in a unit test, this changes nothing.
    *
-   * <p>Interceptors and priority mailboxes do not recognise a command that has a key, or that comes
-   * from a send or a timer: it is in an envelope until the command handler gets it.
+   * <p>Your interceptor does not recognise a command that has a key, or that comes from a send or a
+   * timer: it is in an envelope until the command handler gets it.
    */
   public static <M> Behavior<M> around(Behavior<M> persistent) {
     return OnceBehaviors.around(persistent);

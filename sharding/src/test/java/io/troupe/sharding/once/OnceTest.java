@@ -255,10 +255,6 @@ class OnceTest {
   void an_entity_that_cannot_have_rows_names_the_fix() {
     Map<String, EntityTypeKey<Command>> types =
         Map.of(
-            "DurableEffects.around",
-            start(
-                "Hidden",
-                id -> Behaviors.supervise(new Purse(id)).onFailure(SupervisorStrategy.restart())),
             "PersistenceId.of",
             start("Misnamed", id -> new Purse(PersistenceId.ofUniqueId("other"))),
             "ofState",

@@ -1,63 +1,124 @@
 package io.troupe.sharding.internal.pekko;
 
-import java.lang.reflect.Field;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.SuperviseBehavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.internal.BehaviorImpl;
-import scala.Function1;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Finds the persistent behavior inside another, without starting it. A supervisor or interceptor
- * would start it, so these are left out: Pekko defers each in a function that holds what it wraps.
+ * Finds the persistent behavior inside another before it recovers, and puts a copy in its place.
+ * The {@code setup}s around it run as they would in Pekko.
  */
-final class InnerBehavior {
-  private static final int MAX_LAYERS = 100;
+public final class InnerBehavior {
+  private static final int MAX_SETUPS = 100;
+
+  /** Changes the parts of an entity's behavior, each time that they start. */
+  public interface Changes {
+    /** Returns what runs in place of the persistent behavior. */
+    Behavior<Object> persistent(Behavior<Object> found);
+
+    /** Does the same for an interceptor that passes each message on at once, or never. */
+    BehaviorInterceptor<Object, Object> interceptor(BehaviorInterceptor<Object, Object> found);
+
+    /**
+     * Does the same for a started behavior in which the search has ended.
+     *
+     * @param why says what hides the persistent behavior, and the fix
+     */
+    Behavior<Object> other(Behavior<Object> started, String why);
+  }
 
   private InnerBehavior() {}
 
-  /** Runs the {@code setup}s around a persistent behavior, and returns that if there is one. */
-  @SuppressWarnings("unchecked") // no command reaches any of them
-  static Optional<Behavior<?>> of(Behavior<?> outer, TypedActorContext<Object> context) {
-    Behavior<?> inner = outer;
-    for (int layer = 0; layer < MAX_LAYERS; layer++) {
-      if (EventSourcedHandlers.fits(inner) || DurableStateHandlers.fits(inner)) {
-        return Optional.of(inner);
-      } else if (inner instanceof SuperviseBehavior<?> supervised) {
+  /**
+   * Returns what {@code replace} makes of the persistent behavior, without the supervisors and
+   * interceptors around it; empty if there is no persistent behavior.
+   */
+  static Optional<Behavior<Object>> alone(
+      Behavior<?> outer,
+      TypedActorContext<Object> context,
+      Function<Object, Behavior<Object>> replace) {
+    Behavior<Object> inner = afterSetups(outer.unsafeCast(), context);
+    if (isPersistent(inner)) {
+      return Optional.of(replace.apply(inner));
+    }
+    return InterceptedBehavior.of(inner)
+        .flatMap(layer -> alone(layer.nested(), context, replace))
+        .or(
+            () ->
+                StartedBehavior.in(inner).map(it -> it.replacedBy(replace.apply(it.persistent()))));
+  }
+
+  /** Returns a behavior with the same supervisors and interceptors, and with changes. */
+  public static Behavior<Object> changed(Behavior<Object> outer, Changes changes) {
+    return Behaviors.setup(context -> change(afterSetups(outer, context), context, changes));
+  }
+
+  private static Behavior<Object> change(
+      Behavior<Object> inner, TypedActorContext<Object> context, Changes changes) {
+    if (isPersistent(inner)) {
+      return changes.persistent(inner);
+    }
+    InterceptedBehavior layer = InterceptedBehavior.of(inner).orElse(null);
+    if (layer != null) {
+      return changeLayer(layer, context, changes);
+    }
+    StartedBehavior started = StartedBehavior.in(inner).orElse(null);
+    if (started != null && !started.hasLayers()) {
+      return started.replacedBy(changes.persistent(started.persistent()));
+    }
+    return changes.other(
+        Behavior.start(inner, context),
+        StartedBehavior.isStarted(inner)
+            ? "its behavior was started before Troupe got it: in place of start(behavior, context),"
+                + " return the behavior itself"
+            : "it does not begin as an EventSourcedBehavior or DurableStateBehavior: return one at"
+                + " once, as in Behaviors.setup(context -> new Account(id)), and let commands wait"
+                + " with Effect().stash()");
+  }
+
+  private static Behavior<Object> changeLayer(
+      InterceptedBehavior layer, TypedActorContext<Object> context, Changes changes) {
+    BehaviorInterceptor<Object, Object> interceptor = layer.interceptors().apply();
+    Behavior<Object> nested = changed(layer.nested(), changes);
+    if (interceptor.interceptMessageClass() == null) { // it is for signals only
+      return Behaviors.intercept(() -> interceptor, nested);
+    } else if (InterceptedBehavior.keepsNoMessage(interceptor)) {
+      return Behaviors.intercept(() -> changes.interceptor(interceptor), nested);
+    }
+    return InterceptedBehavior.supervisedLike(interceptor, nested)
+        .orElseGet(
+            () ->
+                changes.other(
+                    Behavior.start(Behaviors.intercept(() -> interceptor, layer.nested()), context),
+                    ("its interceptor %s would not see commands with a key, sends and timers. If it"
+                            + " need not, write Behaviors.intercept(interceptor,"
+                            + " DurableEffects.around(behavior)); else move its work into the"
+                            + " command handler")
+                        .formatted(interceptor.getClass().getName())));
+  }
+
+  private static Behavior<Object> afterSetups(
+      Behavior<Object> outer, TypedActorContext<Object> context) {
+    Behavior<Object> inner = outer;
+    for (int setups = 0; setups < MAX_SETUPS && !isPersistent(inner); setups++) {
+      if (inner instanceof SuperviseBehavior<Object> supervised) {
         inner = supervised.wrapped();
-      } else if (inner instanceof BehaviorImpl.DeferredBehavior<?> deferred) {
-        inner =
-            intercepted(deferred)
-                .orElseGet(() -> ((BehaviorImpl.DeferredBehavior<Object>) deferred).apply(context));
+      } else if (inner instanceof BehaviorImpl.DeferredBehavior<Object> deferred
+          && InterceptedBehavior.of(deferred).isEmpty()) {
+        inner = deferred.apply(context);
       } else {
         break;
       }
     }
-    return Optional.empty();
+    return inner;
   }
 
-  /** Scala inlines the function into several classes, so any of Pekko's own counts. */
-  private static Optional<Behavior<?>> intercepted(Behavior<?> deferred) {
-    return Optional.of(deferred)
-        .filter(it -> it.getClass().getName().startsWith(BehaviorImpl.class.getName()))
-        .flatMap(it -> fieldOf(it, Function1.class))
-        .filter(factory -> factory.getClass().getName().startsWith(Behavior.class.getPackageName()))
-        .flatMap(factory -> fieldOf(factory, Behavior.class))
-        .map(it -> (Behavior<?>) it);
-  }
-
-  private static Optional<Object> fieldOf(Object owner, Class<?> type) {
-    try {
-      for (Field field : owner.getClass().getDeclaredFields()) {
-        if (field.getType() == type && field.trySetAccessible()) {
-          return Optional.ofNullable(field.get(owner));
-        }
-      }
-      return Optional.empty();
-    } catch (IllegalAccessException e) {
-      throw new AssertionError(
-          "a field of Pekko cannot be read, although it was made accessible", e);
-    }
+  private static boolean isPersistent(Behavior<?> behavior) {
+    return EventSourcedHandlers.fits(behavior) || DurableStateHandlers.fits(behavior);
   }
 }

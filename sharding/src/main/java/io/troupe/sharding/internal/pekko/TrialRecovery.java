@@ -113,15 +113,18 @@ public final class TrialRecovery {
         });
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot write Scala's variance
   private Behavior<Object> start(Behavior<?> outer, ActorContext<Object> context) {
-    Object found =
-        InnerBehavior.of(outer, context)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "its behavior is not persistent: give the EventSourcedBehavior or"
-                            + " DurableStateBehavior itself"));
+    return InnerBehavior.alone(outer, context, found -> recover(found, context))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "its behavior is not persistent: return the EventSourcedBehavior or"
+                        + " DurableStateBehavior at once and without start, as in"
+                        + " Behaviors.setup(context -> new Account(id))"));
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot write Scala's variance
+  private Behavior<Object> recover(Object found, ActorContext<Object> context) {
     return found instanceof EventSourcedBehaviorImpl events
         ? replay(events, context)
         : read((DurableStateBehaviorImpl) found);

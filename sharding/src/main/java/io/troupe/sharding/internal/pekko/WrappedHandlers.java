@@ -7,8 +7,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.TypedActorContext;
-import org.apache.pekko.actor.typed.internal.BehaviorImpl;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 import scala.Function2;
@@ -90,29 +88,23 @@ public final class WrappedHandlers {
 
   private WrappedHandlers() {}
 
+  /** Returns whether a persistent behavior is a copy with wrapped handlers. */
+  public static boolean isWrapped(Behavior<Object> persistent) {
+    return ((Product) persistent).productElement(COMMAND_HANDLER) instanceof CommandHandler;
+  }
+
   /**
-   * Runs the {@code setup}s around a behavior, and returns what they lead to: with wrapped handlers
-   * if that is a persistent behavior.
+   * Returns a copy of a behavior that {@link InnerBehavior} has found, with wrapped handlers.
    *
    * @param wrappers makes the wrapper, or throws if the behavior is unfit
    */
   @SuppressWarnings("unchecked") // a copy takes the same commands
-  public static <M> Behavior<M> wrap(
-      Behavior<M> behavior, TypedActorContext<M> context, Function<Found, Wrapper> wrappers) {
-    Behavior<M> inner = behavior;
-    while (inner instanceof BehaviorImpl.DeferredBehavior<M> deferred) {
-      if (EventSourcedHandlers.fits(inner) || DurableStateHandlers.fits(inner)) {
-        if (((Product) inner).productElement(COMMAND_HANDLER) instanceof CommandHandler) {
-          return inner;
-        }
-        return (Behavior<M>)
-            (EventSourcedHandlers.fits(inner)
-                ? EventSourcedHandlers.wrap(inner, wrappers)
-                : DurableStateHandlers.wrap(inner, wrappers));
-      }
-      inner = deferred.apply(context);
-    }
-    return inner;
+  public static Behavior<Object> wrap(
+      Behavior<Object> persistent, Function<Found, Wrapper> wrappers) {
+    return (Behavior<Object>)
+        (EventSourcedHandlers.fits(persistent)
+            ? EventSourcedHandlers.wrap(persistent, wrappers)
+            : DurableStateHandlers.wrap(persistent, wrappers));
   }
 
   /**

@@ -1,11 +1,9 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
-import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandWrapper implements WrappedHandlers.Wrapper {
   private final OnceHost host;
   private final String entityId;
+  private final CommandTraces traces;
 
   // Of the present command. Every message clears them.
   private @Nullable Envelope envelope;
@@ -24,13 +23,15 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   private int eventsToApply;
   private boolean isAttached;
 
-  CommandWrapper(OnceHost host, String entityId) {
+  CommandWrapper(OnceHost host, String entityId, CommandTraces traces) {
     this.host = host;
     this.entityId = entityId;
+    this.traces = traces;
   }
 
   @Override
   public Optional<Object> open(Object message) {
+    traces.begin(message);
     envelope = null;
     write = null;
     eventsToApply = 0;
@@ -41,12 +42,8 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       return Optional.empty();
     }
     envelope = sealed;
-    Keyed keyed = sealed.ticket.keyed;
     try {
-      return Optional.of(
-          keyed.command() instanceof Serialized bytes
-              ? host.type().codec().deserialize(bytes)
-              : keyed.command());
+      return Optional.of(sealed.open(host.type().codec()));
     } catch (Exception e) { // serializers throw checked exceptions, too
       host.tickets().fail(sealed, "the command cannot be deserialized: " + e);
       return Optional.empty();

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.pekko.InnerBehavior;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
 import java.util.Optional;
@@ -25,33 +26,31 @@ public final class OnceBehaviors {
   @SuppressWarnings("unchecked") // the interceptor passes each message on as it is
   static <M> Behavior<M> wrap(OnceHost host, String entityId, Behavior<M> behavior) {
     return (Behavior<M>)
-        Behaviors.intercept(
-            () -> new Running(host, entityId), (Behavior<Object>) wrapped(behavior, false));
+        Behaviors.intercept(() -> new Running(host, entityId), (Behavior<Object>) around(behavior));
   }
 
   /** Returns a behavior with its handlers wrapped, if it starts in an entity that needs that. */
+  @SuppressWarnings("unchecked") // the copy takes the same commands
   public static <M> Behavior<M> around(Behavior<M> behavior) {
-    return wrapped(behavior, true);
-  }
-
-  private static <M> Behavior<M> wrapped(Behavior<M> behavior, boolean isNested) {
     return Behaviors.setup(
         context -> {
           Running entity = RUNNING.get();
           if (entity == null || !context.getSelf().equals(entity.self)) {
             return behavior;
-          } else if (isNested) {
-            entity.host.type().noteUnseenEnvelopes();
           }
-          return WrappedHandlers.wrap(behavior, context, entity::wrapperFor);
+          return (Behavior<M>) InnerBehavior.changed((Behavior<Object>) behavior, entity);
         });
   }
 
-  private static final class Running extends BehaviorInterceptor<Object, Object> {
+  private static final class Running extends BehaviorInterceptor<Object, Object>
+      implements InnerBehavior.Changes {
     private final OnceHost host;
     private final String entityId;
     private @Nullable Object self;
     private boolean isFound;
+
+    /** Why the entity must stop, whatever its supervisors would do. */
+    private @Nullable IllegalStateException refusal;
 
     private Running(OnceHost host, String entityId) {
       super(Object.class);
@@ -59,38 +58,58 @@ public final class OnceBehaviors {
       this.entityId = entityId;
     }
 
+    @Override
+    public Behavior<Object> persistent(Behavior<Object> found) {
+      if (WrappedHandlers.isWrapped(found)) {
+        return found;
+      }
+      CommandTraces traces = new CommandTraces();
+      return traces.around(WrappedHandlers.wrap(found, it -> wrapperFor(it, traces)));
+    }
+
+    @Override
+    public BehaviorInterceptor<Object, Object> interceptor(
+        BehaviorInterceptor<Object, Object> found) {
+      return new OpeningInterceptor(found, host);
+    }
+
+    /** Such a behavior will do if {@link #around} has shown the persistent one inside it. */
+    @Override
+    public Behavior<Object> other(Behavior<Object> started, String why) {
+      if (isFound || !Behavior.isAlive(started)) {
+        return started;
+      }
+      refuse(why);
+      return Behaviors.stopped();
+    }
+
     /** A behavior that starts again has lost the commands in its stashes. */
-    private CommandWrapper wrapperFor(Found found) {
+    private CommandWrapper wrapperFor(Found found, CommandTraces traces) {
       boolean isRestart = isFound;
       isFound = true;
       Optional<String> unfit = host.type().unfitness(found, entityId);
       if (unfit.isPresent()) {
-        throw refused(unfit.get());
+        throw refuse(unfit.get());
       } else if (isRestart) {
         host.tickets().restarted(entityId);
       }
-      return new CommandWrapper(host, entityId);
+      return new CommandWrapper(host, entityId, traces);
     }
 
-    private IllegalStateException refused(String why) {
+    private IllegalStateException refuse(String why) {
       String message =
           "an entity of type %s cannot have DurableEffects, as %s"
               .formatted(Printable.of(host.type().name()), why);
       host.tickets().failAll(entityId, message);
-      return new IllegalStateException(message);
+      refusal = new IllegalStateException(message);
+      return refusal;
     }
 
     @Override
     public Behavior<Object> aroundStart(
         TypedActorContext<Object> context, PreStartTarget<Object> target) {
       self = context.asJava().getSelf();
-      Behavior<Object> started = run(() -> target.start(context));
-      if (!isFound && Behavior.isAlive(started)) {
-        throw refused(
-            "no EventSourcedBehavior or DurableStateBehavior was found when it started: inside"
-                + " supervise or an interceptor, write DurableEffects.around(behavior)");
-      }
-      return started;
+      return run(() -> target.start(context));
     }
 
     @Override
@@ -109,7 +128,11 @@ public final class OnceBehaviors {
       Running outer = RUNNING.get();
       RUNNING.set(this);
       try {
-        return step.get();
+        Behavior<Object> next = step.get();
+        if (refusal != null) {
+          throw refusal;
+        }
+        return next;
       } finally {
         RUNNING.set(outer);
       }

@@ -129,13 +129,12 @@ public final class OnceType {
     return Optional.empty();
   }
 
-  /** Says once that something which lies before the command handler cannot read envelopes. */
+  /** Says once that a mailbox cannot read envelopes. */
   public void noteUnseenEnvelopes() {
     if (!hasNotedEnvelopes.getAndSet(true)) {
       LOG.info(
-          "entities of type {} have a supervisor, an interceptor or a mailbox of their own."
-              + " Interceptors and priority mailboxes do not recognise commands with a key, sends"
-              + " and timers: these are in an envelope until the command handler gets them",
+          "entities of type {} have a mailbox of their own. Priority mailboxes do not recognise"
+              + " commands with a key, sends and timers: these are in an envelope",
           Printable.of(name()));
     }
   }

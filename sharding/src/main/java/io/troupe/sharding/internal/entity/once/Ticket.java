@@ -3,8 +3,10 @@ package io.troupe.sharding.internal.entity.once;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +40,21 @@ final class Ticket {
   static final class Envelope implements NoSerializationVerificationNeeded {
     final Ticket ticket;
 
+    /** What an interceptor has passed on. Only the entity's actor uses it. */
+    private @Nullable Object replacement;
+
     Envelope(Ticket ticket) {
       this.ticket = ticket;
+    }
+
+    /** Returns the command. Throws what its serializer throws. */
+    Object open(PayloadCodec codec) {
+      Object command = replacement == null ? ticket.keyed.command() : replacement;
+      return command instanceof Serialized bytes ? codec.deserialize(bytes) : command;
+    }
+
+    void replace(Object command) {
+      replacement = command;
     }
 
     @Override

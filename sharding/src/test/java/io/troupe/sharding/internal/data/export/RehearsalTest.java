@@ -92,7 +92,7 @@ class RehearsalTest {
   }
 
   /** Persists each command, and saves a snapshot after each event and after each replay. */
-  static final class Account extends EventSourcedBehavior<Long, Long, Balance> {
+  static class Account extends EventSourcedBehavior<Long, Long, Balance> {
     Account(String type, String id) {
       super(PersistenceId.of(type, id));
     }
@@ -232,6 +232,18 @@ class RehearsalTest {
 
   private static SnapshotClient snapshots(String pluginId) {
     return new SnapshotClient(store.system(), pluginId, TestStore.TIMEOUT);
+  }
+
+  /** Pekko's {@code start} needs a journal, and this node has no default one. */
+  private static Behavior<Long> started(String type, String id) {
+    Account account =
+        new Account(type, id) {
+          @Override
+          public String journalPluginId() {
+            return OLD_JOURNAL;
+          }
+        };
+    return Behaviors.setup(context -> EventSourcedBehavior.start(account, context));
   }
 
   private static Rehearsal accounts(String type) {
@@ -377,7 +389,7 @@ class RehearsalTest {
                                         timers -> {
                                           context.getSelf().tell(5L);
                                           timers.startSingleTimer(6L, Duration.ZERO);
-                                          return Behaviors.logMessages(new Account("Busy", rest));
+                                          return Behaviors.logMessages(started("Busy", rest));
                                         })))
                         .onFailure(SupervisorStrategy.restart()));
 
