@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -63,5 +64,23 @@ record InterceptedBehavior(
         ? Optional.empty()
         : CapturedValues.of(interceptor, SupervisorStrategy.class)
             .map(strategy -> Behaviors.supervise(behavior).onFailure(failures, strategy));
+  }
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check() {
+    Behavior<Object> inner = Behaviors.ignore();
+    Behavior<Object> supervised =
+        Behaviors.supervise(inner)
+            .onFailure(IllegalStateException.class, SupervisorStrategy.restart())
+            .wrapped();
+    PekkoFeature.expect(
+        of(supervised)
+            .filter(it -> it.nested().equals(inner))
+            .flatMap(it -> supervisedLike(it.interceptors().apply(), inner))
+            .isPresent(),
+        "a supervisor does not show its behavior and strategy");
+    PekkoFeature.expect(
+        of(Behaviors.logMessages(inner)).filter(it -> it.nested().equals(inner)).isPresent(),
+        "an interceptor does not show its behavior");
   }
 }

@@ -1,6 +1,9 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoFeature;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.typed.Behavior;
@@ -29,6 +32,21 @@ import scala.Function0;
 record StartedBehavior(Behavior<Object> persistent, int stashCapacity, boolean hasLayers) {
   /** Pekko starts a persistent behavior as a supervisor, and an interceptor with its settings. */
   private static final int OWN_LAYERS = 2;
+
+  /**
+   * Throws if this version of Pekko does not fit. Only an actor can start a behavior, so the other
+   * steps are tried on each entity, which is refused if {@link #in} finds nothing.
+   */
+  static void check() {
+    for (Class<?> setup :
+        List.of(
+            BehaviorSetup.class,
+            org.apache.pekko.persistence.typed.state.internal.BehaviorSetup.class)) {
+      PekkoFeature.expect(
+          Stream.of(setup.getDeclaredFields()).anyMatch(it -> it.getType() == Function0.class),
+          setup.getName() + " has no function that leads to its behavior");
+    }
+  }
 
   static boolean isStarted(Behavior<?> behavior) {
     return behavior instanceof InterceptorImpl;

@@ -107,22 +107,6 @@ public final class WrappedHandlers {
             : DurableStateHandlers.wrap(persistent, wrappers));
   }
 
-  /**
-   * Tries all that depends on Pekko's internals.
-   *
-   * @param any a reference to which nothing is sent
-   * @return what does not fit this version of Pekko; empty if all does
-   */
-  public static Optional<String> misfit(ActorRef<Object> any) {
-    try {
-      EventSourcedHandlers.check(any);
-      DurableStateHandlers.check(any);
-      return Optional.empty();
-    } catch (RuntimeException | LinkageError failure) {
-      return Optional.of(failure.toString());
-    }
-  }
-
   /** Checks that the reply of an effect is found, and is the state itself. */
   static void checkReply(CommandEffect.Classes classes, Object effect, ActorRef<Object> replyTo) {
     CommandEffect read = new CommandEffect(classes, effect);

@@ -6,7 +6,7 @@ import io.troupe.persistence.Printable;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.views.TypeViews;
-import io.troupe.sharding.internal.pekko.WrappedHandlers;
+import io.troupe.sharding.internal.pekko.StoreContract;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
@@ -65,15 +65,7 @@ public final class OnceType {
     this.views = new TypeViews(effects, codec::serialize);
     this.keyRetention = keyRetention;
     RowNames.persistenceId(name(), "id");
-    WrappedHandlers.misfit(system.deadLetters())
-        .ifPresent(
-            why -> {
-              throw new TroupeConfigurationException(
-                  ("the type %s cannot be started with DurableEffects, as Pekko %s does not fit"
-                          + " (%s): depend on pekko-persistence-typed, in a version that Troupe"
-                          + " supports")
-                      .formatted(Printable.of(name()), config.getString("pekko.version"), why));
-            });
+    StoreContract.DURABLE_EFFECTS.require(system.classicSystem());
   }
 
   String name() {
