@@ -15,7 +15,11 @@ import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 
 /** Entities that log each step of a request. */
 final class TracedEntities {
-  record Request(long number, ActorRef<Long> replyTo) implements CborSerializable {}
+  record Request(long number, ActorRef<Long> replyTo, String padding) implements CborSerializable {
+    Request(long number, ActorRef<Long> replyTo) {
+      this(number, replyTo, "");
+    }
+  }
 
   static final Request STOP = new Request(-1, null);
 

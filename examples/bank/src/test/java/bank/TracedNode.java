@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import bank.TracedEntities.Request;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 final class TracedNode {
   static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  /** Fits into Artery's frame, but not with the baggage of a trace. */
+  private static final String NEARLY_A_FRAME = "x".repeat(254 << 10);
 
   /** While set, wallets take payments and never finish them. */
   static volatile boolean isStalled;
@@ -130,6 +134,10 @@ final class TracedNode {
     EntityRef<Wallet.Command> wallet = troupe.entityRefOnce(Wallet.TYPE, entity, "key-" + number);
     CompletionStage<?> reply =
         switch (action) {
+          case "large" ->
+              troupe
+                  .entityRefFor(type("events"), entity)
+                  .<Long>ask(to -> new Request(number, to, NEARLY_A_FRAME), PATIENCE);
           case "pay" -> wallet.<Long>ask(to -> new Wallet.PayIn(number, to), PATIENCE);
           case "transfer" ->
               wallet.<String>askWithStatus(to -> new Wallet.Transfer("0", number, to), PATIENCE);
@@ -156,7 +164,9 @@ final class TracedNode {
       SpanContext span =
           SpanContext.create(
               traceOf(number), "1".repeat(16), TraceFlags.getSampled(), TraceState.getDefault());
-      (span.isValid() ? Context.root().with(Span.wrap(span)) : Context.root()).wrap(request).run();
+      Baggage baggage = Baggage.builder().put("note", "x".repeat(3 << 10)).build();
+      Context traced = Context.root().with(Span.wrap(span)).with(baggage);
+      (span.isValid() ? traced : Context.root()).wrap(request).run();
     }
   }
 }

@@ -66,6 +66,7 @@ class TracesTest {
     launch(directory);
     askBeforeThereIsALeader();
     compareWithClusterSharding();
+    expectTraces("too large with their traces", send(CALLER, "large", 10, 10), "reply");
     stopANodeWhileCommandsWaitThere();
     killANodeWhileItHandlesPayments();
     assertAll(checks);
