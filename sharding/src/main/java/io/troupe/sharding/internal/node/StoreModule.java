@@ -8,6 +8,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
+import io.troupe.sharding.internal.cluster.ring.OtherStores;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.LeaseTimes;
@@ -94,6 +95,7 @@ public final class StoreModule implements NodeModule {
 
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
+    OtherStores.markIfStored(system);
     StoreContract.check(system.classicSystem());
     LocalStore.get(Adapter.toClassic(system)).setHost(host, () -> StoreNode.get(system));
   }

@@ -186,7 +186,8 @@ public final class StoreNode implements Extension {
   }
 
   private void startRing(LocalNode.Joined joined) {
-    RingClient client = new RingClient(system, joined);
+    RingClient client = new RingClient(system, joined, health.notes());
+    health.problems().add("the founder", client::problems);
     health.watch(client.replica().group());
     LocalStore local = LocalStore.get(Adapter.toClassic(system));
     client.replica().group().watchLeader(now -> local.setLeadsRing(now.isOf(joined.node())));

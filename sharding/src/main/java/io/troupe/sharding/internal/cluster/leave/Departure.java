@@ -110,9 +110,11 @@ public final class Departure {
     return Duration.ofNanos(steps.nowNanos() - sinceNanos);
   }
 
-  /** The only node of a store has nobody to wait for. */
+  /** The only node of a store has nobody to wait for, and a second store must not serve on. */
   private Optional<Placement> placement() {
-    return placements.get().filter(now -> Survey.nodesOf(now).size() > 1);
+    return placements
+        .get()
+        .filter(now -> Survey.nodesOf(now).size() > 1 && !ringClient.get().isSecondStore());
   }
 
   private CompletionStage<Done> leave() {

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,7 +48,9 @@ final class Founder {
   CompletionStage<Optional<String>> objection() {
     Instant now = Instant.ofEpochMilli(ReplicaHost.get(system).surroundings().currentTimeMillis());
     if (now.isBefore(mayFoundUntil)) {
-      return OtherStores.objection(system, RingRecords.nodes(wanted));
+      // A sole founder is its own majority, so no other founder remembers the store for it.
+      boolean needsAllSeeds = wanted.getMembersCount() == 1 && mayFoundUntil.equals(Instant.MAX);
+      return OtherStores.objection(system, RingRecords.nodes(wanted), needsAllSeeds);
     }
     boolean isOff = mayFoundUntil.equals(Instant.MIN);
     return CompletableFuture.completedStage(
@@ -74,6 +77,18 @@ final class Founder {
     return objection.isEmpty()
         ? Optional.of(RingCommand.newBuilder().setPropose(proposal).build())
         : Optional.empty();
+  }
+
+  /** Returns a problem if the store has outgrown this node, which could found it again alone. */
+  static List<String> problems(NodeId self, RingSettings settings, RingState state, Instant now) {
+    return settings.nodes().equals(List.of(self))
+            && now.isBefore(settings.mayFoundUntil())
+            && RingRecords.nodes(state.getMembersList()).stream().anyMatch(it -> !it.equals(self))
+        ? List.of(
+            ("the store has outgrown its only founder %s, which may found a second store if it"
+                    + " loses its disk: restart that node with troupe.sharding.may-found = off")
+                .formatted(self))
+        : List.of();
   }
 
   /** Called instead of {@link #propose} on a node that is no founder, and knows no store yet. */

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import com.typesafe.config.Config;
+import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -16,70 +18,122 @@ import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.InvalidActorNameException;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Keeps a node from founding a second store in a Pekko Cluster. A node that knows a store has an
  * actor of a certain name, and a founder asks all other members and peers for that actor. Pekko
- * itself answers, so members without Troupe do, too. A node that has not started its store yet
- * denies it.
+ * itself answers, so members without Troupe do, too.
  */
-final class OtherStores {
+public final class OtherStores {
   private static final String MARK = "troupe-founded";
+  private static final String CONTACT_POINTS = "troupe.gateway.contact-points";
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final List<MemberStatus> GONE =
       List.of(MemberStatus.down(), MemberStatus.exiting());
 
   private OtherStores() {}
 
-  /** Shows to founders that this node knows a store. Call it once. */
-  static void mark(ActorSystem<?> system) {
-    system.systemActorOf(Behaviors.empty(), MARK, ShardingDispatcher.SELECTOR);
+  /**
+   * Marks this node if its data directory has a store. Call it before the node meets peers, as the
+   * application may start the store much later.
+   */
+  public static void markIfStored(ActorSystem<?> system) {
+    try {
+      if (LocalNode.hasNetwork(system)
+          && RingFile.in(LocalNode.directory(system.settings().config(), system.address()))
+              .exists()) {
+        mark(system);
+      }
+    } catch (IllegalArgumentException noDirectory) {
+      // The start of the store reports an address or a path that is of no use.
+    }
   }
 
-  /** Returns why this node must not found a store now, or empty if it may. Never fails. */
-  static CompletionStage<Optional<String>> objection(ActorSystem<?> system, List<NodeId> founders) {
+  /** Shows to founders that this node knows a store. Harmless to repeat. */
+  static void mark(ActorSystem<?> system) {
+    try {
+      system.systemActorOf(Behaviors.empty(), MARK, ShardingDispatcher.SELECTOR);
+    } catch (InvalidActorNameException markedBefore) {
+      // One mark is enough.
+    }
+  }
+
+  /**
+   * Returns why this node must not found a store now, or empty if it may. Never fails.
+   *
+   * @param needsAllSeeds whether each seed node and contact point must have answered
+   */
+  static CompletionStage<Optional<String>> objection(
+      ActorSystem<?> system, List<NodeId> founders, boolean needsAllSeeds) {
     CompletionStage<Optional<String>> found = CompletableFuture.completedStage(Optional.empty());
-    if (!system.settings().classicSettings().HasCluster()) {
+    boolean hasCluster = system.settings().classicSettings().HasCluster();
+    if (!LocalNode.hasNetwork(system) || (!hasCluster && founders.size() > 1)) {
       return found;
     }
-    Cluster cluster = Cluster.get(Adapter.toClassic(system));
+    ReplicaHost host = ReplicaHost.get(system);
     List<String> addresses =
-        founders.stream()
-            .flatMap(node -> ReplicaHost.get(system).addressOf(node).stream())
-            .toList();
+        founders.stream().flatMap(node -> host.addressOf(node).stream()).toList();
     Predicate<Address> isStranger =
-        node -> !node.equals(cluster.selfAddress()) && !addresses.contains(node.toString());
-    List<Address> seeds = CollectionConverters.asJava(cluster.settings().SeedNodes());
-    List<Address> members =
-        StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-            .filter(member -> !GONE.contains(member.status()))
-            .map(Member::address)
-            .toList();
-    if (members.isEmpty() && (seeds.isEmpty() || seeds.stream().anyMatch(isStranger))) {
+        node -> !node.equals(system.address()) && !addresses.contains(node.toString());
+    List<Address> seeds = configured(system, RingSettings.SEED_NODES);
+    List<Address> members = hasCluster ? members(system) : List.of();
+    if (hasCluster
+        && members.isEmpty()
+        && (seeds.isEmpty() || seeds.stream().anyMatch(isStranger))) {
       return CompletableFuture.completedStage(
           Optional.of("this node has not joined a Pekko Cluster. See pekko.cluster.seed-nodes"));
     }
     // A peer may be about to join.
     Stream<Address> peers =
-        ReplicaHost.get(system).reachablePeers().values().stream().map(AddressFromURIString::parse);
-    for (Address stranger :
-        Stream.concat(members.stream(), peers).distinct().filter(isStranger).toList()) {
+        host.reachablePeers().values().stream().map(AddressFromURIString::parse);
+    List<Address> met =
+        Stream.concat(members.stream(), peers).distinct().filter(isStranger).toList();
+    for (Address stranger : met) {
       found = found.thenCombine(ask(system, stranger), (first, next) -> first.or(() -> next));
     }
-    return found;
+    List<Address> unheard =
+        Stream.concat(seeds.stream(), configured(system, CONTACT_POINTS).stream())
+            .filter(isStranger.and(seed -> !met.contains(seed)))
+            .distinct()
+            .toList();
+    return needsAllSeeds && !unheard.isEmpty()
+        ? found.thenApply(first -> first.or(() -> Optional.of(waitingFor(unheard))))
+        : found;
+  }
+
+  private static String waitingFor(List<Address> seeds) {
+    return ("this node is the only founder, and has not heard from %s, which may have its store."
+            + " Start those nodes. To begin an empty store without them, set"
+            + " troupe.sharding.may-found-until to a time in the near future")
+        .formatted(seeds);
+  }
+
+  private static List<Address> configured(ActorSystem<?> system, String key) {
+    Config config = system.settings().config();
+    return ConfigLists.strings(config, key).stream().map(AddressFromURIString::parse).toList();
+  }
+
+  private static List<Address> members(ActorSystem<?> system) {
+    return StreamSupport.stream(
+            Cluster.get(Adapter.toClassic(system)).state().getMembers().spliterator(), false)
+        .filter(member -> !GONE.contains(member.status()))
+        .map(Member::address)
+        .toList();
   }
 
   private static CompletionStage<Optional<String>> ask(ActorSystem<?> system, Address member) {
     String hasStore =
-        "the member %s has a store already. If this node is not one of its founders, give it an empty data directory and the same %s as that member"
-            .formatted(member, RingSettings.KEY);
+        ("the member %s has a store already. If this node has lost its disk, %s. If it is not one"
+                + " of that store's founders, give it an empty data directory and the same %s as"
+                + " that member")
+            .formatted(member, SecondStore.REMEDY, RingSettings.KEY);
     return RemoteActors.ask(
             Adapter.toClassic(system), member + "/system/" + MARK, new Identify(MARK), TIMEOUT)
         .handleAsync(

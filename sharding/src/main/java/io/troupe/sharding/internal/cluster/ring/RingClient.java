@@ -7,6 +7,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
@@ -19,6 +20,7 @@ import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Scrubbed;
 import io.troupe.sharding.ring.Placement;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +39,8 @@ public final class RingClient {
   private final LocalNode.Joined self;
   private final RingSettings settings;
   private final RingFile file;
+  private final Notes notes;
+  private final SecondStore secondStore;
   private final LocalReplica<RingCommand, RingQuery, RingState> replica;
 
   /** The state machine may report a state before the coordinator, which needs the group, exists. */
@@ -49,10 +53,12 @@ public final class RingClient {
    *
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    */
-  public RingClient(ActorSystem<?> system, LocalNode.Joined self) {
+  public RingClient(ActorSystem<?> system, LocalNode.Joined self, Notes notes) {
     this.system = system;
     this.host = ReplicaHost.get(system);
     this.self = self;
+    this.notes = notes;
+    this.secondStore = new SecondStore(host);
     this.settings =
         RingSettings.read(system.settings().config(), self, LocalNode.hasNetwork(system));
     if (self.holds()) {
@@ -100,11 +106,29 @@ public final class RingClient {
             system,
             RingCoordinatorActor.create(
                 new RingCoordinatorActor.Setup(
-                    self, replica.exists(), replica.group(), host, settings, onState)),
+                    self,
+                    replica.exists(),
+                    replica.group(),
+                    host,
+                    settings,
+                    notes,
+                    secondStore,
+                    onState)),
             "troupe-ring",
             ShardingDispatcher.SELECTOR);
     coordinator.to(actor::tell);
     replica.group().watchLeader(now -> actor.tell(new RingCoordinatorActor.LeaderChanged(now)));
+  }
+
+  /** Returns the problem, for health, if this node could found its store again. */
+  public List<String> problems() {
+    Instant now = Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
+    return Founder.problems(self.node(), settings, newest, now);
+  }
+
+  /** Returns whether this node ends because it has founded a second store. */
+  public boolean isSecondStore() {
+    return secondStore.isFound();
   }
 
   /** Returns this node's replica of the ring group. */

@@ -5,6 +5,7 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -36,6 +38,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** The pause between two polls of a node that knows no table yet. */
   private static final Duration FIRST_POLLS = Duration.ofMillis(200);
 
+  private static final String QUESTION = "troupe-which-store";
+  private static final String ANSWER = "troupe-known-store";
+
   /** The messages to a coordinator. */
   sealed interface Event {}
 
@@ -51,6 +56,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private record Tick() implements Event {}
 
   private record Propose(Optional<String> objection) implements Event {}
+
+  private record AskedForStore(NodeId founder) implements Event {}
+
+  private record ToldOfStore(NodeId peer, KnownStore store) implements Event {}
 
   private record Poll() implements Event {}
 
@@ -72,6 +81,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       Group<RingCommand, RingQuery, RingState> ring,
       ReplicaHost host,
       RingSettings settings,
+      Notes notes,
+      SecondStore secondStore,
       BiConsumer<RingState, Boolean> onState) {}
 
   /** All that a plan depends on. */
@@ -109,6 +120,14 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         new OwnMembership(RingRecords.record(settings.self(self)), setup.self().role());
     this.absentNodes =
         new AbsentNodes(self, settings.replaceAfter(), INTERVAL, setup.host()::isReachable);
+    ActorRef<Event> actor = context.getSelf();
+    setup.notes().listen(QUESTION, (peer, text) -> actor.tell(new AskedForStore(peer)));
+    setup
+        .notes()
+        .listen(
+            ANSWER,
+            (peer, text) ->
+                KnownStore.parse(text).ifPresent(it -> actor.tell(new ToldOfStore(peer, it))));
     timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
     poll();
   }
@@ -128,6 +147,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(Propose.class, propose -> propose(propose.objection()))
         .onMessage(Poll.class, poll -> poll())
+        .onMessage(AskedForStore.class, asked -> tellStore(asked.founder()))
+        .onMessage(ToldOfStore.class, this::onToldOfStore)
         .onMessage(Polled.class, this::onPolled)
         .onMessage(Answered.class, answered -> answered.state().map(this::onAnswer).orElse(this))
         .build();
@@ -195,11 +216,27 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onOtherStore(RingState other) {
-    if (identity.mustStop(state, other, isCurrent)) {
-      getContext().getSystem().terminate();
-      return Behaviors.ignore();
+    return identity.mustStop(state, other, isCurrent) ? endNode() : this;
+  }
+
+  private Behavior<Event> tellStore(NodeId peer) {
+    if (state.hasTable()) {
+      setup.notes().send(peer, ANSWER, KnownStore.of(state, peer).toText());
     }
     return this;
+  }
+
+  private Behavior<Event> onToldOfStore(ToldOfStore told) {
+    if (!identity.isSecondStore(setup.self().node(), state, told.peer(), told.store())) {
+      return this;
+    }
+    setup.secondStore().found(state.getFoundedMillis(), told.store());
+    return endNode();
+  }
+
+  private Behavior<Event> endNode() {
+    getContext().getSystem().terminate();
+    return Behaviors.ignore();
   }
 
   private void publish() {
@@ -240,6 +277,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     if (state.hasTable()) {
       join();
       absentNodes.tick(state, leadership).forEach(this::write);
+      identity
+          .toAsk(setup.self().node(), state, setup.host().reachablePeers().keySet())
+          .forEach(peer -> setup.notes().send(peer, QUESTION, ""));
     }
     plan();
     return this;

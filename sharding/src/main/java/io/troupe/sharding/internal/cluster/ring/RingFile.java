@@ -47,9 +47,13 @@ public final class RingFile {
     return placement().filter(Placement::isReplicated).isPresent();
   }
 
+  boolean exists() {
+    return Files.exists(file);
+  }
+
   RingState read() {
     try {
-      return Files.exists(file)
+      return exists()
           ? RingState.parseFrom(DurableFile.readAll(file))
           : RingState.getDefaultInstance();
     } catch (IOException unreadable) {

@@ -1,19 +1,73 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Notices when other nodes answer for another store than the one in this node's data directory. A
  * store is identified by the time at which it was founded. Belongs to the coordinator.
+ *
+ * <p>Founders that have lost their disks may found a second store, whose ring group answers them
+ * and does not hear the first. So a founder also asks the peers outside its store for theirs.
  */
 final class StoreIdentity {
   private static final Logger LOG = LoggerFactory.getLogger(StoreIdentity.class);
 
+  /** The answers of reachable peers. */
+  private final Map<NodeId, KnownStore> ofPeers = new HashMap<>();
+
   private boolean hasLogged;
+
+  /**
+   * Returns the peers to ask now. A peer in the same store is asked once while it stays reachable,
+   * and one in another store again and again.
+   */
+  List<NodeId> toAsk(NodeId self, RingState own, Set<NodeId> peers) {
+    ofPeers.keySet().retainAll(peers);
+    if (!RingRecords.nodes(own.getFounding()).contains(self)) {
+      return List.of();
+    }
+    List<NodeId> members = RingRecords.nodes(own.getMembersList());
+    return peers.stream()
+        .filter(peer -> !members.contains(peer))
+        .filter(peer -> answerOf(peer, own.getFoundedMillis()).isEmpty())
+        .sorted()
+        .toList();
+  }
+
+  private Optional<KnownStore> answerOf(NodeId peer, long foundedMillis) {
+    return Optional.ofNullable(ofPeers.get(peer)).filter(it -> it.foundedMillis() == foundedMillis);
+  }
+
+  /**
+   * Takes a peer's answer, and returns whether this node has founded a second store: voters of an
+   * older store list it, and are a majority together with it. So one forgotten node does not end a
+   * restored cluster. A store of one node yields whatever its age, as its clock may have been
+   * wrong.
+   */
+  boolean isSecondStore(NodeId self, RingState own, NodeId peer, KnownStore other) {
+    ofPeers.put(peer, other);
+    return own.hasTable()
+        && other.foundedMillis() != own.getFoundedMillis()
+        && (other.foundedMillis() < own.getFoundedMillis() || own.getMembersCount() == 1)
+        && other.voters().contains(peer)
+        && Majority.of(
+            other.voters(),
+            voter ->
+                voter.equals(self)
+                    || answerOf(voter, other.foundedMillis())
+                        .filter(KnownStore::listsFounder)
+                        .isPresent());
+  }
 
   /** Returns whether two states belong to different stores. */
   static boolean differs(RingState own, RingState other) {

@@ -33,6 +33,7 @@ class FounderTest {
           """
           self = "%s", other = "%s"
           pekko.cluster { seed-nodes = %s, seed-node-timeout = 1h }
+          troupe.sharding.may-found-until = "3000-01-01T00:00:00Z"
           """
               .formatted(cluster.address("node-1"), cluster.address("node-2"), seeds);
       ActorSystem<?> system = cluster.start("node-1", settings);
@@ -55,6 +56,23 @@ class FounderTest {
       Founder founder = founder(cluster.system("node-1"));
 
       untilAsserted(() -> assertObjects(founder, "has a store already"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster", "remote"})
+  void a_sole_founder_waits_until_it_has_heard_from_each_seed_node(String provider) {
+    String settings =
+        ALONE
+            + "pekko { actor.provider = %s, cluster.seed-node-timeout = 100ms }"
+                .formatted(provider);
+    try (TestCluster cluster = TestCluster.in(directory).size(2).settings(settings).build()) {
+      Founder founder = founder(cluster.start("node-1"));
+      untilAsserted(
+          () -> assertObjects(founder, "has not heard from [" + cluster.address("node-2")));
+
+      cluster.start("node-2");
+      until("the seed node has answered", () -> get(founder.objection()).isEmpty());
     }
   }
 

@@ -1,0 +1,76 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The finding that this node has founded a second store. A file keeps it, as a restarted node would
+ * serve that store again until it has met its peers. Thread-safe.
+ */
+final class SecondStore {
+  private static final Logger LOG = LoggerFactory.getLogger(SecondStore.class);
+
+  /** How a founder without its disk returns to its store. */
+  static final String REMEDY =
+      "put the old disk back, or start it with an empty troupe.data-dir and"
+          + " troupe.raft.begin-groups = off, and follow `troupe status`";
+
+  private final Path file;
+  private volatile boolean isFound;
+
+  /**
+   * @throws TroupeConfigurationException if an earlier run has found a second store here
+   */
+  SecondStore(ReplicaHost host) {
+    this.file = host.directory("second-store");
+    if (Files.exists(file)) {
+      throw new TroupeConfigurationException(withAdvice(storedFinding()));
+    }
+  }
+
+  private String storedFinding() {
+    try {
+      return new String(DurableFile.readAll(file), UTF_8);
+    } catch (IOException unreadable) {
+      return "This node has founded a second store";
+    }
+  }
+
+  /** Stores and logs the finding. */
+  void found(long ownFoundedMillis, KnownStore first) {
+    isFound = true;
+    String finding =
+        ("This node has founded a second store at %s: the store that was founded at %s, with the"
+                + " voters %s, counts it as a member")
+            .formatted(
+                Instant.ofEpochMilli(ownFoundedMillis),
+                Instant.ofEpochMilli(first.foundedMillis()),
+                first.voters());
+    try {
+      DurableFile.write(file, out -> out.write(finding.getBytes(UTF_8)));
+    } catch (IOException failed) {
+      LOG.error("{} could not be written: do not start this node again as it is", file, failed);
+    }
+    LOG.error("{}", withAdvice(finding));
+  }
+
+  boolean isFound() {
+    return isFound;
+  }
+
+  private String withAdvice(String finding) {
+    return ("%s. The node serves neither, and has deleted nothing. Keep its directory, which has"
+            + " the second store's writes. To return the node to the first store, %s. To run"
+            + " the second store, keep the first store's nodes away from it, and delete %s")
+        .formatted(finding, REMEDY, file);
+  }
+}
