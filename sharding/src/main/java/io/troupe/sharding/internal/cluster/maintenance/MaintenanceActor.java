@@ -27,9 +27,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for this node's replicas what no request asks for: has them remove deleted events and
- * compare their {@link Digest}s, has their receipts and leases expire, and raises the level of
- * compatibility when all nodes understand it. It sends nothing for a shard that is idle.
+ * Does for this node's replicas what no request asks for: has them remove deleted events, fill
+ * their filters and compare their {@link Digest}s, has their receipts and leases expire, and raises
+ * the level of compatibility when all nodes understand it. It sends nothing for a shard that is
+ * idle.
  */
 final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);

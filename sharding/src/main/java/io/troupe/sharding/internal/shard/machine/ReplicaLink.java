@@ -20,6 +20,8 @@ public final class ReplicaLink {
   /**
    * The work that a replica has for the actor that maintains it.
    *
+   * @param hasSpaceToFree whether it has space to free or filters to fill; each {@code FreeSpace}
+   *     query takes a step
    * @param hasErasedEvents whether events of an erased id are still in the database
    * @param hasChanged whether it has applied commands after its last checkpoint
    * @param checkpointIndex the place of that checkpoint in the log; 0 if there was none

@@ -36,6 +36,7 @@ import io.troupe.sharding.internal.shard.machine.records.States;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.RowFilters;
 import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
@@ -83,6 +84,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Events events;
   private final Snapshots snapshots;
   private final States states;
+  private final RowFilters filters;
   private final ShardRows rows;
   private final ShardViews views;
   private final Remembered remembered;
@@ -146,18 +148,9 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             changes,
             link.leases()::onStored);
     this.views = new ShardViews(keys, overlay, digest, streams);
+    this.filters = new RowFilters(database, overlay, memory.filters());
     this.rows =
-        new ShardRows(
-            keys,
-            shards,
-            database,
-            overlay,
-            counters,
-            digest,
-            streams,
-            changes,
-            views,
-            memory::cacheBytes);
+        new ShardRows(keys, shards, overlay, counters, digest, streams, changes, views, filters);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
@@ -267,7 +260,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   }
 
   private boolean hasSpaceToFree() {
-    return purge.hasWork() || erasedEvents.hasWork();
+    return purge.hasWork() || erasedEvents.hasWork() || (filters.hasWork() && !loading.isLoading());
   }
 
   private long storedIndex() {
@@ -430,9 +423,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     }
     if (erasedEvents.hasWork()) {
       erasedEvents.step(this::write);
-    } else {
+    } else if (purge.hasWork()) {
       purge.step(this::write);
     }
+    filters.step();
     waitIfFarAhead();
     publishStatus();
     return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
@@ -483,13 +477,14 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       overlay.write();
       written = applied;
       streams.afterWrite();
-      rows.afterWrite();
+      filters.afterWrite();
     }
   }
 
   @Override
   public long durableIndex() {
     write();
+    publishStatus(); // the write may have begun a filter
     return durability.upTo(written);
   }
 

@@ -1,19 +1,34 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.sharding.internal.shard.machine.rows.FilterMemory;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Divides a node's heap for shards equally among the shards that it holds. Thread-safe. */
+/** Divides a node's heap for shards among the shards that it holds. Thread-safe. */
 public final class ShardMemory {
   /** More at once would not make a write cheaper. */
   private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
 
+  /** The filters of receipts, sends and timers may grow to one part in so many of the heap. */
+  private static final int SHARE_OF_FILTERS = 4;
+
   private final int allUnwrittenBytes;
   private final int allCacheBytes;
+  private final FilterMemory filters;
   private final Set<Integer> held = ConcurrentHashMap.newKeySet();
 
-  /** Both sizes are for all shards together. */
+  /** Takes the limit of the heap from this JVM. */
   public ShardMemory(int unwrittenBytes, int cacheBytes) {
+    this(unwrittenBytes, cacheBytes, Runtime.getRuntime().maxMemory());
+  }
+
+  /**
+   * All sizes are for all shards together.
+   *
+   * @param heapBytes the limit of the whole heap
+   */
+  ShardMemory(int unwrittenBytes, int cacheBytes, long heapBytes) {
+    this.filters = new FilterMemory(Math.max(cacheBytes, heapBytes / SHARE_OF_FILTERS));
     this.allUnwrittenBytes = unwrittenBytes;
     this.allCacheBytes = cacheBytes;
   }
@@ -34,6 +49,10 @@ public final class ShardMemory {
   /** Returns the bytes for what a shard knows of its persistence ids. */
   int cacheBytes() {
     return shareOf(allCacheBytes);
+  }
+
+  FilterMemory filters() {
+    return filters;
   }
 
   private int shareOf(int bytes) {

@@ -35,6 +35,9 @@ public final class OneShard implements AutoCloseable {
   private static final int WRITE_BUFFER_BYTES = 64 << 10;
   private static final int MOST_UNWRITTEN_BYTES = 1_000;
 
+  /** As with the default cache in a heap of 512 MiB. */
+  private static final long HEAP_FOR_CACHE = 32;
+
   private final Path directory;
   private final int number;
   private final int cacheBytes;
@@ -67,7 +70,7 @@ public final class OneShard implements AutoCloseable {
         number,
         SHARDS,
         durability,
-        new ShardMemory(MOST_UNWRITTEN_BYTES, cacheBytes),
+        new ShardMemory(MOST_UNWRITTEN_BYTES, cacheBytes, HEAP_FOR_CACHE * cacheBytes),
         link);
   }
 

@@ -3,11 +3,13 @@ package io.troupe.sharding.internal.shard.machine.records;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.proto.views.RowKeyList;
+import io.troupe.sharding.internal.shard.machine.storage.KeySource;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RenewedFilter;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Streams {
-  /** A new filter has so many bytes for each id. With half as many, it errs once in a hundred. */
+  /** A new filter has so many bytes for each id. With half as many, it errs once in a thousand. */
   private static final int FILTER_BYTES_FOR_ID = 4;
 
   private static final int MIN_FILTER_BYTES = 32 << 10;
@@ -98,8 +100,10 @@ public final class Streams {
     this.overlay = overlay;
     this.counters = counters;
     this.maxBytes = maxBytes;
-    this.stored = new RenewedFilter(database, keys.allStreams(), key -> key);
-    this.withSnapshots = new RenewedFilter(database, keys.allSnapshots(), ShardKeys::snapshotsOf);
+    this.stored = new RenewedFilter(database, keys.allStreams(), KeySource.OWN_KEY);
+    this.withSnapshots =
+        new RenewedFilter(
+            database, keys.allSnapshots(), (key, value) -> List.of(ShardKeys.snapshotsOf(key)));
   }
 
   /** Forgets everything, because the state is replaced. The overlay must be empty. */

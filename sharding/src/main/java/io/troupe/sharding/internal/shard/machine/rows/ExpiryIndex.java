@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,6 +62,9 @@ final class ExpiryIndex {
   /** By their second. All have the newest number, so they are few. */
   private final Map<Long, OpenBatch> open = new HashMap<>();
 
+  /** Whether all batches with the newest number are open, so that none need be looked for. */
+  private boolean areAllOpen;
+
   /** No batch has a smaller key, so that no scan passes over the deleted keys before it. */
   private byte[] lowest;
 
@@ -76,6 +80,7 @@ final class ExpiryIndex {
   /** Forgets everything, because the state is replaced. */
   void reset() {
     open.clear();
+    areAllOpen = false;
     lowest = keys.batch(0, 0);
     isLowestStored = false;
   }
@@ -90,7 +95,7 @@ final class ExpiryIndex {
     OpenBatch batch = open.get(secondOf(receipt));
     if (batch == null) {
       byte[] key = keys.batch(secondOf(receipt), receipt.getBatch());
-      batch = new OpenBatch(key, stored(key));
+      batch = new OpenBatch(key, areAllOpen ? ReceiptBatch.getDefaultInstance() : stored(key));
       open.put(secondOf(receipt), batch);
       if (counts.get(Count.RECEIPTS) == 0 || Arrays.compareUnsigned(key, lowest) < 0) {
         lowest = key;
@@ -104,19 +109,32 @@ final class ExpiryIndex {
     counts.add(Count.RECEIPTS_EVER, 1);
     if (nextBatch() != receipt.getBatch()) {
       open.clear();
+      areAllOpen = true;
     }
   }
 
   /** Takes out the receipt under a key. */
   void remove(byte[] key, Receipt receipt) {
     ByteString shortened = RowKeys.shortened(key);
-    remove(secondOf(receipt), receipt.getBatch(), listed -> listed.getKey().equals(shortened));
+    byte[] batch = keys.batch(secondOf(receipt), receipt.getBatch());
+    remove(batch, stored(batch), listed -> listed.getKey().equals(shortened));
   }
 
-  /** Takes some receipts out of a batch, and returns them. */
-  List<ListedReceipt> remove(long second, long number, Predicate<ListedReceipt> which) {
-    byte[] key = keys.batch(second, number);
-    ReceiptBatch before = stored(key);
+  /** Takes some receipts out of some batches, and returns them. */
+  List<ListedReceipt> remove(List<BatchId> batches, Predicate<ListedReceipt> which) {
+    List<byte[]> named =
+        batches.stream().map(id -> keys.batch(id.getSecond(), id.getNumber())).toList();
+    Map<byte[], ReceiptBatch> scanned = scanOver(named);
+    List<ListedReceipt> removed = new ArrayList<>();
+    for (byte[] key : named) {
+      ReceiptBatch batch = scanned.remove(key);
+      removed.addAll(remove(key, batch == null ? stored(key) : batch, which));
+    }
+    return removed;
+  }
+
+  private List<ListedReceipt> remove(
+      byte[] key, ReceiptBatch before, Predicate<ListedReceipt> which) {
     ReceiptBatch.Builder kept = ReceiptBatch.newBuilder();
     List<ListedReceipt> removed = new ArrayList<>();
     for (ListedReceipt listed : before.getReceiptsList()) {
@@ -127,7 +145,10 @@ final class ExpiryIndex {
       }
     }
     if (!removed.isEmpty()) {
-      open.remove(second);
+      if (ShardKeys.lastLong(key) == nextBatch()) {
+        open.remove(ShardKeys.lastLongButOne(key));
+        areAllOpen = false;
+      }
       counts.add(Count.RECEIPTS, -removed.size());
       if (kept.getReceiptsCount() > 0) {
         overlay.put(key, kept.build());
@@ -137,6 +158,35 @@ final class ExpiryIndex {
       }
     }
     return removed;
+  }
+
+  /**
+   * Returns the batches from the first key to the last, but no more than one answer covers. One
+   * scan costs about as much as the search for one batch.
+   */
+  private Map<byte[], ReceiptBatch> scanOver(List<byte[]> named) {
+    Map<byte[], ReceiptBatch> found = new TreeMap<>(Arrays::compareUnsigned);
+    if (!named.isEmpty()) {
+      byte[] last = named.get(named.size() - 1);
+      int[] seen = {0};
+      overlay.scan(
+          named.get(0),
+          keys.allBatches(),
+          (key, value) -> {
+            ReceiptBatch batch = Overlay.parse(value, ReceiptBatch.parser());
+            found.put(key, batch);
+            seen[0] += batch.getReceiptsCount();
+            return seen[0] < RECEIPTS_IN_ANSWER && Arrays.compareUnsigned(key, last) < 0;
+          });
+    }
+    return found;
+  }
+
+  /** Returns the keys of the receipts that a stored batch lists. */
+  List<byte[]> keysIn(ByteBuffer batch) {
+    return Overlay.parse(batch, ReceiptBatch.parser()).getReceiptsList().stream()
+        .map(listed -> keys.receipt(listed.getKey()))
+        .toList();
   }
 
   private ReceiptBatch stored(byte[] key) {

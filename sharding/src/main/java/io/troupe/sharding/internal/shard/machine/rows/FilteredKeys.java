@@ -1,66 +1,102 @@
 package io.troupe.sharding.internal.shard.machine.rows;
 
-import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RenewedFilter;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Reads keys with one prefix that come and go, and are mostly absent when they are asked for. A
- * filter saves those reads. It cannot forget a key, so it is renewed whenever as many keys were
- * added as existed before.
+ * Reads keys that come and go, and are mostly absent when they are asked for. A filter saves those
+ * reads. The filter cannot forget a key, so it is renewed when it is full, and also when its size
+ * no longer suits the number of keys or its share of the {@link FilterMemory}.
  */
 final class FilteredKeys {
-  /** With these, about one absent key in a hundred is read. */
-  private static final int BYTES_FOR_KEY = 2;
+  /** A filter is full at so many bytes for each key. One absent key in a thousand is read then. */
+  private static final int FULL_BYTES_FOR_KEY = 2;
 
-  private static final int MIN_ROOM = 4_096;
+  private static final int NEW_BYTES_FOR_KEY = 3;
+
+  /** Each filter has so many bytes beyond those of its account. */
+  private static final int OWN_BYTES = 8 << 10;
+
+  /** A filter may exceed its room or its share by one part in so many, which spares renewals. */
+  private static final int TOLERANCE = 8;
 
   private final Overlay overlay;
-  private final IntSupplier maxBytes;
-  private final LongSupplier existing;
   private final RenewedFilter filter;
+  private final FilterMemory.Account account;
+  private final LongSupplier existing;
+
+  /** The bytes that the newest filter has from the account. */
+  private long bytes;
 
   /** So many more keys can be added before the next filter is begun. */
   private long room;
 
+  /** Whether the account also holds the bytes of the filter before the newest. */
+  private boolean holdsOldBytes;
+
   /**
-   * @param maxBytes of one filter
    * @param existing returns how many keys exist at most
    */
   FilteredKeys(
-      StateDatabase database,
-      Overlay overlay,
-      byte[] prefix,
-      IntSupplier maxBytes,
-      LongSupplier existing) {
+      Overlay overlay, RenewedFilter filter, FilterMemory.Account account, LongSupplier existing) {
     this.overlay = overlay;
-    this.maxBytes = maxBytes;
+    this.filter = filter;
+    this.account = account;
     this.existing = existing;
-    this.filter = new RenewedFilter(database, prefix, key -> key);
-    reset();
   }
 
-  /** Forgets everything, because the state is replaced. The overlay must be empty. */
+  /** Drops the filter, and begins another. The overlay must be empty. */
   void reset() {
-    filter.reset(makeRoom());
+    long keys = existing.getAsLong();
+    plan(keys, account.replace(Math.min(keys * NEW_BYTES_FOR_KEY, account.shareFor(keys))));
+    holdsOldBytes = false;
+    filter.reset(OWN_BYTES + bytes);
   }
 
   /** Call it when the overlay is empty, as a new filter reads its keys from the database. */
   void afterWrite() {
-    if (room < 0 && !filter.isBeingRenewed()) {
-      filter.renew(makeRoom());
+    long keys = existing.getAsLong();
+    long share = account.shareFor(keys);
+    long wanted = Math.min(keys * NEW_BYTES_FOR_KEY, share);
+    boolean isTooLarge = bytes > OWN_BYTES + Math.min(2 * wanted, share + share / TOLERANCE);
+    boolean isTooSmall = wanted > 2 * (OWN_BYTES + bytes);
+    boolean mustGo = room < 0 || isTooLarge;
+    if (filter.isBeingRenewed() || !(mustGo || isTooSmall)) {
+      return;
+    }
+    if (account.tryAdd(wanted)) {
+      plan(keys, wanted);
+      holdsOldBytes = true;
+      filter.renew(OWN_BYTES + bytes);
+    } else if (mustGo && (!account.mayWaitFor(wanted) || room < -keys / TOLERANCE)) {
+      reset();
     }
   }
 
-  /** Returns the bytes of the next filter. */
-  private int makeRoom() {
-    long keys = existing.getAsLong();
-    room = Math.max(MIN_ROOM, keys);
-    return (int) Math.min(maxBytes.getAsInt(), (keys + room) * BYTES_FOR_KEY);
+  private void plan(long keys, long newBytes) {
+    bytes = newBytes;
+    room = Math.max((OWN_BYTES + bytes) / FULL_BYTES_FOR_KEY - keys, keys / TOLERANCE);
+  }
+
+  /** Returns whether {@link #readMore} is worth a call. A few questions fill a small filter. */
+  boolean hasKeysToRead() {
+    return filter.isReading() && (holdsOldBytes || bytes > OWN_BYTES);
+  }
+
+  /** Reads some of the stored keys into the newest filter. */
+  void readMore() {
+    filter.readMore();
+    releaseOldBytes();
+  }
+
+  private void releaseOldBytes() {
+    if (holdsOldBytes && !filter.isBeingRenewed()) {
+      holdsOldBytes = false;
+      bytes = account.replace(bytes);
+    }
   }
 
   /** Stores a key that does not exist. */
@@ -71,6 +107,8 @@ final class FilteredKeys {
   }
 
   Optional<ByteBuffer> get(byte[] key) {
-    return filter.mayHave(key) ? overlay.get(key) : Optional.empty();
+    boolean mayExist = filter.mayHave(key);
+    releaseOldBytes();
+    return mayExist ? overlay.get(key) : Optional.empty();
   }
 }

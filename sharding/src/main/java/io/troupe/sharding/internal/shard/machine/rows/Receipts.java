@@ -2,9 +2,7 @@ package io.troupe.sharding.internal.shard.machine.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.ring.TokenHash;
-import io.troupe.sharding.internal.proto.rows.BatchId;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** The receipts of a shard. A receipt counts until a command deletes it, whatever the time is. */
@@ -43,39 +40,35 @@ final class Receipts {
 
   /**
    * @param shards how many there are in all
-   * @param filterBytes of memory for the filter
    */
   Receipts(
       RowKeys keys,
       int shards,
-      StateDatabase database,
       Overlay overlay,
       Digest digest,
       RowCounts counts,
-      IntSupplier filterBytes) {
+      RowFilters filters) {
     this.keys = keys;
     this.shards = shards;
     this.overlay = overlay;
     this.digest = digest;
     this.counts = counts;
-    this.stored =
-        new FilteredKeys(
-            database, overlay, keys.allReceipts(), filterBytes, () -> counts.get(Count.RECEIPTS));
     this.expiry = new ExpiryIndex(keys, overlay, counts);
+    // The index has the keys without the replies, and many in one entry, so it is quicker to read.
+    this.stored =
+        filters.add(
+            keys.allBatches(),
+            (key, batch) -> expiry.keysIn(batch),
+            () -> counts.get(Count.RECEIPTS));
     this.horizons = new Horizons(keys, overlay, digest);
     this.sweep = new Sweep(overlay);
   }
 
   /** Forgets everything, because the state is replaced. The overlay must be empty. */
   void reset() {
-    stored.reset();
     expiry.reset();
     horizons.reset();
     sweep.reset();
-  }
-
-  void afterWrite() {
-    stored.afterWrite();
   }
 
   /** See {@link Receipt#getSenderToken}. */
@@ -168,19 +161,16 @@ final class Receipts {
                 && (!listed.hasSenderShard()
                     || (passed.containsKey(listed.getSenderShard())
                         && !waiting.contains(ExpiryIndex.numberOfSend(listed))));
-    int count = 0;
-    for (BatchId batch : command.getBatchesList()) {
-      for (ListedReceipt listed : expiry.remove(batch.getSecond(), batch.getNumber(), mayGo)) {
-        delete(keys.receipt(listed.getKey()), listed.getBytes());
-        if (listed.hasSenderShard()) {
-          int shard = listed.getSenderShard();
-          horizons.raise(
-              shard, ExpiryIndex.numberOfSend(listed), Objects.requireNonNull(passed.get(shard)));
-        }
-        count++;
+    List<ListedReceipt> expired = expiry.remove(command.getBatchesList(), mayGo);
+    for (ListedReceipt listed : expired) {
+      delete(keys.receipt(listed.getKey()), listed.getBytes());
+      if (listed.hasSenderShard()) {
+        int shard = listed.getSenderShard();
+        horizons.raise(
+            shard, ExpiryIndex.numberOfSend(listed), Objects.requireNonNull(passed.get(shard)));
       }
     }
-    return count;
+    return expired.size();
   }
 
   ExpiringReceipts read(ReadExpiring query) {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.shard.machine.rows;
 
-import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
@@ -38,16 +37,9 @@ import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 
 /** Carries out the commands and answers the queries of {@code rows.proto}. */
 public final class ShardRows implements RowWriter {
-  /** The filter of receipts takes at most one part in so many of the size of the cache. */
-  private static final int SHARE_OF_RECEIPTS = 2;
-
-  /** The same for the filter of timers, and for that of pairs. */
-  private static final int SHARE_OF_DELIVERIES = 4;
-
   /** The most that a key state's field tag and length take in an answer. */
   private static final int OVERHEAD_BYTES = 8;
 
@@ -56,6 +48,7 @@ public final class ShardRows implements RowWriter {
   private final Streams streams;
   private final ChangeIndex changes;
   private final ShardViews views;
+  private final RowFilters filters;
   private final RowCounts counts;
   private final Receipts receipts;
   private final DueIndex due;
@@ -64,61 +57,40 @@ public final class ShardRows implements RowWriter {
 
   /**
    * @param shards how many there are in all
-   * @param cacheBytes bounds the memory of the filters, which grow with the rows
    */
   public ShardRows(
       ShardKeys shardKeys,
       int shards,
-      StateDatabase database,
       Overlay overlay,
       Counters counters,
       Digest digest,
       Streams streams,
       ChangeIndex changes,
       ShardViews views,
-      IntSupplier cacheBytes) {
+      RowFilters filters) {
     RowKeys keys = new RowKeys(shardKeys);
     this.shard = shardKeys.shard();
     this.counters = counters;
     this.streams = streams;
     this.changes = changes;
     this.views = views;
+    this.filters = filters;
     this.counts = new RowCounts(keys, overlay);
-    this.receipts =
-        new Receipts(
-            keys,
-            shards,
-            database,
-            overlay,
-            digest,
-            counts,
-            () -> cacheBytes.getAsInt() / SHARE_OF_RECEIPTS);
+    this.receipts = new Receipts(keys, shards, overlay, digest, counts, filters);
+
     this.due = new DueIndex(keys, overlay, counts);
-    this.waiting =
-        new WaitingRows(
-            keys,
-            database,
-            overlay,
-            counters,
-            digest,
-            counts,
-            due,
-            () -> cacheBytes.getAsInt() / SHARE_OF_DELIVERIES);
+    this.waiting = new WaitingRows(keys, overlay, counters, digest, counts, due, filters);
+
     this.imported = new ImportedRows(shardKeys, overlay, streams, counters, receipts, waiting);
   }
 
   /** Takes from the database what is kept in memory, too. The overlay must be empty. */
   public void read() {
     counts.read();
+    filters.reset();
     receipts.reset();
     due.reset();
     waiting.reset();
-  }
-
-  /** Call it each time the overlay has been written. */
-  public void afterWrite() {
-    receipts.afterWrite();
-    waiting.afterWrite();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.shard.machine.rows;
 
-import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
@@ -12,6 +11,7 @@ import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.KeySource;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import java.nio.ByteBuffer;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 
 /** The sends and timers of a shard. */
 final class WaitingRows {
@@ -40,18 +39,14 @@ final class WaitingRows {
   private final Pairs pairs;
   private final Sweep sweep;
 
-  /**
-   * @param filterBytes of memory for each of two filters
-   */
   WaitingRows(
       RowKeys keys,
-      StateDatabase database,
       Overlay overlay,
       Counters counters,
       Digest digest,
       RowCounts counts,
       DueIndex due,
-      IntSupplier filterBytes) {
+      RowFilters filters) {
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -59,29 +54,19 @@ final class WaitingRows {
     this.counts = counts;
     this.due = due;
     this.timers =
-        new FilteredKeys(
-            database,
-            overlay,
+        filters.add(
             keys.allDeliveries(),
-            filterBytes,
+            KeySource.OWN_KEY,
             () -> counts.get(Count.SENDS) + counts.get(Count.TIMERS));
     this.lastsOfPairs =
-        new FilteredKeys(
-            database, overlay, keys.allPairs(), filterBytes, () -> counts.get(Count.SENDS));
+        filters.add(keys.allPairs(), KeySource.OWN_KEY, () -> counts.get(Count.SENDS));
     this.pairs = new Pairs(keys, overlay, lastsOfPairs);
     this.sweep = new Sweep(overlay);
   }
 
   /** Forgets everything, because the state is replaced. The overlay must be empty. */
   void reset() {
-    timers.reset();
-    lastsOfPairs.reset();
     sweep.reset();
-  }
-
-  void afterWrite() {
-    timers.afterWrite();
-    lastsOfPairs.afterWrite();
   }
 
   /** Returns the timer with a name, whatever its number is. */

@@ -2,68 +2,55 @@ package io.troupe.sharding.internal.shard.machine.storage;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
-import java.util.function.UnaryOperator;
-import java.util.zip.CRC32C;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Bloom filter of the keys with one prefix, in memory. Native LevelDB has none: to find that a
- * key is missing it reads a block of each level, and compacts more.
+ * A {@link BloomFilter} of stored keys, in memory. Native LevelDB has none: to find that a key is
+ * missing it reads a block of each level, and compacts more.
  *
- * <p>The stored keys are read a few at a time, with each question, so that a start does not wait
- * for them. Until all are read, any key may be there. Not thread-safe.
+ * <p>The stored keys are read in steps, between the questions, so that a start does not wait for
+ * them. Until all are read, any key may be there. Not thread-safe.
  */
 final class KeyFilter {
   private static final Logger LOG = LoggerFactory.getLogger(KeyFilter.class);
-  private static final int KEYS_IN_STEP = 64;
-  private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+  /** A step ends at so many keys, or at so many bytes of values. */
+  private static final int KEYS_IN_STEP = 1_024;
+
+  private static final int BYTES_IN_STEP = 1 << 20;
+  private static final int QUESTIONS_FOR_STEP = 16;
 
   private final StateDatabase database;
   private final byte[] prefix;
-  private final UnaryOperator<byte[]> askedPart;
-  private final int size;
-  private final CRC32C crc = new CRC32C();
-
-  /** All bits of a key are in one word. There are no words until the first key is added. */
-  private long[] words = {};
-
+  private final KeySource source;
+  private final BloomFilter keys;
   private byte[] nextKey;
+  private long questions;
   private boolean isReading = true;
   private boolean isComplete;
 
   /**
-   * @param askedPart returns the part of a stored key by which it is added and asked for
+   * @param prefix of the entries that together stand for all stored keys
    */
-  KeyFilter(StateDatabase database, byte[] prefix, UnaryOperator<byte[]> askedPart, int bytes) {
+  KeyFilter(StateDatabase database, byte[] prefix, KeySource source, long bytes) {
     this.database = database;
     this.prefix = prefix;
-    this.askedPart = askedPart;
-    this.size = Math.max(1, bytes / Long.BYTES);
+    this.source = source;
+    this.keys = new BloomFilter(bytes);
     this.nextKey = prefix;
   }
 
   /** Notes a key that is going to be written. */
   void add(byte[] key) {
-    if (words.length == 0) {
-      words = new long[size];
-    }
-    long hash = hash(key);
-    words[word(hash)] |= bits(hash);
+    keys.add(key);
   }
 
   /** Returns false only if the key is neither stored nor was added. */
   boolean mayHave(byte[] key) {
-    if (isReading) {
-      try {
-        readMore();
-      } catch (JournalException.Damaged damage) { // only those who need the damaged key may fail
-        LOG.debug("Keys cannot be read for a filter, so each is looked up", damage);
-        isReading = false;
-      }
-    }
-    long hash = hash(key);
-    return !isComplete || (words.length > 0 && (~words[word(hash)] & bits(hash)) == 0);
+    return !isComplete || keys.mayHave(key);
   }
 
   /** Returns whether all stored keys have been read. */
@@ -71,34 +58,56 @@ final class KeyFilter {
     return isComplete;
   }
 
-  private void readMore() {
-    int[] keys = {0};
-    database.scan(
-        nextKey,
-        (key, value) -> {
-          if (!ShardKeys.hasPrefix(key, prefix)) {
-            return false;
-          }
-          add(askedPart.apply(key));
-          nextKey = key;
-          return ++keys[0] < KEYS_IN_STEP;
-        });
-    isComplete = keys[0] < KEYS_IN_STEP;
-    isReading = !isComplete;
+  /** Returns whether {@link #readMore} has something to do. */
+  boolean isReading() {
+    return isReading;
   }
 
-  private long hash(byte[] key) {
-    crc.reset();
-    crc.update(key);
-    return crc.getValue() * MULTIPLIER;
+  /** Reads more keys at the first question, and then at every few. */
+  void onQuestion() {
+    if (questions++ % QUESTIONS_FOR_STEP == 0) {
+      readMore();
+    }
   }
 
-  private int word(long hash) {
-    return (int) (((hash >>> Integer.SIZE) * size) >>> Integer.SIZE);
+  /** Takes one step, if any is left. */
+  void readMore() {
+    if (!isReading) {
+      return;
+    }
+    try {
+      Step step = new Step();
+      database.scan(nextKey, step);
+      isComplete = step.hasRoom();
+      isReading = !isComplete;
+    } catch (JournalException.Damaged damage) { // only those who need the damaged key may fail
+      LOG.debug("Keys cannot be read for a filter, so each is looked up", damage);
+      isReading = false;
+    }
   }
 
-  /** A shift uses the lowest six bits of its distance. */
-  private static long bits(long hash) {
-    return (1L << (hash >>> 14)) | (1L << (hash >>> 20)) | (1L << (hash >>> 26));
+  private final class Step implements StateDatabase.Visitor {
+    private int count;
+    private long bytes;
+
+    @Override
+    public boolean visit(byte[] key, ByteBuffer value) {
+      if (!ShardKeys.hasPrefix(key, prefix)) {
+        return false;
+      }
+      bytes += value.remaining();
+      for (byte[] stored : source.keysOf(key, value)) {
+        keys.add(stored);
+        count++;
+      }
+      if (!hasRoom()) {
+        nextKey = Arrays.copyOf(key, key.length + 1);
+      }
+      return hasRoom();
+    }
+
+    private boolean hasRoom() {
+      return count < KEYS_IN_STEP && bytes < BYTES_IN_STEP;
+    }
   }
 }
