@@ -245,7 +245,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Runs a step after a failure, so that the step's own failure does not hide the first. */
-  private static void cleanUp(Throwable first, Runnable step) {
+  static void cleanUp(Throwable first, Runnable step) {
     try {
       step.run();
     } catch (RuntimeException | Error second) {
