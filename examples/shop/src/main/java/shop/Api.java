@@ -3,6 +3,7 @@ package shop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.KeyReusedException;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ViewKey;
@@ -62,10 +63,14 @@ final class Api implements Http.Routes {
         return Response.error(409, refusal.getMessage());
       } else if (failed.getCause() instanceof KeyReusedException) {
         return Response.error(
-            422, "Another request has used this Idempotency-Key. Take a new one.");
+            422, "An earlier request with this Idempotency-Key was handled, and differs.");
       }
       Node.LOG.warn("{} has no answer: {}", request.uri(), failed.toString());
-      return Response.error(503, "The outcome is unknown. Repeat the request with the same key.");
+      AskFailure failure = AskFailure.of(failed);
+      return failure.repeat() == AskFailure.Repeat.NEVER
+          ? Response.error(
+              410, "The request was handled, but its answer is gone. Do not repeat it.")
+          : Response.error(503, "The outcome is unknown. Repeat the request with the same key.");
     }
   }
 

@@ -1,11 +1,12 @@
 package io.troupe.sharding;
 
 /**
- * An ask is refused, because its entity has got another command with the same key. This command has
- * taken no effect.
+ * An ask is refused, because its entity has handled an earlier command with the same key, and this
+ * command {@link CommandComparison differs} from it. This ask has changed nothing.
  *
- * <p>Two commands are the same if they have the same class, and equal values in their fields. Actor
- * references and {@link java.time.Instant}s are not compared, as a repeat has new ones.
+ * <p><b>Do not simply ask again with a new key.</b> The earlier command may be the same request,
+ * for example with another random id in it. That request has then taken effect, and would count
+ * twice.
  */
 public final class KeyReusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -2,7 +2,6 @@ package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -109,15 +108,25 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    * Returns a reference for one command and its repeats, from any node. Of all commands with one
    * key to one entity, at most one takes effect, and all get its reply, also a refusal. The key
    * lasts for {@code troupe.sharding.entities.key-retention}, 24 hours by default. Another command
-   * with the same key fails with {@link KeyReusedException}. A {@code tell} takes effect at most
-   * once, and may be lost. Otherwise as {@link #entityRefOnce(EntityTypeKey, String)}.
+   * with the same key fails with {@link KeyReusedException}, if Troupe {@link
+   * CommandComparison#byFields can tell}. {@link AskFailure} says what a failure means. A {@code
+   * tell} takes effect at most once, and may be lost. Otherwise as {@link
+   * #entityRefOnce(EntityTypeKey, String)}.
    *
    * @param key such as the {@code Idempotency-Key} of an HTTP request
    * @throws IllegalArgumentException if the key is blank or takes more than 1 KiB
    */
   public <M> EntityRef<M> entityRefOnce(EntityTypeKey<M> typeKey, String entityId, String key) {
-    return regions.entityRefOnce(
-        typeKey, entityId, Optional.of(Objects.requireNonNull(key, "key")));
+    return entityRefOnce(typeKey, entityId, key, CommandComparison.byFields());
+  }
+
+  /**
+   * Returns {@link #entityRefOnce(EntityTypeKey, String, String)} with another way to tell a repeat
+   * from a different command.
+   */
+  public <M> EntityRef<M> entityRefOnce(
+      EntityTypeKey<M> typeKey, String entityId, String key, CommandComparison comparison) {
+    return regions.entityRefOnce(typeKey, entityId, Optional.of(comparison.with(key)));
   }
 
   /** Returns {@link #entityRefOnce(EntityTypeKey, String)} for Pekko's Scala API. */
@@ -132,6 +141,19 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       String entityId,
       String key) {
     return JavaAndScala.asScala(entityRefOnce(JavaAndScala.asJava(typeKey), entityId, key));
+  }
+
+  /**
+   * Returns {@link #entityRefOnce(EntityTypeKey, String, String, CommandComparison)} for Pekko's
+   * Scala API.
+   */
+  public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefOnce(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey,
+      String entityId,
+      String key,
+      CommandComparison comparison) {
+    return JavaAndScala.asScala(
+        entityRefOnce(JavaAndScala.asJava(typeKey), entityId, key, comparison));
   }
 
   @Override

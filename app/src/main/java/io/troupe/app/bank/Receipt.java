@@ -9,7 +9,11 @@ public record Receipt(String refusal) implements CborSerializable {
   static final Receipt DONE = new Receipt("");
 
   static Receipt idIsUsed(String account, String id) {
-    return new Receipt(account + " has used the id " + id + " for something else: use a new id.");
+    return new Receipt(
+        account
+            + " has used the id "
+            + id
+            + " for something else. Look at its history before you repeat this under another id.");
   }
 
   public boolean isDone() {

@@ -2,6 +2,7 @@ package io.troupe.projection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.sharding.spi.DerivedKeys;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -18,6 +19,9 @@ import org.apache.pekko.persistence.query.typed.EventEnvelope;
  * restore or an import. It differs for an event that has got the same sequence number after an
  * erasure, and it does not show the persistence id. If one event leads to several commands for one
  * entity, or an event adapter splits it, append something that tells them apart.
+ *
+ * <p>Commands with such a key are not compared, so a repeat may have other values. Make the key in
+ * the handler that asks with it.
  */
 public final class EventKeys {
   private EventKeys() {}
@@ -51,7 +55,9 @@ public final class EventKeys {
     byte[] event = (number + "|" + millis + "|" + id).getBytes(UTF_8);
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(event);
-      return projection + "|" + Base64.getUrlEncoder().encodeToString(hash).substring(0, 24);
+      return DerivedKeys.of(
+          projection,
+          Base64.getUrlEncoder().encodeToString(hash).substring(0, DerivedKeys.HASH_CHARS));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM has SHA-256", e);
     }

@@ -89,8 +89,8 @@ final class SteppedRestore implements Destination {
   }
 
   @Override
-  public boolean storesRows() {
-    return real.storesRows();
+  public int level() {
+    return real.level();
   }
 
   @Override

@@ -7,6 +7,12 @@ public final class RowLimits {
   /** The level of compatibility from which shards store rows. */
   public static final int LEVEL = 3;
 
+  /** From this compatibility level on, a receipt has the digest of its command. */
+  public static final int LEVEL_OF_DIGESTS = 4;
+
+  /** The names of all classes in one digest. */
+  public static final int MAX_CLASS_NAME_CHARS = 2_048;
+
   /** The refusal of an operator who asks for sends or timers below that level. */
   public static final String NO_DELIVERIES_BELOW_LEVEL =
       "this store has no sends or timers, as they need compatibility level 3: upgrade all nodes,"

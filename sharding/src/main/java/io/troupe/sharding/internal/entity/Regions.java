@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.once.AskKeys;
+import io.troupe.sharding.internal.entity.once.GivenKey;
 import io.troupe.sharding.internal.entity.once.OnceType;
 import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.entity.views.NodeViews;
@@ -439,7 +440,7 @@ public final class Regions implements Extension {
    * @throws IllegalArgumentException if the key or the id cannot be stored
    */
   public <M> EntityRef<M> entityRefOnce(
-      EntityTypeKey<M> type, String entityId, Optional<String> key) {
+      EntityTypeKey<M> type, String entityId, Optional<GivenKey> key) {
     if (withoutEffects.contains(type.name())) {
       throw new IllegalStateException(
           "entities of type %s take no keys: start them with init(entity, DurableEffects.none(type))"

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRefProvider;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
@@ -60,9 +62,10 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     /**
      * Returns the reply that an answer stands for. Does not block.
      *
+     * @param sent what {@link #forAsk} has returned
      * @param isRepeated whether the command was sent more than once
      */
-    Future<Object> replyIn(Object answer, boolean isRepeated);
+    Future<Object> replyIn(Object answer, Object sent, boolean isRepeated);
   }
 
   /**
@@ -129,25 +132,32 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
 
   private <R> Future<R> askWithinLimit(Function1<ActorRef<R>, M> message, Timeout timeout) {
     if (keys == null) {
-      return asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout, null));
+      return asks.send(
+          timeout.duration().toNanos(), () -> askNow(message, timeout, null, content -> {}));
     }
     AtomicBoolean isRepeated = new AtomicBoolean();
-    return replyIn(
-        keys,
-        asks.send(timeout.duration().toNanos(), () -> askNow(message, timeout, isRepeated)),
-        isRepeated);
+    AtomicReference<Object> sent = new AtomicReference<>();
+    Future<R> answer =
+        asks.send(
+            timeout.duration().toNanos(), () -> askNow(message, timeout, isRepeated, sent::set));
+    return replyIn(keys, answer, sent, isRepeated);
   }
 
   @SuppressWarnings("unchecked") // the type of replyTo says what the reply is
-  private static <R> Future<R> replyIn(Keys keys, Future<R> answer, AtomicBoolean isRepeated) {
+  private static <R> Future<R> replyIn(
+      Keys keys, Future<R> answer, AtomicReference<Object> sent, AtomicBoolean isRepeated) {
     return (Future<R>)
         answer.flatMap(
-            it -> keys.replyIn(it, isRepeated.get()), ExecutionContext.parasitic$.MODULE$);
+            it -> keys.replyIn(it, Objects.requireNonNull(sent.get()), isRepeated.get()),
+            ExecutionContext.parasitic$.MODULE$);
   }
 
   @SuppressWarnings("unchecked") // the type of replyTo says what the answer is
   private <R> Future<R> askNow(
-      Function1<ActorRef<R>, M> message, Timeout timeout, @Nullable AtomicBoolean isRepeated) {
+      Function1<ActorRef<R>, M> message,
+      Timeout timeout,
+      @Nullable AtomicBoolean isRepeated,
+      Consumer<Object> beforeSending) {
     if (timeout.duration().length() <= 0 || isTerminated()) {
       return entity.ask(message, timeout); // fails at once
     }
@@ -166,6 +176,7 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     OpenAsk ask = new OpenAsk(replyTo, isRepeated);
     try {
       Object content = keys == null ? made : keys.forAsk(made, timeout.duration().toNanos());
+      beforeSending.accept(content);
       region.tell(
           new Marked(new ShardingEnvelope<>(entityId(), content), isUnderLease, ask),
           keys == null ? org.apache.pekko.actor.ActorRef.noSender() : asker);

@@ -43,10 +43,11 @@ public enum StoreContract {
   DURABLE_EFFECTS(
       "DurableEffects (keys, sends, timers and views) and rehearsals",
       Artifact.PERSISTENCE_TYPED,
-      "CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior TrialRecovery"
-          + " WrappedHandlers",
+      "CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior SequenceNumbers"
+          + " TrialRecovery WrappedHandlers",
       system -> {
         EventSourcedHandlers.check(Adapter.toTyped(system.deadLetters()));
+        SequenceNumbers.check();
         DurableStateHandlers.check(Adapter.toTyped(system.deadLetters()));
       }),
   RUNNING_STATES(

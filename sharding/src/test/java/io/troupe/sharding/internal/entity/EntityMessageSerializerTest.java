@@ -24,9 +24,12 @@ import io.troupe.sharding.internal.proto.rows.SendSeen;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -107,6 +110,20 @@ class EntityMessageSerializerTest {
     } finally {
       kit.shutdownTestKit();
     }
+  }
+
+  @Test
+  void a_digest_and_the_answer_to_another_digest_keep_their_bytes() throws IOException {
+    Keying.Builder ask = Keying.newBuilder();
+    ask.getDigestBuilder().setGiven(1);
+    Receipt.Builder first = Receipt.newBuilder();
+    first.getDigestBuilder().setGiven(2);
+
+    assertThat(
+            Stream.of(ask.build(), KeyedAnswer.fromReceipt(first.build(), ask.build()).outcome())
+                .map(it -> HexFormat.of().formatHex(it.toByteArray())))
+        .isEqualTo(
+            Files.readAllLines(Path.of("src/test/resources/golden/entity-keys-level-4.txt")));
   }
 
   @Test

@@ -86,9 +86,7 @@ public final class Copies {
               lines.count();
             });
       }
-      if (rows.hasRows()) {
-        storeRows.requireLevel();
-      }
+      rows.requireLevel();
       copy.check();
       job.beginChanges();
       projections.hold();

@@ -2,12 +2,14 @@ package io.troupe.sharding.internal.data.copy;
 
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,6 +75,7 @@ final class RowImport implements Closeable {
   private final LongAdder storedKeys = new LongAdder();
   private final LongAdder leftOut = new LongAdder();
   private boolean hasDeliveries;
+  private boolean hasDigests;
 
   /** Of the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
@@ -93,6 +96,7 @@ final class RowImport implements Closeable {
   void add(BackupRecord record) throws IOException {
     if (record.hasReceipt()) {
       keys.add(record);
+      hasDigests |= RowRecords.hasDigest(record);
     } else if (record.hasDelivery()) {
       hasDeliveries = true;
       deliveries.add(record);
@@ -104,8 +108,11 @@ final class RowImport implements Closeable {
     }
   }
 
-  boolean hasRows() {
-    return hasDeliveries || keys.count() > 0;
+  /** Refuses rows that some nodes would not understand. */
+  void requireLevel() {
+    if (hasDeliveries || keys.count() > 0) {
+      store.requireLevel(hasDigests ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL);
+    }
   }
 
   Copied run(Rest rest, Consumer<Progress> progress) throws IOException {

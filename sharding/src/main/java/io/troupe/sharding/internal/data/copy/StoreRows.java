@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.data.copy;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
@@ -19,13 +18,13 @@ import java.util.function.Consumer;
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
 record StoreRows(NodeRun run, Shards shards) {
 
-  /** Throws a {@link Refusal} unless the shards store rows. */
-  void requireLevel() {
-    if (!shards.all().get(0).storesRows()) {
+  /** Throws a {@link Refusal} unless the shards are at a level that rows need. */
+  void requireLevel(int level) {
+    if (shards.all().get(0).level() < level) {
       throw new Refusal(
           ("the file has keys, sends or timers, which need compatibility level %d: upgrade all"
                   + " nodes, and do not set troupe.compatibility.max-level below %d")
-              .formatted(RowLimits.LEVEL, RowLimits.LEVEL));
+              .formatted(level, level));
     }
   }
 

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.EnumMap;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
-  /** That of a file with keys, sends or timers. Any other has version 1. */
-  static final int VERSION = 2;
+  /** That of a file with digests of commands. Other keys, sends or timers need version 2. */
+  static final int VERSION = 3;
 
   static final String END = "end";
 
@@ -34,6 +35,7 @@ final class ExportWriter {
   private final SortedMap<String, String> refused = new TreeMap<>();
   private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
   private @Nullable String openHistory;
+  private boolean hasDigests;
 
   /** Writes the first line. */
   ExportWriter(OutputStream out) throws IOException {
@@ -47,7 +49,9 @@ final class ExportWriter {
    */
   byte[] firstLine() {
     JsonLine line =
-        new JsonLine().text("format", FORMAT).number("version", hasRows() ? VERSION : 1);
+        new JsonLine()
+            .text("format", FORMAT)
+            .number("version", hasDigests ? VERSION : hasRows() ? 2 : 1);
     return (line + "\n").getBytes(UTF_8);
   }
 
@@ -74,6 +78,7 @@ final class ExportWriter {
       }
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
+    hasDigests |= RowRecords.hasDigest(record);
     openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
   }
 

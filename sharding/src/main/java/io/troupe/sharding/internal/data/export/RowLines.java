@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
+import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import java.util.List;
 
 /**
  * The fields of the lines for keys, sends and timers. They have no numbers, as an import gives new
@@ -27,6 +30,9 @@ final class RowLines {
         .text("fingerprint", Long.toString(receipt.getFingerprint()))
         .verbatim("persisted", Boolean.toString(receipt.getHasPersisted()))
         .number("expires", Math.max(0, receipt.getExpires()));
+    if (receipt.hasDigest()) {
+      line.verbatim("digest", objectOf(receipt.getDigest()).toString());
+    }
     return receipt.hasReply() ? line.verbatim("payload", Payloads.write(receipt.getReply())) : line;
   }
 
@@ -49,9 +55,10 @@ final class RowLines {
     }
     Receipt.Builder receipt =
         Receipt.newBuilder()
-            .setFingerprint(fields.number("fingerprint", Long.MIN_VALUE, Long.MAX_VALUE))
+            .setFingerprint(hash(fields, "fingerprint"))
             .setHasPersisted(persisted.equals("true"))
             .setExpires(fields.number("expires", 0, Long.MAX_VALUE / 2));
+    fields.object("digest").map(RowLines::digest).ifPresent(receipt::setDigest);
     if (fields.has("payload")) {
       receipt.setReply(payload(fields));
     }
@@ -60,6 +67,49 @@ final class RowLines {
         .setKey(CommandKey.newBuilder().setGiven(name(fields, "key")))
         .setReceipt(receipt)
         .build();
+  }
+
+  private static JsonLine objectOf(CommandDigest digest) {
+    JsonLine object = new JsonLine();
+    FieldsDigest fields = digest.getFields();
+    return switch (digest.getWayCase()) {
+      case WAY_NOT_SET -> object.text("by", "none");
+      case GIVEN -> object.text("by", "fingerprint").text("hash", Long.toString(digest.getGiven()));
+      case FIELDS ->
+          object
+              .text("by", "fields")
+              .text("hash", Long.toString(fields.getValues()))
+              .text("code", Long.toString(fields.getCode()))
+              .texts("classes", fields.getClassesList());
+    };
+  }
+
+  private static CommandDigest digest(JsonFields fields) {
+    CommandDigest.Builder digest = CommandDigest.newBuilder();
+    switch (fields.text("by")) {
+      case "none" -> {}
+      case "fingerprint" -> digest.setGiven(hash(fields, "hash"));
+      case "fields" ->
+          digest
+              .getFieldsBuilder()
+              .setValues(hash(fields, "hash"))
+              .setCode(hash(fields, "code"))
+              .addAllClasses(fields.texts("classes"));
+      default -> throw JsonFields.wrong("by", "must be fields, fingerprint or none");
+    }
+    List<String> classes = digest.getFields().getClassesList();
+    if (classes.contains("")
+        || String.join("", classes).length() > RowLimits.MAX_CLASS_NAME_CHARS) {
+      throw JsonFields.wrong(
+          "classes",
+          "must have names of at most " + RowLimits.MAX_CLASS_NAME_CHARS + " characters in all");
+    }
+    fields.requireNoOthers();
+    return digest.build();
+  }
+
+  private static long hash(JsonFields fields, String field) {
+    return fields.number(field, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 
   static Delivery send(JsonFields fields) {

@@ -18,8 +18,8 @@ public record ClusterShards(Shards known, int maxCommandBytes) implements Destin
   }
 
   @Override
-  public boolean storesRows() {
-    return known.all().get(0).storesRows();
+  public int level() {
+    return known.all().get(0).level();
   }
 
   @Override

@@ -14,8 +14,10 @@ public interface Destination {
   /** Returns {@code max-object-bytes}, which a load of one record may exceed a little. */
   int maxCommandBytes();
 
-  /** Returns whether the shards store rows. That is known once they have told their status. */
-  boolean storesRows();
+  /**
+   * Returns the compatibility level of the shards. That is known once they have told their status.
+   */
+  int level();
 
   CompletionStage<LoadStatus> status(int shard);
 

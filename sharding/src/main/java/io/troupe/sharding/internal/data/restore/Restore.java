@@ -103,11 +103,12 @@ public final class Restore {
   }
 
   private void requireRows(Manifest backup) {
-    if (!destination.storesRows()) {
+    int level = backup.getHasDigests() ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL;
+    if (destination.level() < level) {
       throw new Refusal(
           ("backup %s has keys, sends or timers, which need compatibility level %d: upgrade all"
                   + " nodes, and do not set troupe.compatibility.max-level below %d")
-              .formatted(Manifests.describe(backup).id(), RowLimits.LEVEL, RowLimits.LEVEL));
+              .formatted(Manifests.describe(backup).id(), level, level));
     }
   }
 

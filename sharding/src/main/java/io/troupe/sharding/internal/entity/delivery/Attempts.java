@@ -145,7 +145,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
   }
 
   @Override
-  public Future<Object> replyIn(Object answer, boolean isRepeated) {
+  public Future<Object> replyIn(Object answer, Object sent, boolean isRepeated) {
     return Future$.MODULE$.successful(answer);
   }
 }

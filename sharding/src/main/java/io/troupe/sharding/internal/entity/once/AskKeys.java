@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
+import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -38,9 +39,11 @@ public final class AskKeys {
   private final Serializers serializers;
   private final ExecutionContext usersCode;
   private final boolean isAlone;
+  private final ClassLoader release;
 
   public AskKeys(ActorSystem<?> system, NodeRun run) {
     this.run = run;
+    this.release = system.dynamicAccess().classLoader();
     this.codec = new PayloadCodec(system.classicSystem());
     this.serializers = new Serializers(system);
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
@@ -53,12 +56,13 @@ public final class AskKeys {
    * @param key the caller's; without it, each ask gets a key of its own
    * @throws IllegalArgumentException if the key or the id cannot be stored
    */
-  public LimitedEntityRef.Keys of(String type, String entityId, Optional<String> key) {
+  public LimitedEntityRef.Keys of(String type, String entityId, Optional<GivenKey> key) {
     RowNames.persistenceId(type, entityId);
-    return new OfReference(this, type, key.map(it -> RowNames.require("key", it)));
+    key.ifPresent(it -> RowNames.require("key", it.key()));
+    return new OfReference(this, type, key);
   }
 
-  private Keyed keyed(Optional<String> key, Object command, long timeoutNanos) {
+  private Keyed keyed(Optional<GivenKey> key, Object command, long timeoutNanos) {
     if (timeoutNanos > MAX_TIMEOUT.toNanos()) {
       throw new IllegalArgumentException(
           ("an ask with a key has a timeout of %d s: use at most %d s, and repeat the ask with a"
@@ -73,9 +77,11 @@ public final class AskKeys {
     Keying.Builder keying =
         Keying.newBuilder().setTimeoutMillis(TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + 1);
     if (key.isPresent()) {
+      Fingerprints.Hashes hashes = Fingerprints.of(command);
       keying
-          .setKey(CommandKey.newBuilder().setGiven(key.get()))
-          .setFingerprint(Fingerprints.of(command));
+          .setKey(CommandKey.newBuilder().setGiven(key.get().key()))
+          .setFingerprint(hashes.fingerprint())
+          .setDigest(key.get().digest().orElseGet(() -> CommandDigests.ofFields(hashes)));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying
@@ -85,35 +91,70 @@ public final class AskKeys {
     return new Keyed(keying.build(), command);
   }
 
-  private void complete(Promise<Object> reply, KeyOutcome outcome, String type) {
+  private void complete(Promise<Object> reply, KeyOutcome outcome, Keying asked, String type) {
     try {
-      reply.success(replyIn(outcome, type));
+      reply.success(
+          replyIn(
+              isRepeat(outcome, asked)
+                  ? KeyedAnswer.handled(outcome.getFirst()).outcome()
+                  : outcome,
+              type));
     } catch (Exception failure) {
       reply.failure(failure);
     }
   }
 
+  /** Returns whether a command that differs from the first with its key counts as a repeat. */
+  private boolean isRepeat(KeyOutcome outcome, Keying asked) {
+    if (!outcome.hasFirst()) {
+      return false;
+    }
+    return outcome.getFirst().hasDigest()
+        ? !CommandDigests.differ(outcome.getFirst().getDigest(), asked.getDigest(), release)
+        : asked.getDigest().getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
+  }
+
+  private static AlreadyHandledException alreadyHandled(
+      String entity, KeyOutcome outcome, String why) {
+    return new AlreadyHandledException(
+        "%s has handled the command with this key, and has persisted %s. Do not repeat it with a new key. %s"
+            .formatted(entity, outcome.getHasPersisted() ? "its effect" : "nothing", why),
+        outcome.getHasPersisted());
+  }
+
   private Object replyIn(KeyOutcome outcome, String type) throws Exception {
     String entity = "an entity of type " + Printable.of(type);
     if (outcome.hasReply()) {
-      return codec.deserialize(outcome.getReply());
+      try {
+        return codec.deserialize(outcome.getReply());
+      } catch (Exception | LinkageError unreadable) { // serializers throw checked exceptions, too
+        AlreadyHandledException handled =
+            alreadyHandled(
+                entity,
+                outcome,
+                "This node cannot read its stored reply ("
+                    + Printable.of(unreadable.toString())
+                    + "): keep replies readable for troupe.sharding.entities.key-retention");
+        handled.initCause(unreadable);
+        throw handled;
+      }
     }
     throw switch (outcome.getKind()) {
       case HANDLED ->
-          new AlreadyHandledException(
-              ("%s has handled the command with this key, and has persisted %s. Its reply was not"
-                      + " stored: give it with thenReply or reply, give its class a serializer, and"
-                      + " keep it below %d bytes")
-                  .formatted(
-                      entity,
-                      outcome.getHasPersisted() ? "its effect" : "nothing",
-                      RowLimits.MAX_OBJECT_BYTES),
-              outcome.getHasPersisted());
+          alreadyHandled(
+              entity,
+              outcome,
+              "Its reply was not stored: give it with thenReply or reply, give its class a"
+                  + " serializer, and keep it below "
+                  + RowLimits.MAX_OBJECT_BYTES
+                  + " bytes");
       case KEY_REUSED ->
           new KeyReusedException(
               entity
-                  + " has got another command with this key: use a new key for a new command, and"
-                  + " the same values, ids included, in each repeat");
+                  + " has handled an earlier command with this key, and this command differs from"
+                  + " it. If both are the same request, that request has taken effect, and would"
+                  + " count twice under another key. Give each request one key, and each repeat the"
+                  + " same values or a CommandComparison");
       case FAILED ->
           new CommandFailedException(entity + " has not handled the command: " + outcome.getWhy());
       case INTERRUPTED, KIND_UNSPECIFIED, UNRECOGNIZED ->
@@ -122,13 +163,13 @@ public final class AskKeys {
     };
   }
 
-  private record OfReference(AskKeys keys, String type, Optional<String> key)
+  private record OfReference(AskKeys keys, String type, Optional<GivenKey> key)
       implements LimitedEntityRef.Keys {
 
     /** Nobody repeats a tell, so it needs a key only if that is the caller's. */
     @Override
     public Object forTell(Object command) {
-      if (Fingerprints.hasAsker(command)) {
+      if (CommandFields.hasAsker(command)) {
         throw new IllegalArgumentException(
             ("the command %s is told with the replyTo of an ask, as by ActorContext.ask or"
                  + " AskPattern, so it would not be repeated and its reply not stored: call ask on"
@@ -144,7 +185,7 @@ public final class AskKeys {
     }
 
     @Override
-    public Future<Object> replyIn(Object answer, boolean isRepeated) {
+    public Future<Object> replyIn(Object answer, Object sent, boolean isRepeated) {
       if (!(answer instanceof KeyedAnswer keyed)) {
         return Future$.MODULE$.successful(answer);
       }
@@ -156,7 +197,7 @@ public final class AskKeys {
                   .outcome()
               : keyed.outcome();
       Promise<Object> reply = Promise$.MODULE$.apply();
-      keys.usersCode.execute(() -> keys.complete(reply, outcome, type));
+      keys.usersCode.execute(() -> keys.complete(reply, outcome, ((Keyed) sent).keying(), type));
       return reply.future();
     }
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.pekko.CommandEffect;
+import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandWrapper implements WrappedHandlers.Wrapper {
   private final OnceHost host;
   private final String entityId;
+  private final SequenceNumbers numbers;
   private final CommandTraces traces;
 
   // Of the present command. Every message clears them.
@@ -23,7 +25,8 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   private int eventsToApply;
   private boolean isAttached;
 
-  CommandWrapper(OnceHost host, String entityId, CommandTraces traces) {
+  CommandWrapper(OnceHost host, String entityId, CommandTraces traces, SequenceNumbers numbers) {
+    this.numbers = numbers;
     this.host = host;
     this.entityId = entityId;
     this.traces = traces;
@@ -59,7 +62,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   public void decided(@Nullable Object state, CommandEffect effect) {
     Envelope keyed = envelope;
     if (effect.kind() == CommandEffect.Kind.PERSIST || effect.kind() == CommandEffect.Kind.DELETE) {
-      write = new CommandWrite(host, entityId, keyed, effect);
+      write = new CommandWrite(host, entityId, keyed, effect, numbers);
       eventsToApply = Math.max(1, effect.persisted().size());
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.STASH) {
       if (!host.tickets().stash(keyed)) {
@@ -68,7 +71,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.UNHANDLED) {
       host.tickets().unhandled(keyed);
     } else if (keyed != null) {
-      CommandWrite alone = new CommandWrite(host, entityId, keyed, effect);
+      CommandWrite alone = new CommandWrite(host, entityId, keyed, effect, numbers);
       alone.finish(state);
       envelope = null;
       host.writeAlone(entityId, alone);

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.View;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.CommandEffect;
+import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.Receipt;
@@ -32,15 +34,28 @@ final class CommandWrite implements WithRows.Source {
   private @Nullable Throwable replyFailure;
 
   /** Takes the reply to the asker out of the effect, so that it is made once, before the write. */
-  CommandWrite(OnceHost host, String entityId, @Nullable Envelope envelope, CommandEffect effect) {
+  CommandWrite(
+      OnceHost host,
+      String entityId,
+      @Nullable Envelope envelope,
+      CommandEffect effect,
+      SequenceNumbers numbers) {
     this.host = host;
     this.entityId = entityId;
     this.envelope = envelope;
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
     this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();
+    // Without a key, a deletion is Pekko's own unless the type has effects, and replies before it
+    // counts.
+    int stored = deletes && host.type().hasEffects() ? 1 : effect.persisted().size();
     this.replyOfState =
-        asker == null ? null : effect.takeReply(asker, this::inPlaceOfReply).orElse(null);
+        asker == null
+            ? null
+            : effect
+                .takeReply(asker, this::inPlaceOfReply)
+                .map(it -> numbers.after(stored, it))
+                .orElse(null);
     builder.setTime(host.type().plugins().run().currentMillis());
   }
 
@@ -73,6 +88,9 @@ final class CommandWrite implements WithRows.Source {
               .setFingerprint(keying.getFingerprint())
               .setHasPersisted(persists)
               .setExpires(builder.getTime() + host.type().retentionOf(keying.getKey()).toMillis());
+      if (keying.hasDigest() && host.shard().level() >= RowLimits.LEVEL_OF_DIGESTS) {
+        receipt.setDigest(keying.getDigest());
+      }
       makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);
       builder.setKey(keying.getKey()).setReceipt(receipt);
       if (keying.hasSeen()) {

@@ -2,24 +2,21 @@ package io.troupe.sharding.internal.entity.once;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -35,60 +32,37 @@ final class Fingerprints {
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
   private static final Pattern REPLY_TO = Pattern.compile("(pekko|akka)[.a-z]*://[^/]+/temp/");
 
-  /** The fields in which objects keep what they have computed, as protobuf's messages do. */
-  private static final Pattern CACHE =
-      Pattern.compile("(?i).*(memoized|cache|[$]).*|_*hash(code)?_*");
-
-  private static final List<String> LIBRARIES =
-      List.of(
-          "java.",
-          "javax.",
-          "jdk.",
-          "sun.",
-          "scala.",
-          "org.apache.pekko.",
-          "io.troupe.sharding.internal.pekko.");
-
-  private static final ClassValue<List<Field>> FIELDS =
-      new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-          return fieldsOf(type);
-        }
-      };
-
-  private static final ClassValue<Boolean> IS_OF_LIBRARY =
-      new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-          return LIBRARIES.stream().anyMatch(type.getName()::startsWith);
-        }
-      };
+  /**
+   * The hashes of a command.
+   *
+   * @param fingerprint as all releases compute it
+   * @param stable the same without what may change after the command was made, such as lazy values
+   * @param classes the application's classes whose objects are in the stable hash
+   */
+  record Hashes(long fingerprint, long stable, Set<Class<?>> classes) {}
 
   /** By depth. Objects that refer to one another are hashed once, not once for each path. */
   private final Map<Integer, Map<Object, Long>> hashed = new HashMap<>();
 
-  private Fingerprints() {}
+  private final Set<Class<?>> classes = new LinkedHashSet<>(4);
+  private final boolean isStable;
+  private boolean hasLeftOutChanges;
 
-  static long of(Object command) {
-    return add(hash(nameOf(command)), new Fingerprints().hash(command, 0));
+  private Fingerprints(boolean isStable) {
+    this.isStable = isStable;
   }
 
-  /** Returns whether a command has the {@code replyTo} of an ask in one of its fields. */
-  static boolean hasAsker(Object command) {
-    return FIELDS.get(command.getClass()).stream()
-        .anyMatch(
-            field ->
-                read(field, command) instanceof ActorRef<?> replyTo
-                    && replyTo.path().toStringWithoutAddress().startsWith("/temp/"));
+  static Hashes of(Object command) {
+    Fingerprints walk = new Fingerprints(true);
+    long stable = walk.hashCommand(command);
+    return new Hashes(
+        walk.hasLeftOutChanges ? new Fingerprints(false).hashCommand(command) : stable,
+        stable,
+        walk.classes);
   }
 
-  private static @Nullable Object read(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new AssertionError("a field cannot be read, although it is accessible", e);
-    }
+  private long hashCommand(Object command) {
+    return add(hash(nameOf(command)), hash(command, 0));
   }
 
   private static String nameOf(Object value) {
@@ -101,7 +75,13 @@ final class Fingerprints {
       return 0;
     } else if (value instanceof String text) {
       return REPLY_TO.matcher(text).lookingAt() ? LEFT_OUT : hash(text);
+    } else if (isStable && CommandFields.isFilledLater(value)) {
+      hasLeftOutChanges = true;
+      return LEFT_OUT;
     } else if (value instanceof Enum<?> constant) {
+      if (!CommandFields.isOfLibrary(constant.getDeclaringClass())) {
+        classes.add(constant.getDeclaringClass());
+      }
       return hash(constant.name());
     } else if (value instanceof scala.math.BigDecimal decimal) {
       return hash(decimal.bigDecimal(), depth);
@@ -110,7 +90,7 @@ final class Fingerprints {
     } else if (isPlainValue(value)) {
       return hash(value.toString());
     } else if (value instanceof byte[] bytes) {
-      return hash(new String(bytes, StandardCharsets.ISO_8859_1));
+      return ofBytes(bytes);
     } else if (value.getClass().isArray()) {
       return inOrder(
           IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList(),
@@ -133,11 +113,11 @@ final class Fingerprints {
       return inOrder(
           CollectionConverters.asJava(((scala.Product) value).productIterator().toList()), depth);
     }
-    return isOfLibrary(value.getClass()) ? LEFT_OUT : hashFields(value, depth);
+    return CommandFields.isOfLibrary(value.getClass()) ? LEFT_OUT : hashFields(value, depth);
   }
 
   private static boolean isPlainValue(Object value) {
-    return isOfLibrary(value.getClass())
+    return CommandFields.isOfLibrary(value.getClass())
         && (value instanceof Number
             || value instanceof Boolean
             || value instanceof Character
@@ -147,18 +127,21 @@ final class Fingerprints {
             || (value instanceof TemporalAccessor && !(value instanceof Instant)));
   }
 
-  private static boolean isOfLibrary(Class<?> type) {
-    return IS_OF_LIBRARY.get(type);
-  }
-
   private long hashFields(Object value, int depth) {
     Long known = depth == 0 ? null : hashedAt(depth).get(value);
     if (known != null) {
       return known;
     }
     long hash = hash(nameOf(value));
-    for (Field field : FIELDS.get(value.getClass())) {
-      hash = add(hash, hash(read(field, value), depth + 1));
+    classes.add(value.getClass());
+    Set<Field> changing = isStable ? CommandFields.changingOf(value.getClass()) : Set.of();
+    hasLeftOutChanges |= !changing.isEmpty();
+    for (Field field : CommandFields.of(value.getClass())) {
+      Object content = CommandFields.read(field, value);
+      if (changing.contains(field)) {
+        content = CommandFields.protobufText(field, content).orElse(null);
+      }
+      hash = add(hash, hash(content, depth + 1));
     }
     if (depth > 0) {
       hashedAt(depth).put(value, hash);
@@ -168,28 +151,6 @@ final class Fingerprints {
 
   private Map<Object, Long> hashedAt(int depth) {
     return hashed.computeIfAbsent(depth, any -> new IdentityHashMap<>());
-  }
-
-  private static List<Field> fieldsOf(Class<?> type) {
-    List<Field> fields = new ArrayList<>();
-    for (Class<?> each = type; each != null && !isOfLibrary(each); each = each.getSuperclass()) {
-      Arrays.stream(each.getDeclaredFields())
-          .filter(
-              field ->
-                  !field.isSynthetic()
-                      && (Modifier.isFinal(field.getModifiers()) || !isComputed(field)))
-          .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-          .filter(Field::trySetAccessible)
-          .sorted(Comparator.comparing(Field::getName))
-          .forEach(fields::add);
-    }
-    return List.copyOf(fields);
-  }
-
-  /** In a case class, a field that is not final is most likely a {@code lazy val}. */
-  private static boolean isComputed(Field field) {
-    return scala.Product.class.isAssignableFrom(field.getDeclaringClass())
-        || CACHE.matcher(field.getName()).matches();
   }
 
   private long inOrder(Iterable<?> values, int depth) {
@@ -206,6 +167,10 @@ final class Fingerprints {
       hash += add(0, hash(value, depth + 1));
     }
     return hash;
+  }
+
+  static long ofBytes(byte[] bytes) {
+    return hash(new String(bytes, StandardCharsets.ISO_8859_1));
   }
 
   private static long hash(String text) {

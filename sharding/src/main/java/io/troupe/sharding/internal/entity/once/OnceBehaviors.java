@@ -2,8 +2,10 @@ package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.pekko.InnerBehavior;
+import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -47,6 +49,7 @@ public final class OnceBehaviors {
     private final OnceHost host;
     private final String entityId;
     private @Nullable Object self;
+    private @Nullable SequenceNumbers numbers;
     private boolean isFound;
 
     /** Why the entity must stop, whatever its supervisors would do. */
@@ -93,7 +96,7 @@ public final class OnceBehaviors {
       } else if (isRestart) {
         host.tickets().restarted(entityId);
       }
-      return new CommandWrapper(host, entityId, traces);
+      return new CommandWrapper(host, entityId, traces, Objects.requireNonNull(numbers));
     }
 
     private IllegalStateException refuse(String why) {
@@ -109,6 +112,7 @@ public final class OnceBehaviors {
     public Behavior<Object> aroundStart(
         TypedActorContext<Object> context, PreStartTarget<Object> target) {
       self = context.asJava().getSelf();
+      numbers = new SequenceNumbers(context);
       return run(() -> target.start(context));
     }
 

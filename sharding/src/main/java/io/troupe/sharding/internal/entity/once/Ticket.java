@@ -125,8 +125,6 @@ final class Ticket {
 
   /** Returns the answer that a receipt gives to a copy of the command. */
   static KeyedAnswer answer(Receipt receipt, ToHost copy) {
-    return receipt.getFingerprint() == keyedIn(copy).keying().getFingerprint()
-        ? KeyedAnswer.handled(receipt)
-        : KeyedAnswer.KEY_REUSED;
+    return KeyedAnswer.fromReceipt(receipt, keyedIn(copy).keying());
   }
 }

@@ -2,14 +2,25 @@ package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
+import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.DeadLetterSuppression;
 
 /** A host's answer to a {@link Keyed} command, in place of the entity's. */
 public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
-  public static final KeyedAnswer KEY_REUSED =
-      new KeyedAnswer(KeyOutcome.newBuilder().setKind(KeyOutcome.Kind.KEY_REUSED).build());
+
+  /** Returns the answer to a command whose key has a receipt. */
+  public static KeyedAnswer fromReceipt(Receipt receipt, Keying command) {
+    boolean isSame =
+        (receipt.hasDigest() && command.hasDigest())
+            ? receipt.getDigest().equals(command.getDigest())
+            : receipt.getFingerprint() == command.getFingerprint();
+    return isSame
+        ? handled(receipt)
+        : new KeyedAnswer(
+            KeyOutcome.newBuilder().setKind(KeyOutcome.Kind.KEY_REUSED).setFirst(receipt).build());
+  }
 
   /** Returns the answer to a command that was handled. */
   public static KeyedAnswer handled(Receipt receipt) {

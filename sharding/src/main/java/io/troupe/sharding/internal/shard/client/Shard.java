@@ -223,6 +223,11 @@ public final class Shard {
     return shared.compatibility().level() >= ViewLimits.LEVEL_OF_TYPES;
   }
 
+  /** Returns the compatibility level that all nodes understand. */
+  public int level() {
+    return shared.compatibility().level();
+  }
+
   /** Returns whether all nodes understand rows. */
   public boolean storesRows() {
     return shared.compatibility().level() >= RowLimits.LEVEL;

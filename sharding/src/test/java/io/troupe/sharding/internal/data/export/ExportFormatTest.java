@@ -83,6 +83,18 @@ class ExportFormatTest {
     assertThat(write(read(Files.readAllBytes(WITH_ROWS)))).isEqualTo(Files.readString(WITH_ROWS));
   }
 
+  @Test
+  void a_file_of_version_3_is_read_and_written_as_ever_and_a_wrong_digest_is_named()
+      throws IOException {
+    String file = Files.readString(WITH_ROWS.resolveSibling("export-3.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    requireRefusal(
+        file.replace("none", "all").getBytes(UTF_8), "must be fields, fingerprint or none");
+    requireRefusal(
+        file.replace("shop.Add", "x".repeat(2_049)).getBytes(UTF_8), "at most 2048 characters");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
@@ -142,7 +154,7 @@ class ExportFormatTest {
       delimiter = ';',
       textBlock =
           """
-          "version":1; "version":3; line 1: version 3 is of a later release
+          "version":1; "version":4; line 1: version 4 is of a later release
           troupe-export; other; line 1: this is not how an export
           "deletedTo":2; "deletedTo":7; line 2: the field "deletedTo" must be a whole number from 0 to 6
           "tags":["carts","red"]; "tag":["carts"]; line 3: the field "tag" is not known here

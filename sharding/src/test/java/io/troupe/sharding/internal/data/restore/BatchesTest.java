@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.restore.Load;
@@ -38,8 +39,8 @@ class BatchesTest {
     }
 
     @Override
-    public boolean storesRows() {
-      return true;
+    public int level() {
+      return Compatibility.NEWEST;
     }
 
     @Override

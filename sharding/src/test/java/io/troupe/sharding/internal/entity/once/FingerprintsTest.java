@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.entity.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.SendKey;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -11,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
@@ -32,7 +35,7 @@ class FingerprintsTest {
   }
 
   private static long of(Object content) {
-    return Fingerprints.of(new Order(content));
+    return Fingerprints.of(new Order(content)).stable();
   }
 
   @Test
@@ -63,7 +66,7 @@ class FingerprintsTest {
             CollectionConverters.asScala(List.of(5, 6)).toList());
 
     assertThat(contents.stream().map(FingerprintsTest::of)).doesNotHaveDuplicates();
-    assertThat(Fingerprints.of(new Refund(30))).isNotEqualTo(of(30));
+    assertThat(Fingerprints.of(new Refund(30)).stable()).isNotEqualTo(of(30));
   }
 
   @Test
@@ -75,6 +78,35 @@ class FingerprintsTest {
     assertThat(of(new Object())).isEqualTo(of(new Object()));
     assertThat(of(new LinkedHashSet<>(List.of(1, 2))))
         .isEqualTo(of(new LinkedHashSet<>(List.of(2, 1))));
+  }
+
+  @SuppressWarnings({"FieldCanBeFinal", "UnusedVariable"})
+  private static final class Labelled {
+    private final int cents;
+    private String label;
+
+    Labelled(int cents, String label) {
+      this.cents = cents;
+      this.label = label;
+    }
+  }
+
+  @Test
+  void what_can_change_after_a_command_was_made_makes_no_difference() {
+    CommandKey message =
+        CommandKey.newBuilder().setSend(SendKey.newBuilder().setSender("ä")).build();
+    long before = of(message);
+    assertThat(message.getSend().getSenderBytes().size())
+        .isEqualTo(2); // keeps the bytes in place of the text
+
+    assertThat(of(message))
+        .isEqualTo(before)
+        .isNotEqualTo(
+            of(CommandKey.newBuilder().setSend(SendKey.newBuilder().setSender("b")).build()));
+    assertThat(of(new Labelled(1, null)))
+        .isEqualTo(of(new Labelled(1, "one")))
+        .isNotEqualTo(of(new Labelled(2, null)));
+    assertThat(of(new AtomicInteger(1))).isEqualTo(of(new AtomicInteger(2)));
   }
 
   @Test
@@ -105,5 +137,9 @@ class FingerprintsTest {
   @Test
   void the_hash_never_changes() {
     assertThat(of(Map.of("a", List.of(1L, new Refund("b"))))).isEqualTo(-1986188591314666205L);
+    assertThat(
+            Fingerprints.of(new Order(Map.of("a", List.of(new AtomicLong(1), new Refund("b")))))
+                .fingerprint())
+        .isEqualTo(-1986188591314666205L);
   }
 }

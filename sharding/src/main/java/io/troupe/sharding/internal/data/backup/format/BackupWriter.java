@@ -45,13 +45,9 @@ public final class BackupWriter {
   private Stage stage = Stage.WRITING;
 
   private BackupWriter(
-      BackupTarget target,
-      BackupId id,
-      ByteString parent,
-      boolean buildsOnRows,
-      RandomGenerator random) {
+      BackupTarget target, BackupId id, Optional<Manifest> parent, RandomGenerator random) {
     this.target = target;
-    this.buildsOnRows = buildsOnRows;
+    this.buildsOnRows = parent.filter(Manifest::getHasRows).isPresent();
     this.catalog = new Catalog(target);
     this.attempt = new BackupId.Attempt(id, HexFormat.of().toHexDigits(random.nextLong()));
     this.manifest =
@@ -59,7 +55,8 @@ public final class BackupWriter {
             .setStore(id.store())
             .setChain(id.chain())
             .setNumber(id.number())
-            .setParent(parent)
+            .setParent(parent.map(Manifests::hash).orElse(ByteString.EMPTY))
+            .setHasDigests(parent.filter(Manifest::getHasDigests).isPresent())
             .setHasRows(buildsOnRows)
             .setAttempt(attempt.name());
   }
@@ -73,15 +70,14 @@ public final class BackupWriter {
       throws IOException {
     NavigableSet<BackupId> ids = new Catalog(target).ids(BackupId.prefixOf(store));
     int chain = ids.isEmpty() ? 1 : ids.last().chain() + 1;
-    return new BackupWriter(
-        target, new BackupId(store, chain, 0), ByteString.EMPTY, /* buildsOnRows= */ false, random);
+    return new BackupWriter(target, new BackupId(store, chain, 0), Optional.empty(), random);
   }
 
   /** Begins the backup that follows another one in its chain. */
   public static BackupWriter increment(
       BackupTarget target, Manifest parent, RandomGenerator random) {
     BackupId id = BackupId.of(parent).withNumber(parent.getNumber() + 1);
-    return new BackupWriter(target, id, Manifests.hash(parent), parent.getHasRows(), random);
+    return new BackupWriter(target, id, Optional.of(parent), random);
   }
 
   /** Adds a record, and stores a piece if that is full. */
@@ -185,6 +181,7 @@ public final class BackupWriter {
     private int bytes;
     private int count;
     private boolean hasRows;
+    private boolean hasDigests;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -204,13 +201,14 @@ public final class BackupWriter {
       bytes += size;
       count++;
       hasRows |= RowRecords.includes(record);
+      hasDigests |= RowRecords.hasDigest(record);
     }
 
     private void store() throws IOException {
       if (bytes == 0) {
         return;
       }
-      int checksum = Envelope.writeAround(object, bytes, hasRows);
+      int checksum = Envelope.writeAround(object, bytes, Envelope.versionOf(hasRows, hasDigests));
       int length = Envelope.OWN_BYTES + bytes;
       String name = attempt.piece(manifest.getPiecesCount());
       if (!create(name, object, length)) {
@@ -223,9 +221,11 @@ public final class BackupWriter {
               .setRecords(count)
               .setHasErasures(hasErasures));
       manifest.setHasRows(manifest.getHasRows() || hasRows);
+      manifest.setHasDigests(manifest.getHasDigests() || hasDigests);
       bytes = 0;
       count = 0;
       hasRows = false;
+      hasDigests = false;
     }
   }
 }

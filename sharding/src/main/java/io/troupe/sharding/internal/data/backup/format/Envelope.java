@@ -19,27 +19,33 @@ final class Envelope {
   /** Only what has rows, or builds on them, gets it: earlier releases must read all the rest. */
   private static final int VERSION_OF_ROWS = 2;
 
+  /** Likewise for receipts with the digests of their commands. */
+  private static final int VERSION_OF_DIGESTS = 3;
+
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
   static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
 
   private Envelope() {}
 
-  static byte[] wrap(Manifest manifest) throws IOException {
-    return wrap(manifest, manifest.getHasRows());
+  static int versionOf(boolean hasRows, boolean hasDigests) {
+    return hasDigests ? VERSION_OF_DIGESTS : hasRows ? VERSION_OF_ROWS : FIRST_VERSION;
   }
 
-  static byte[] wrap(MessageLite content, boolean hasRows) throws IOException {
+  static byte[] wrap(Manifest manifest) throws IOException {
+    return wrap(manifest, versionOf(manifest.getHasRows(), manifest.getHasDigests()));
+  }
+
+  static byte[] wrap(MessageLite content, int version) throws IOException {
     int length = content.getSerializedSize();
     byte[] object = new byte[OWN_BYTES + length];
     content.writeTo(CodedOutputStream.newInstance(object, HEADER_BYTES, length));
-    writeAround(object, length, hasRows);
+    writeAround(object, length, version);
     return object;
   }
 
   /** Completes an object whose content stands after {@link #HEADER_BYTES}. Returns its checksum. */
-  static int writeAround(byte[] object, int contentLength, boolean hasRows) {
-    int version = hasRows ? VERSION_OF_ROWS : FIRST_VERSION;
+  static int writeAround(byte[] object, int contentLength, int version) {
     ByteBuffer bytes = ByteBuffer.wrap(object).put(MAGIC).putInt(version).putInt(contentLength);
     int checksum = computeChecksum(object, contentLength);
     bytes.putInt(HEADER_BYTES + contentLength, checksum);
@@ -61,15 +67,15 @@ final class Envelope {
       throw new UnreadableBackupException(name, "is damaged: its checksum is wrong");
     }
     int version = bytes.getInt(MAGIC.length);
-    if (version != FIRST_VERSION && version != VERSION_OF_ROWS) {
+    if (version < FIRST_VERSION || version > VERSION_OF_DIGESTS) {
       throw new UnreadableBackupException(
           name,
           "has format "
               + version
               + ", but this release reads formats "
               + FIRST_VERSION
-              + " and "
-              + VERSION_OF_ROWS
+              + " to "
+              + VERSION_OF_DIGESTS
               + ": use the release of Troupe that wrote it, or a later one");
     }
     try {

@@ -18,6 +18,11 @@ public final class RowRecords {
     return record.hasReceipt() || record.hasDelivery() || record.hasEndedDeliveries();
   }
 
+  /** Returns whether a record needs format 3 of backups and exports, and compatibility level 4. */
+  public static boolean hasDigest(BackupRecord record) {
+    return record.getReceipt().getReceipt().hasDigest();
+  }
+
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */
   public static boolean isWellFormed(BackupRecord record) {
     if (record.hasReceipt()) {

@@ -90,21 +90,45 @@ class RowsFormatTest {
     Manifest second = increment(first, List.of(ended));
     Manifest withoutOwnRows = backups.increment(second, 3);
 
-    List<String> lines = new ArrayList<>();
-    for (String name : backups.objects()) {
-      byte[] object = Files.readAllBytes(backups.directory.resolve(name));
-      lines.add(name + " " + HexFormat.of().formatHex(object));
-    }
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(GOLDEN)) {
-      Files.write(GOLDEN, lines);
-    }
-    assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));
+    assertObjectsAre(GOLDEN);
     assertThat(formatOf(backups.manifest(full))).isEqualTo(1);
     assertThat(formatOf(backups.manifest(first))).isEqualTo(2);
     assertThat(formatOf(backups.piece(first))).isEqualTo(2);
     assertThat(formatOf(backups.manifest(withoutOwnRows))).isEqualTo(2);
     assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
     assertThat(backups.problems()).isEmpty();
+  }
+
+  private void assertObjectsAre(Path golden) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String name : backups.objects()) {
+      byte[] object = Files.readAllBytes(backups.directory.resolve(name));
+      lines.add(name + " " + HexFormat.of().formatHex(object));
+    }
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+      Files.write(golden, lines);
+    }
+    assertThat(lines).isEqualTo(Files.readAllLines(golden));
+  }
+
+  @Test
+  void a_chain_has_format_3_from_its_first_digest_on() throws IOException {
+    Receipt.Builder byFields = Receipt.newBuilder();
+    byFields.getDigestBuilder().getFieldsBuilder().setValues(1).setCode(2).addClasses("a.B");
+    Receipt.Builder byFingerprint = Receipt.newBuilder();
+    byFingerprint.getDigestBuilder().setGiven(3);
+    List<BackupRecord> rows =
+        List.of(
+            receipt(CommandKey.newBuilder().setGiven("k"), byFields),
+            receipt(CommandKey.newBuilder().setGiven("l"), byFingerprint));
+
+    Manifest first = increment(backups.full(1), rows);
+    Manifest later = backups.increment(first, 3);
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-3.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(3);
+    assertThat(formatOf(backups.manifest(later))).isEqualTo(3);
+    assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
   }
 
   @Test

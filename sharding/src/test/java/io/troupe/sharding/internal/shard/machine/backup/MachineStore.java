@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.FrozenState;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.ring.KeySpace;
@@ -178,8 +179,8 @@ final class MachineStore implements Destination, AutoCloseable {
   }
 
   @Override
-  public boolean storesRows() {
-    return storesRows;
+  public int level() {
+    return storesRows ? Compatibility.NEWEST : 2;
   }
 
   @Override

@@ -72,7 +72,7 @@ public final class BackupDecoder implements Decoder {
         choice == PIECE
             ? BackupRecords.parseFrom(rest)
             : BackupRecords.newBuilder().addRecords(RECORD).build();
-    byte[] piece = Envelope.wrap(records, false);
+    byte[] piece = Envelope.wrap(records, 1);
     Manifest.Builder manifest = increment.toBuilder();
     manifest
         .getPiecesBuilder(0)

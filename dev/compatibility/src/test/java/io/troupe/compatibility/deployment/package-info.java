@@ -1,0 +1,2 @@
+/** Tests of two releases of one application. */
+package io.troupe.compatibility.deployment;

@@ -1,0 +1,63 @@
+package io.troupe.sharding;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.internal.entity.once.CommandDigests;
+import io.troupe.sharding.internal.entity.once.GivenKey;
+import io.troupe.sharding.internal.proto.rows.CommandDigest;
+import io.troupe.sharding.spi.DerivedKeys;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way in which Troupe notices that a client has used one key for two different requests, and
+ * fails the second with {@link KeyReusedException}. Whichever you choose, at most one command with
+ * a key takes effect. If two asks with one key have chosen different ways, the second gets the
+ * first reply. Immutable.
+ */
+public final class CommandComparison {
+  private static final CommandComparison BY_FIELDS = new CommandComparison(null);
+  private static final CommandComparison NONE =
+      new CommandComparison(CommandDigest.getDefaultInstance());
+
+  private final @Nullable CommandDigest digest;
+
+  private CommandComparison(@Nullable CommandDigest digest) {
+    this.digest = digest;
+  }
+
+  /**
+   * Compares the classes of the commands and the values of their fields, unless a release has
+   * changed or removed a class of the first command. This is the default.
+   */
+  public static CommandComparison byFields() {
+    return BY_FIELDS;
+  }
+
+  /**
+   * Compares a fingerprint of yours, in all releases. Only a hash of it is stored.
+   *
+   * @param fingerprint what is the same in each repeat, such as the path and body of an HTTP
+   *     request
+   */
+  public static CommandComparison byFingerprint(byte[] fingerprint) {
+    return new CommandComparison(CommandDigests.ofFingerprint(fingerprint));
+  }
+
+  /** Does the same as {@link #byFingerprint(byte[])}, with the UTF-8 of a text. */
+  public static CommandComparison byFingerprint(String fingerprint) {
+    return byFingerprint(fingerprint.getBytes(UTF_8));
+  }
+
+  /** Compares nothing: every command with a used key gets the first reply. */
+  public static CommandComparison none() {
+    return NONE;
+  }
+
+  GivenKey with(String key) {
+    return new GivenKey(
+        Objects.requireNonNull(key, "key"),
+        Optional.ofNullable(DerivedKeys.includes(key) ? NONE.digest : digest));
+  }
+}
