@@ -20,7 +20,8 @@ import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 /** An entity whose state is the last number that it has drawn, as events or as a durable state. */
 final class Gauge {
 
-  static final View<Long> VIEW = View.of("gauges", Long.class);
+  static final View<Long> FIRST = View.of("gauges", Long.class);
+  static final View<Long> SECOND = FIRST.withVersion(2);
 
   private static final EntityTypeKey<String> EVENTS = EntityTypeKey.create(String.class, "events");
   private static final EntityTypeKey<String> STATE = EntityTypeKey.create(String.class, "state");
@@ -43,22 +44,30 @@ final class Gauge {
         .subList(0, number % 2 == 0 ? 3 : 2);
   }
 
-  /** Starts both types in a process, with the view or as a release that lacks it. */
-  static void init(ActorSystem<?> system, boolean hasView, Place place) {
+  /** Turns a state into the value of its rows, and back. A row of the other version shows. */
+  static long valueIn(View<Long> view, long number) {
+    return view.equals(FIRST) ? number : -number;
+  }
+
+  /** Starts both types in a process, as a release that has these versions of the view. */
+  static void init(ActorSystem<?> system, List<View<Long>> views, Place place) {
     for (EntityTypeKey<String> type : List.of(EVENTS, STATE)) {
       DurableEffects<String, Void, Object> effects = DurableEffects.none(type);
+      for (View<Long> view : views) {
+        effects =
+            effects.view(
+                view,
+                (state, rows) ->
+                    keysOf((Long) state)
+                        .forEach(key -> rows.put(key, valueIn(view, (Long) state))));
+      }
       ReplicatedSharding.get(system)
           .init(
               Entity.of(
                   type,
                   entity ->
                       create(type, PersistenceId.of(type.name(), entity.getEntityId()), place)),
-              hasView
-                  ? effects.view(
-                      VIEW,
-                      (state, rows) ->
-                          keysOf((Long) state).forEach(key -> rows.put(key, (Long) state)))
-                  : effects);
+              effects);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.ViewPage;
 import io.troupe.sharding.ViewRow;
@@ -37,9 +38,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * One run of entities with a view, under the faults of a {@link TransferScenario}, with erasures
- * and perhaps a restore. Some processes start without the view, as in a rolling upgrade, so that
- * shards mark entities, drop the view and build it again. No page may lag, and at rest the view
- * must equal the function of the stored states (I45).
+ * and perhaps a restore. Some processes start without the view or with another version of it, as in
+ * a rolling upgrade, so that shards mark entities, drop the view and build it again. No page may
+ * lag, and at rest the view must equal the function of the stored states (I45).
  */
 public final class ViewSimulation extends OutageWorld {
 
@@ -48,6 +49,7 @@ public final class ViewSimulation extends OutageWorld {
     PAGE_CHECKED,
     READ_REFUSED_DURING_BUILD,
     WRITTEN_WITHOUT_VIEW,
+    WRITTEN_WITH_OTHER_VERSION,
     ENTITY_ERASED,
     VIEW_RESTORED
   }
@@ -69,7 +71,12 @@ public final class ViewSimulation extends OutageWorld {
   private final Map<String, Long> acknowledged = new TreeMap<>();
 
   private final Set<String> erased = new TreeSet<>();
-  private final Set<ActorSystem<?>> withView = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final IdentityHashMap<ActorSystem<?>, List<View<Long>>> declared =
+      new IdentityHashMap<>();
+
+  /** The version that all nodes have in the end. Half of the runs roll back to the first. */
+  private final View<Long> view;
+
   private boolean isUpgraded;
   private long lastNumber;
 
@@ -80,6 +87,7 @@ public final class ViewSimulation extends OutageWorld {
     this.operator = new ShardOperator(this, scenario.first(), seed.stream("operator"));
     this.backups = new BackupOperator(this, seed);
     this.choice = seed.stream("views");
+    this.view = seed.stream("version").nextBoolean() ? Gauge.FIRST : Gauge.SECOND;
   }
 
   /**
@@ -93,11 +101,12 @@ public final class ViewSimulation extends OutageWorld {
 
   @Override
   NodeId start(NodeId node, ActorSystem<?> system) {
-    boolean hasView = isUpgraded || choice.nextInt(4) > 0;
+    List<View<Long>> views = isUpgraded ? List.of(view) : drawRelease();
+    boolean hasOnlyOther = !views.isEmpty() && !views.contains(view);
     int life = node(node).lives();
     Gauge.init(
         system,
-        hasView,
+        views,
         new Gauge.Place() {
           @Override
           public long next() {
@@ -108,14 +117,26 @@ public final class ViewSimulation extends OutageWorld {
           public void stored(String id, long number) {
             if (!isOver(node, life) && !erased.contains(id)) {
               acknowledged.merge(id, number, Math::max);
-              coverage().count(Case.WRITTEN_WITHOUT_VIEW.name(), hasView ? 0 : 1);
+              coverage().count(Case.WRITTEN_WITHOUT_VIEW.name(), views.isEmpty() ? 1 : 0);
+              coverage().count(Case.WRITTEN_WITH_OTHER_VERSION.name(), hasOnlyOther ? 1 : 0);
             }
           }
         });
-    if (hasView) {
-      withView.add(system);
-    }
+    declared.put(system, views);
     return node;
+  }
+
+  private List<View<Long>> drawRelease() {
+    return switch (choice.nextInt(8)) {
+      case 0 -> List.of();
+      case 1, 2 -> List.of(Gauge.FIRST);
+      case 3, 4 -> List.of(Gauge.SECOND);
+      default -> List.of(Gauge.FIRST, Gauge.SECOND);
+    };
+  }
+
+  private List<View<Long>> viewsOf(NodeProcess process) {
+    return declared.getOrDefault(process.system(), List.of());
   }
 
   @Override
@@ -144,8 +165,8 @@ public final class ViewSimulation extends OutageWorld {
       erase(process, id);
     } else if (percent < 80) {
       Gauge.change(process.system(), id);
-    } else if (withView.contains(process.system())) {
-      checkPage(process);
+    } else {
+      viewsOf(process).forEach(version -> checkPage(process, version));
     }
   }
 
@@ -172,10 +193,10 @@ public final class ViewSimulation extends OutageWorld {
                     .thenRun(() -> count(Case.ENTITY_ERASED)));
   }
 
-  private void checkPage(NodeProcess process) {
+  private void checkPage(NodeProcess process, View<Long> version) {
     Map<String, Long> before = new TreeMap<>(acknowledged);
     Views.get(process.system())
-        .read(Gauge.VIEW.key(ViewKey.of("any")))
+        .read(version.key(ViewKey.of("any")))
         .whenComplete(
             (page, failure) -> {
               if (process.isOver()) {
@@ -192,7 +213,9 @@ public final class ViewSimulation extends OutageWorld {
                   .forEach(
                       row ->
                           before.computeIfPresent(
-                              idOf(row), (id, least) -> row.value() >= least ? null : least));
+                              idOf(row),
+                              (id, least) ->
+                                  Gauge.valueIn(version, row.value()) >= least ? null : least));
               before.keySet().removeAll(erased);
               if (!before.isEmpty()) {
                 fail("I45", "a page lacks the acknowledged writes " + before + ": " + page);
@@ -230,7 +253,7 @@ public final class ViewSimulation extends OutageWorld {
     isUpgraded = true;
     for (ActorNode<NodeId> node : all()) {
       loadWithin(BURST.toNanos(), 20);
-      if (node.life() != null && !withView.contains(NodeProcess.of(node).system())) {
+      if (node.life() != null && !viewsOf(NodeProcess.of(node)).contains(view)) {
         node.crash(Loss.SUFFIX);
       }
       pass(BURST.dividedBy(2));
@@ -261,7 +284,7 @@ public final class ViewSimulation extends OutageWorld {
       pass(Duration.ofSeconds(5));
       List<ViewRow<Long>> expected = rowsOfStates();
       ViewPage<Long> page =
-          answerOf(process -> Views.get(process.system()).read(Gauge.VIEW.all().limit(1_000)));
+          answerOf(process -> Views.get(process.system()).read(view.all().limit(1_000)));
       if (page.rows().equals(expected)) {
         return;
       } else if (rowsOfStates().equals(expected)) {
@@ -287,7 +310,7 @@ public final class ViewSimulation extends OutageWorld {
                                       key,
                                       id.substring(0, id.indexOf('|')),
                                       TransferAccount.entityIdOf(id),
-                                      number))));
+                                      Gauge.valueIn(view, number)))));
     }
     rows.sort(Comparator.comparing(ViewRow::key));
     return rows;

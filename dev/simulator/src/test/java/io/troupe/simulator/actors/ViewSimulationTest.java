@@ -22,7 +22,12 @@ class ViewSimulationTest {
     Coverage coverage = run(SEED, 1);
 
     assumeTrue(GIVEN == null, "not everything happens in one scenario");
-    assertThat(List.of(Case.PAGE_CHECKED, Case.ENTITY_ERASED, Case.VIEW_RESTORED))
+    assertThat(
+            List.of(
+                Case.PAGE_CHECKED,
+                Case.WRITTEN_WITH_OTHER_VERSION,
+                Case.ENTITY_ERASED,
+                Case.VIEW_RESTORED))
         .allMatch(it -> coverage.of(it.name()) > 0);
   }
 
