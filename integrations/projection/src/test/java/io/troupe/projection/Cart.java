@@ -23,12 +23,17 @@ final class Cart extends EventSourcedBehavior<Cart.Add, Cart.Added, Long> {
   /** An event with this quantity can be stored, but not deserialized. */
   static final long UNREADABLE = -1;
 
+  /** The same, for want of a class. */
+  static final long UNLINKED = -2;
+
   record Add(String item, long quantity, ActorRef<Long> replyTo) implements Serializable {}
 
   record Added(String item, long quantity) implements Serializable {
     private Object readResolve() throws ObjectStreamException {
       if (quantity == UNREADABLE) {
         throw new InvalidObjectException("planted");
+      } else if (quantity == UNLINKED) {
+        throw new NoClassDefFoundError("planted");
       }
       return this;
     }

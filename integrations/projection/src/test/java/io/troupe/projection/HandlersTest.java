@@ -244,6 +244,18 @@ class HandlersTest {
   }
 
   @Test
+  void an_event_that_needs_a_missing_class_fails_only_its_projection() {
+    Cart.add(system, "bert", "unlinked", Cart.UNLINKED);
+    ActorRef<ProjectionBehavior.Command> worker = run(of("unlinked", seen::handler));
+
+    ProjectionStatus status = failing("unlinked");
+    worker.tell(ProjectionBehavior.stopMessage());
+
+    assertThat(status.failure()).contains("java.lang.NoClassDefFoundError");
+    assertThat(status.next()).map(ProjectionStatus.Next::persistenceId).contains("Cart|bert");
+  }
+
+  @Test
   void an_unreadable_event_is_named_and_a_reset_skips_no_other() {
     Cart.add(system, "readable", "broken", 1);
     Cart.add(system, "anna", "other", 1);

@@ -13,8 +13,10 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.EntityReader;
@@ -24,6 +26,7 @@ import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -111,6 +114,39 @@ class ViewChangesTest {
               assertThat(get(StoredViews.ofOpenStore(third).orElseThrow().list()))
                   .flatMap(StoredViews.Summary::types)
                   .containsExactly("One", "Two"));
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_view_stays_readable_through_a_release_that_declares_both_versions() {
+    View<Integer> second = VIEW.withVersion(2);
+    View.RowMaker<Object, Integer> plain = (text, rows) -> rows.put(ViewKey.of(text), 1);
+    View.RowMaker<Object, Integer> changed = (text, rows) -> rows.put(ViewKey.of(text + "!"), 2);
+    try (TestCluster cluster = TestCluster.in(directory).settings(SETTINGS).start()) {
+      cluster.systems().forEach(on -> start(on, "One", it -> it.view(VIEW, plain)));
+      get(Views.get(cluster.system("node-1")).whenReady(VIEW, UNSEEN));
+
+      roll(cluster, it -> it.view(VIEW, plain).view(second, changed), VIEW, "");
+      get(Views.get(cluster.system("node-1")).whenReady(second, UNSEEN));
+      roll(cluster, it -> it.view(second, changed), second, "!");
+    }
+  }
+
+  /** After each restart, writes to some entities, and requires their rows on all nodes. */
+  private static void roll(
+      TestCluster cluster,
+      UnaryOperator<DurableEffects<Write, Void, Object>> release,
+      View<Integer> view,
+      String suffix) {
+    List<String> ids = List.of("a", "b", "c", "d", "e", "f");
+    for (String name : cluster.nodes()) {
+      cluster.stop(name);
+      ActorSystem<?> node = cluster.start(name);
+      EntityTypeKey<Write> type = start(node, "One", release);
+      ids.forEach(id -> get(ask(node, type, id, name)));
+      List<String> rows = ids.stream().map(id -> name + suffix + ":" + id).toList();
+      cluster.systems().forEach(on -> assertThat(all(on, view.all())).isEqualTo(rows));
     }
   }
 
