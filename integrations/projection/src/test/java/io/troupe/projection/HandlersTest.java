@@ -5,7 +5,6 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.spi.ProjectionStatus;
 import io.troupe.sharding.spi.ProjectionStatus.State;
 import io.troupe.sharding.spi.StoredProjections;
@@ -25,14 +24,17 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.Projection;
 import org.apache.pekko.projection.ProjectionBehavior;
 import org.apache.pekko.projection.ProjectionId;
 import org.apache.pekko.projection.eventsourced.EventEnvelope;
-import org.apache.pekko.projection.eventsourced.scaladsl.EventSourcedProvider;
+import org.apache.pekko.projection.internal.SourceProviderAdapter;
 import org.apache.pekko.projection.javadsl.ActorHandler;
 import org.apache.pekko.projection.javadsl.Handler;
 import org.apache.pekko.projection.testkit.javadsl.ProjectionTestKit;
+import org.apache.pekko.projection.testkit.javadsl.TestSourceProvider;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,6 +123,18 @@ class HandlersTest {
     };
   }
 
+  /** Returns events that need no query, and so also serve on Pekko 1.1. */
+  private static TestSourceProvider<Long, EventEnvelope<Cart.Added>> events(int last) {
+    return TestSourceProvider.<Long, EventEnvelope<Cart.Added>>create(
+            Source.range(1, last)
+                .map(
+                    it ->
+                        EventEnvelope.create(
+                            Offset.sequence(it), "Cart|a", it, new Cart.Added("tea", it), 0)),
+            EventEnvelope::sequenceNr)
+        .withStartSourceFrom((Long stored, Long offset) -> offset <= stored);
+  }
+
   private void awaitEndOfOnlyActor() {
     assertThat(actors).hasSize(1);
     kit.createTestProbe().expectTerminated(actors.iterator().next(), PATIENCE);
@@ -128,11 +142,11 @@ class HandlersTest {
 
   @Test
   void the_actor_of_a_handler_outlasts_a_failure_and_ends_with_the_projection() {
-    Cart.add(system, "actor", 1, 3);
     ActorRef<ProjectionBehavior.Command> worker =
         run(
-            of(
-                "actor",
+            ReplicatedProjection.atLeastOnce(
+                ProjectionId.of("actor", "all"),
+                events(3),
                 () ->
                     asking(
                         noting(),
@@ -147,12 +161,9 @@ class HandlersTest {
 
   @Test
   void an_actor_handles_groups_in_the_test_kit_for_java() {
-    Cart.add(system, "groups", 1, 3);
     Projection<?> projection =
         ReplicatedProjection.groupedWithin(
-                ProjectionId.of("groups", "all"),
-                tagged(system, "groups"),
-                () -> asking(noting(), group -> group))
+                ProjectionId.of("groups", "all"), events(3), () -> asking(noting(), group -> group))
             .withGroup(3, PATIENCE);
 
     ProjectionTestKit.create(system)
@@ -162,12 +173,10 @@ class HandlersTest {
 
   @Test
   void an_actor_handles_events_in_the_test_kit_for_scala() {
-    Cart.add(system, "scala", 1, 2);
     Projection<?> projection =
         io.troupe.projection.scaladsl.ReplicatedProjection.atMostOnce(
             ProjectionId.of("scala", "all"),
-            EventSourcedProvider.<Cart.Added>eventsByTag(
-                system, ReplicatedReadJournal.IDENTIFIER, "scala"),
+            new SourceProviderAdapter<>(events(2)),
             () ->
                 new org.apache.pekko.projection.scaladsl.ActorHandler<
                     EventEnvelope<Cart.Added>, Note>(noting()) {
