@@ -8,8 +8,17 @@ public record Backoff(Duration first, Duration longest) {
   public Duration pause(long earlierPauses) {
     Duration pause = first;
     for (long i = 0; i < earlierPauses && pause.compareTo(longest) < 0; i++) {
-      pause = pause.multipliedBy(2);
+      pause = after(pause);
     }
+    return bounded(pause);
+  }
+
+  /** Returns the pause that follows {@code last}. */
+  public Duration after(Duration last) {
+    return bounded(last.multipliedBy(2));
+  }
+
+  private Duration bounded(Duration pause) {
     return pause.compareTo(longest) < 0 ? pause : longest;
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
 import io.troupe.sharding.internal.proto.rows.ReadExpiring;
@@ -36,9 +37,7 @@ final class ReceiptExpiry {
   private static final Logger LOG = LoggerFactory.getLogger(ReceiptExpiry.class);
 
   /** Between two rounds. It doubles after each round in which no receipt has gone. */
-  private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
-
-  private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(1));
 
   /** After so long, a round goes on without a sender's shard. */
   private static final long ANSWER_NANOS = Duration.ofSeconds(1).toNanos();
@@ -68,7 +67,7 @@ final class ReceiptExpiry {
   private final Set<Integer> asked = new HashSet<>();
 
   private @Nullable Round round;
-  private long pauseNanos = MIN_PAUSE_NANOS;
+  private Duration pause = PAUSES.first();
   private long nextRoundNanos;
 
   ReceiptExpiry(Setup setup) {
@@ -202,8 +201,8 @@ final class ReceiptExpiry {
 
     private void end() {
       round = null;
-      pauseNanos = hasExpired ? MIN_PAUSE_NANOS : Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
-      nextRoundNanos = setup.nanos().getAsLong() + pauseNanos;
+      pause = hasExpired ? PAUSES.first() : PAUSES.after(pause);
+      nextRoundNanos = setup.nanos().getAsLong() + pause.toNanos();
     }
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.views;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.plugins.journal.Results;
@@ -21,7 +22,6 @@ import io.troupe.sharding.internal.proto.views.RowsOfView;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +54,8 @@ final class ViewBuilder {
   /** A command has at most so many bytes of rows, and those of one entity more. */
   private static final int BYTES_IN_COMMAND = 64 << 10;
 
-  private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+  private static final Backoff RETRIES = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final Duration LASTING_FAILURE = Duration.ofSeconds(3);
-  private static final Duration LAST_RETRY = Duration.ofMinutes(1);
 
   /** A node may take so long between the starts of two types of a view. */
   private static final Duration BETWEEN_TYPES = Duration.ofSeconds(30);
@@ -86,7 +85,7 @@ final class ViewBuilder {
   private static final class Pass {
     private ByteString from = ByteString.EMPTY;
     private boolean hasFailed;
-    private Duration retry = FIRST_RETRY;
+    private Duration retry = RETRIES.first();
     private long notBeforeNanos;
 
     private Pass(long nowNanos) {
@@ -107,7 +106,7 @@ final class ViewBuilder {
   private final Map<Integer, Pass> passes = new HashMap<>();
   private @Nullable Cancellable alarm;
   private int turn;
-  private Duration afterFailure = FIRST_RETRY;
+  private Duration afterFailure = RETRIES.first();
 
   ViewBuilder(Shard shard, Setup setup) {
     this.shard = shard;
@@ -143,7 +142,7 @@ final class ViewBuilder {
             : CompletableFuture.completedStage(false);
     return step.thenApply(
             hasWorked -> {
-              afterFailure = FIRST_RETRY;
+              afterFailure = RETRIES.first();
               return hasWorked;
             })
         .exceptionallyCompose(this::pauseAfter)
@@ -152,7 +151,7 @@ final class ViewBuilder {
 
   /** A step may fail in any failover, so only a failure that lasts is worth a warning. */
   private CompletionStage<Boolean> pauseAfter(Throwable failure) {
-    afterFailure = longer(afterFailure);
+    afterFailure = RETRIES.after(afterFailure);
     if (afterFailure.compareTo(LASTING_FAILURE) > 0) {
       LOG.warn(
           "the views of shard {} cannot be built or dropped, which is tried again in {} s: {}",
@@ -161,10 +160,6 @@ final class ViewBuilder {
           Printable.of(Stages.causeOf(failure).toString()));
     }
     return setup.steps().pause(afterFailure);
-  }
-
-  private static Duration longer(Duration pause) {
-    return Collections.min(List.of(pause.multipliedBy(2), LAST_RETRY));
   }
 
   /**
@@ -262,7 +257,7 @@ final class ViewBuilder {
             : steps
                 .scheduler()
                 .scheduleOnce(
-                    Duration.ofNanos(Math.min(nanos, LAST_RETRY.toNanos())),
+                    Duration.ofNanos(Math.min(nanos, RETRIES.longest().toNanos())),
                     this::wake,
                     steps.executor());
   }
@@ -352,7 +347,7 @@ final class ViewBuilder {
     }
     pass.from = marked.hasCompleteTo() ? ViewKeys.after(marked.getCompleteTo()) : ByteString.EMPTY;
     if (!marked.hasCompleteTo()) {
-      pass.retry = pass.hasFailed ? longer(pass.retry) : FIRST_RETRY;
+      pass.retry = pass.hasFailed ? RETRIES.after(pass.retry) : RETRIES.first();
       pass.notBeforeNanos = setup.steps().nowNanos() + pass.retry.toNanos();
       pass.hasFailed = false;
     }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
@@ -15,7 +16,6 @@ import io.troupe.sharding.internal.proto.views.ReadKeptViews;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -203,7 +203,7 @@ public final class ViewReads {
         throw state.notReady(view);
       }
       progress.accept(new Progress("entities", state.done(), state.total()));
-      pause = Collections.min(List.of(pause.multipliedBy(2), BETWEEN_REPORTS));
+      pause = new Backoff(BETWEEN_TRIES, BETWEEN_REPORTS).after(pause);
       return steps.pause(pause);
     }
   }
