@@ -23,13 +23,16 @@ class ReturningNodeTest extends Cases {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration WATCHED = Duration.ofSeconds(15);
 
+  /** Cluster Sharding starts no entity until so many nodes have its type. */
+  private static final String TWO_SUFFICE = "pekko.cluster.min-nr-of-members = 2";
+
   record Ping(ActorRef<String> replyTo) implements Serializable {}
 
   @Case(soak = true)
   Object no_ask_fails_while_a_node_starts_its_second_type_late(Run shared) {
     return shared.onOwnNodes(
         3,
-        node -> "",
+        node -> TWO_SUFFICE,
         run -> {
           Entity<Ping, ?> echo = echo(new CopyOnWriteArrayList<>());
           run.init(echo);
@@ -47,7 +50,7 @@ class ReturningNodeTest extends Cases {
   Object entities_do_not_notice_workers_that_are_slow_to_stop(Run shared) {
     return shared.onOwnNodes(
         3,
-        node -> "",
+        node -> TWO_SUFFICE,
         run -> {
           List<String> starts = new CopyOnWriteArrayList<>();
           Consumer<ActorSystem<?>> startTypes =
