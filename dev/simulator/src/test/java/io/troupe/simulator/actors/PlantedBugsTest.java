@@ -90,6 +90,12 @@ class PlantedBugsTest {
   }
 
   @Test
+  void leaders_that_are_never_spread_are_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("LeaderChoice", "mayTake", "covers");
+    requireFound(bug, "violationOfEntities", 1, 60, "L13");
+  }
+
+  @Test
   void a_claim_that_names_nobody_is_found() throws ReflectiveOperationException {
     requireFound(new OmittedCall("Events", "claim", "setClaimedBy"), "violationOfPlugins", 1, 30);
   }
