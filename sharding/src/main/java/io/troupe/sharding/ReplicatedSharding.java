@@ -75,6 +75,12 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     return regions.init(entity, Optional.of(effects.declared()));
   }
 
+  /** Does the same as {@link #init(Entity)}, for Pekko's Scala API. */
+  public <M, E> ActorRef<E> init(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity) {
+    return asScala().init(entity);
+  }
+
   /** Does the same as {@link #init(Entity, DurableEffects)}, for Pekko's Scala API. */
   public <M, E> ActorRef<E> init(
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
@@ -159,6 +165,12 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   @Override
   public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> typeKey, String entityId) {
     return regions.entityRefFor(typeKey, entityId, Optional.empty(), /* isUnderLease= */ false);
+  }
+
+  /** Returns {@link #entityRefFor(EntityTypeKey, String)} for Pekko's Scala API. */
+  public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefFor(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey, String entityId) {
+    return asScala().entityRefFor(typeKey, entityId);
   }
 
   /**
