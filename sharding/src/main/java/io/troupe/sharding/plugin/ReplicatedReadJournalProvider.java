@@ -1,6 +1,7 @@
 package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
@@ -11,6 +12,7 @@ public final class ReplicatedReadJournalProvider implements ReadJournalProvider 
   private final Persistence persistence;
 
   public ReplicatedReadJournalProvider(ExtendedActorSystem system, Config config) {
+    PekkoVersion.requireQueries();
     this.journal = new ReplicatedReadJournal(system, config);
     this.persistence = Persistence.get(system);
   }

@@ -12,6 +12,8 @@ public final class PekkoVersion {
   /** The build checks that Troupe links with {@link #OLDEST} and with this version. */
   private static final String NEWEST = "1.7.0";
 
+  private static final String OLDEST_WITH_QUERIES = "1.2.0";
+
   private static final String INCOMPATIBLE = "2.0.0";
 
   static final String FIX = "use Pekko " + OLDEST + " to " + NEWEST;
@@ -28,6 +30,18 @@ public final class PekkoVersion {
                 + FIX
                 + ". Import pekko-bom, so that all of Pekko's artifacts have that version")
         : Optional.empty();
+  }
+
+  /**
+   * Throws on a Pekko that lacks an interface of Troupe's read journals. Call it before such a
+   * class is loaded, as Pekko ends the JVM for a {@link LinkageError}.
+   */
+  public static void requireQueries() {
+    if (compareWith(OLDEST_WITH_QUERIES) < 0) {
+      throw new UnsupportedOperationException(
+          "Troupe refuses queries of events on Pekko %s: use Pekko %s to %s"
+              .formatted(Version.current(), OLDEST_WITH_QUERIES, NEWEST));
+    }
   }
 
   static boolean isNewerThanTheBuild() {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.rehearsal;
 
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
@@ -123,6 +124,7 @@ public final class RehearsalRun {
   /** Lists Troupe's ids of the kinds of data that a source has, on this thread. */
   private void listStoredIds(CopySource source, Consumer<String> each) {
     if (source.journal().isPresent()) {
+      PekkoVersion.requireQueries();
       BlockingStreams.forEach(
           system.classicSystem(),
           PersistenceQuery.get(system)
