@@ -46,6 +46,7 @@
     <module>integrations/cli</module>
     <module>integrations/s3</module>
     <module>integrations/projection</module>
+    <module>packaging/scala3</module>
     <module>dev/simulator</module>
     <module>app</module>
     <module>dev/demo</module>

@@ -79,6 +79,26 @@
         <artifactId>troupe-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-sharding-scala3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-management-scala3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-s3-scala3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-testkit-scala3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
