@@ -149,37 +149,5 @@
         <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
       </properties>
     </profile>
-    <!-- Builds src/it/application, which knows nothing of this build, against the installed artifact. -->
-    <profile>
-      <id>outside</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.9.1</version>
-            <configuration>
-              <projectsDirectory>src/it</projectsDirectory>
-              <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-              <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-              <goals>
-                <goal>test</goal>
-              </goals>
-              <streamLogs>true</streamLogs>
-              <timeoutInSeconds>600</timeoutInSeconds>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>install</goal>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

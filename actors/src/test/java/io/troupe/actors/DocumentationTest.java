@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the links to and between the project's pages, and the code and tests that they show. */
 class DocumentationTest {
@@ -32,8 +33,6 @@ class DocumentationTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
   private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
-
-  private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
 
   private static final Pattern QUESTION =
       Pattern.compile("/\\*\\*\\s+(\\* )?(What|How|Who|Whom|Whose|Why)\\b");
@@ -67,7 +66,7 @@ class DocumentationTest {
   @ParameterizedTest
   @MethodSource("pages")
   void every_relative_link_leads_somewhere(Path page) {
-    assertThat(RELATIVE_LINK.matcher(read(page)).results().map(link -> link.group(1)))
+    assertThat(RELATIVE_LINK.matcher(withoutCode(page)).results().map(link -> link.group(1)))
         .allSatisfy(link -> assertThat(page.resolveSibling(link)).exists());
   }
 
@@ -94,16 +93,17 @@ class DocumentationTest {
   }
 
   /** Indentation and line breaks may differ. */
-  @Test
-  void all_java_code_on_the_pages_is_from_a_compiled_source() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "scala"})
+  void all_code_on_the_pages_is_from_a_compiled_source(String language) throws IOException {
     List<String> code =
         sources().stream()
-            .filter(file -> file.toString().endsWith(".java"))
+            .filter(file -> file.toString().endsWith("." + language))
             .map(file -> withoutSpace(read(file)))
             .toList();
 
     for (Path page : pages()) {
-      for (MatchResult block : JAVA_BLOCK.matcher(read(page)).results().toList()) {
+      for (MatchResult block : blocks(language, page)) {
         String shown = withoutSpace(block.group(1));
         assertThat(code.stream().anyMatch(source -> source.contains(shown)))
             .as("%s shows code that no source has:%n%s", page, block.group(1))
@@ -125,7 +125,7 @@ class DocumentationTest {
               .replaceAll("(?m)^ +", "");
     }
 
-    assertThat(JAVA_BLOCK.matcher(read(ROOT.resolve("docs/tutorial.md"))).results())
+    assertThat(blocks("java", ROOT.resolve("docs/tutorial.md")))
         .hasSizeGreaterThan(2)
         .allSatisfy(
             block -> assertThat(example).contains(block.group(1).replaceAll("(?m)^ +", "")));
@@ -160,17 +160,24 @@ class DocumentationTest {
                                 .contains(method(Optional.ofNullable(named.group(2)).orElse("")))));
   }
 
+  private static List<MatchResult> blocks(String language, Path page) {
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+        .matcher(read(page))
+        .results()
+        .toList();
+  }
+
   /** Returns the anchors that GitHub makes of the headings of a page. */
   private static List<String> anchors(Path page) {
     return HEADING
-        .matcher(read(page).replaceAll("(?s)```.*?```", ""))
+        .matcher(withoutCode(page))
         .results()
         .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
         .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
         .toList();
   }
 
-  /** Returns the Java, protobuf and configuration files of the modules and the example. */
+  /** Returns the Java, Scala, protobuf and configuration files of the modules and the example. */
   private static List<Path> sources() throws IOException {
     List<Path> directories = new ArrayList<>(List.of(ROOT.resolve("conf")));
     try (Stream<Path> top = Files.walk(ROOT, 2)) {
@@ -180,11 +187,15 @@ class DocumentationTest {
     for (Path directory : directories) {
       try (Stream<Path> files = Files.walk(directory)) {
         files
-            .filter(file -> file.toString().matches(".*\\.(java|proto|conf)"))
+            .filter(file -> file.toString().matches(".*\\.(java|scala|proto|conf)"))
             .forEach(sources::add);
       }
     }
     return sources;
+  }
+
+  private static String withoutCode(Path page) {
+    return read(page).replaceAll("(?s)```.*?```", "");
   }
 
   private static String withoutSpace(String code) {

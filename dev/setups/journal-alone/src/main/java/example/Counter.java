@@ -42,7 +42,8 @@ public final class Counter extends EventSourcedBehavior<Counter.Add, String, Str
   public EventHandler<String, String> eventHandler() {
     return newEventHandlerBuilder()
         .forAnyState()
-        .onAnyEvent((sum, added) -> Integer.toString(Integer.parseInt(sum) + Integer.parseInt(added)));
+        .onAnyEvent(
+            (sum, added) -> Integer.toString(Integer.parseInt(sum) + Integer.parseInt(added)));
   }
 
   @Override

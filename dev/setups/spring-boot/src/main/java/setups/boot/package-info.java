@@ -1,0 +1,5 @@
+/** The service under Spring Boot. */
+@NullMarked
+package setups.boot;
+
+import org.jspecify.annotations.NullMarked;

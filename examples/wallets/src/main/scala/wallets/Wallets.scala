@@ -1,0 +1,39 @@
+package wallets
+
+import io.troupe.sharding.{ReplicatedSharding, Views}
+import org.apache.pekko.actor.typed.ActorSystem
+import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity
+import org.apache.pekko.util.Timeout
+
+import scala.concurrent.Future
+import scala.concurrent.duration._
+import scala.jdk.CollectionConverters._
+import scala.jdk.FutureConverters._
+
+/** Starts the wallets on one node, and has the calls that its routes would make. */
+final class Wallets(system: ActorSystem[_]) {
+  import system.executionContext
+
+  private implicit val timeout: Timeout = 1.minute
+
+  private val sharding = ReplicatedSharding.get(system)
+  sharding.init(Entity(Wallet.TypeKey)(context => Wallet(context.entityId)), Wallet.Effects)
+
+  /** Returns the new balance. A repeat with the same key gets the first reply. */
+  def payIn(key: String, id: String, cents: Long): Future[Long] =
+    sharding.entityRefOnce(Wallet.TypeKey, id, key).askWithStatus(Wallet.PayIn(cents, _))
+
+  /** Returns the sender's new balance. The receiver gets the money a moment later. */
+  def transfer(key: String, from: String, to: String, cents: Long): Future[Long] =
+    sharding.entityRefOnce(Wallet.TypeKey, from, key).askWithStatus(Wallet.Transfer(to, cents, _))
+
+  def balance(id: String): Future[Long] =
+    sharding.entityRefFor(Wallet.TypeKey, id).ask(Wallet.GetBalance(_))
+
+  def richest(count: Int): Future[List[(String, Long)]] =
+    Views
+      .get(system)
+      .read(Wallet.ByBalance.all.descending.limit(count))
+      .asScala
+      .map(_.rows.asScala.toList.map(row => row.entityId -> row.value))
+}
