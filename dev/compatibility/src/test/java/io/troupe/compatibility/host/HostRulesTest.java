@@ -173,7 +173,8 @@ class HostRulesTest {
             "SerializationCheck",
             // These look at classes of the application, of its agent or of Troupe.
             "Classes",
-            "Fingerprints",
+            "CommandDigests",
+            "CommandFields",
             "NodeModules",
             "OpenTelemetryAgent",
             "PayloadView",

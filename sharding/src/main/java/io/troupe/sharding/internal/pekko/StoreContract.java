@@ -20,8 +20,8 @@ public enum StoreContract {
       "entities",
       Artifact.SHARDING,
       "AskReplies ClassicSettings EntityLimit ForwardingRef GatedMailbox JavaAndScala LargeMessages"
-          + " LimitedEntityRef LosslessQueue MemberProbe OpenAsk PekkoRegions RecoveryTrace"
-          + " RegionStatus StopSignal StoreMessages UnreachableMembers",
+          + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
+          + " RecoveryTrace RegionStatus StopSignal StoreMessages UnreachableMembers",
       system -> {
         PekkoRegions.check();
         StoreMessages.check(Artifact.PERSISTENCE_TYPED.isPresent);
@@ -43,11 +43,14 @@ public enum StoreContract {
   DURABLE_EFFECTS(
       "DurableEffects (keys, sends, timers and views) and rehearsals",
       Artifact.PERSISTENCE_TYPED,
-      "CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior SequenceNumbers"
-          + " TrialRecovery WrappedHandlers",
+      "CapturedValues CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior"
+          + " InterceptedBehavior MessageTarget SequenceNumbers StartedBehavior TrialRecovery"
+          + " WrappedHandlers",
       system -> {
         EventSourcedHandlers.check(Adapter.toTyped(system.deadLetters()));
         SequenceNumbers.check();
+        InterceptedBehavior.check();
+        StartedBehavior.check();
         DurableStateHandlers.check(Adapter.toTyped(system.deadLetters()));
       }),
   RUNNING_STATES(

@@ -89,6 +89,7 @@ public final class TrialRecovery {
    */
   public static CompletableFuture<Recovered> run(
       ActorSystem<?> system, String id, Supplier<Behavior<?>> behavior, Stores stores) {
+    StoreContract.DURABLE_EFFECTS.require(system.classicSystem());
     TrialRecovery trial = new TrialRecovery(id, stores);
     ActorRef<Object> actor =
         system.systemActorOf(
