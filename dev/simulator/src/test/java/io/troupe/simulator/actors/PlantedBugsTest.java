@@ -188,7 +188,7 @@ class PlantedBugsTest {
         // A node whose disk was lost says that it counts.
         arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 4),
         // Two operators do not see each other.
-        arguments(new OmittedCall("StopCheck", "doubt", "isReserved"), 3));
+        arguments(new OmittedCall("Quorum", "troubles", "isReserved"), 3));
   }
 
   @ParameterizedTest

@@ -48,7 +48,7 @@ public record Quorum(
     if (report.filter(it -> it.disk().isFull()).isPresent()) {
       troubles.add(Trouble.FULL);
     }
-    if (stopping.isPresent() && report.filter(this::isReserved).isPresent()) {
+    if (stopping.isPresent() && report.isPresent() && isReserved(report.get())) {
       troubles.add(Trouble.RESERVED);
     }
     if (stopping.isPresent() && voterThatMisses(group, node).isPresent()) {

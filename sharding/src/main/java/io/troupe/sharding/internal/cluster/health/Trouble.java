@@ -70,7 +70,7 @@ public enum Trouble {
     LOST
   }
 
-  /** What the shutdown of another node expects of the trouble. */
+  /** The effect of the trouble on the shutdown of another node. */
   public enum Outlook {
     /** The node counts. */
     HARMLESS,

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class SecondStore {
   private static final Logger LOG = LoggerFactory.getLogger(SecondStore.class);
 
-  /** How a founder without its disk returns to its store. */
+  /** The way back to its store for a founder without its disk. */
   static final String REMEDY =
       "put the old disk back, or start it with an empty troupe.data-dir and"
           + " troupe.raft.begin-groups = off, and follow `troupe status`";
