@@ -44,6 +44,15 @@ final class ProjectedTotals {
   private static final List<String> TOTAL_IDS = List.of("even", "odd");
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /**
+   * An erasure takes a source's keys too, so an ask that is under way may store its amount again.
+   */
+  private record Event(long amount, long sequenceNr, long timestamp) {
+    Event(EventEnvelope<Long> event) {
+      this(event.getEvent(), event.sequenceNr(), event.timestamp());
+    }
+  }
+
   private final TransferSimulation world;
   private final RandomGenerator random;
 
@@ -53,8 +62,8 @@ final class ProjectedTotals {
   /** The amounts that may be in a total and in no source. */
   private final Set<Long> erased = new HashSet<>();
 
-  private final Set<Long> handled = new HashSet<>();
-  private final Set<Long> handledAtMostOnce = new HashSet<>();
+  private final Set<Event> handled = new HashSet<>();
+  private final Set<Event> handledAtMostOnce = new HashSet<>();
   private boolean isRestored;
   private String difference = "";
 
@@ -97,7 +106,7 @@ final class ProjectedTotals {
 
   private CompletionStage<Done> count(ActorSystem<?> system, EventEnvelope<Long> event) {
     long amount = event.getEvent();
-    if (!handled.add(amount)) {
+    if (!handled.add(new Event(event))) {
       world.count(ProjectionCase.EVENT_HANDLED_AGAIN);
     }
     return ReplicatedSharding.get(system)
@@ -108,7 +117,7 @@ final class ProjectedTotals {
   }
 
   private CompletionStage<Done> note(EventEnvelope<Long> event, BooleanSupplier isOver) {
-    if (!isOver.getAsBoolean() && !handledAtMostOnce.add(event.getEvent())) {
+    if (!isOver.getAsBoolean() && !handledAtMostOnce.add(new Event(event))) {
       world.fail("I61", "a handler that is at most once gets " + event.getEvent() + " again");
     }
     world.count(ProjectionCase.HANDLED_AT_MOST_ONCE);
@@ -200,8 +209,10 @@ final class ProjectedTotals {
 
   private boolean matches(Map<String, List<Long>> lists) {
     Set<Long> counted = new TreeSet<>();
+    Set<Long> countedAgain = new HashSet<>();
     for (long amount : all(TOTAL_IDS, lists)) {
-      if (!counted.add(amount)) {
+      if (!counted.add(amount)
+          && !(wasStoredAgainAfterErasure(amount) && countedAgain.add(amount))) {
         throw new InvariantViolation("I60", "a total has counted " + amount + " twice");
       }
     }
@@ -211,6 +222,11 @@ final class ProjectedTotals {
         counted.stream().filter(it -> !stored.contains(it) && !erased.contains(it)).toList();
     difference = "not counted: " + missing + "; in no source: " + invented;
     return missing.isEmpty() && invented.isEmpty();
+  }
+
+  private boolean wasStoredAgainAfterErasure(long amount) {
+    return erased.contains(amount)
+        && handled.stream().filter(it -> it.amount() == amount).count() > 1;
   }
 
   private static List<Long> all(List<String> ids, Map<String, List<Long>> lists) {
