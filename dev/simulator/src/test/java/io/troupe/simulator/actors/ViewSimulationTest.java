@@ -31,6 +31,17 @@ class ViewSimulationTest {
         .allMatch(it -> coverage.of(it.name()) > 0);
   }
 
+  /** In this run, pages are read after leaders with the other version have written. */
+  @Test
+  @Tag("ci")
+  void a_page_has_no_row_of_another_version() {
+    Coverage coverage = run(1, 1);
+
+    assumeTrue(GIVEN == null, "not everything happens in one scenario");
+    assertThat(List.of(Case.PAGE_CHECKED, Case.WRITTEN_WITH_OTHER_VERSION))
+        .allMatch(it -> coverage.of(it.name()) > 0);
+  }
+
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
   @Test
   @Tag("soak")
