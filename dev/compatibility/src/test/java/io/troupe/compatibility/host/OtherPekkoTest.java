@@ -32,6 +32,15 @@ class OtherPekkoTest {
   }
 
   @Test
+  void queries_are_refused_on_a_version_that_lacks_their_interfaces() throws Exception {
+    ChangedPekko pekko = new ChangedPekko().withVersion("1.1.5");
+
+    assertThat(pekko.use("projection"))
+        .contains("refuses queries", "use Pekko 1.2")
+        ;
+  }
+
+  @Test
   void a_later_version_that_lacks_a_method_for_entities_is_refused_at_the_start() throws Exception {
     ChangedPekko pekko =
         new ChangedPekko()
