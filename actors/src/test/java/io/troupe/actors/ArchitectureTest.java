@@ -43,6 +43,9 @@ class ArchitectureTest {
                         && !used.getPackageName().equals("io.troupe.persistence")
                         && !used.getPackageName().equals("io.troupe.persistence.internal.settings")
                         && !used.getPackageName().equals("io.troupe.persistence.internal.tracing")
+                        // All modules check Pekko in one way.
+                        && !used.getName()
+                            .matches(".*[.](PekkoFeature|PekkoVersion|PluginContract)")
                         // A node opens the embedded journal before its actors start.
                         && !used.getName()
                             .startsWith("io.troupe.persistence.leveldb.LeveldbJournal")

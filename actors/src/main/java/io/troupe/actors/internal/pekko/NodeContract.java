@@ -6,7 +6,7 @@ import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.persistence.internal.pekko.PluginContract;
 import org.apache.pekko.actor.ActorSystem;
 
-/** What every node needs of Pekko. */
+/** The version and the internals of Pekko that every node needs. */
 public final class NodeContract {
   private static final PekkoFeature GROUPS =
       new PekkoFeature(

@@ -35,9 +35,7 @@ class OtherPekkoTest {
   void queries_are_refused_on_a_version_that_lacks_their_interfaces() throws Exception {
     ChangedPekko pekko = new ChangedPekko().withVersion("1.1.5");
 
-    assertThat(pekko.use("projection"))
-        .contains("refuses queries", "use Pekko 1.2")
-        ;
+    assertThat(pekko.use("projection")).contains("refuses queries", "use Pekko 1.2");
   }
 
   @Test

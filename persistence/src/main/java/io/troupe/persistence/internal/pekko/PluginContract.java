@@ -1,6 +1,6 @@
 package io.troupe.persistence.internal.pekko;
 
-/** What Troupe's journals need of Pekko's internals. */
+/** The internals of Pekko that Troupe's journals need. */
 public final class PluginContract {
   public static final PekkoFeature JOURNALS =
       new PekkoFeature(

@@ -4,7 +4,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.internal.pekko.PekkoFeature;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** What projections need of the internals of Pekko Projections, which has versions of its own. */
+/** The internals that Troupe needs of Pekko Projections, which has versions of its own. */
 public final class ProjectionContract {
   private static final PekkoFeature PROJECTIONS =
       new PekkoFeature(
