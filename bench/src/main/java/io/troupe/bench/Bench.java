@@ -18,6 +18,7 @@ import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.group.GroupsBenchmark;
 import io.troupe.bench.group.SingleBenchmark;
 import io.troupe.bench.journal.JournalBenchmark;
+import io.troupe.bench.once.KeysBenchmark;
 import io.troupe.bench.once.OnceBenchmark;
 import io.troupe.bench.register.RegisterBenchmark;
 import io.troupe.bench.ring.RingBenchmark;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Command;
       EventsBenchmark.class,
       FillBenchmark.class,
       OnceBenchmark.class,
+      KeysBenchmark.class,
       ViewsBenchmark.class,
       IdleBenchmark.class,
       StoreBenchmark.class,
