@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Customers implements AutoCloseable {
   private static final int WALLETS = 30;
-  private static final long MILLIS_BETWEEN_ASKS = 40;
+  private static final long MILLIS_BETWEEN_ASKS = 60;
 
   private record Payment(String key, String from, String to, long cents) {}
 

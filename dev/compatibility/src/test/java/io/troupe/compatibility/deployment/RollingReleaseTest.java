@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class RollingReleaseTest {
   /** Longer than the timeout of an ask. */
-  private static final Duration SLOW_START = Duration.ofSeconds(15);
+  private static final Duration SLOW_START = Duration.ofSeconds(12);
 
   private static ApplicationRelease first;
   private static ApplicationRelease second;
