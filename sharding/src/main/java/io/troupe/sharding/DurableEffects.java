@@ -1,9 +1,9 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.entity.once.DeclaredEffects;
+import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.once.OnceBehaviors;
-import io.troupe.sharding.internal.entity.once.OnceType;
-import io.troupe.sharding.internal.entity.once.OnceType.Kind;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -203,8 +203,14 @@ public final class DurableEffects<M, E, S> {
   }
 
   /** Returns these effects as the store takes them. */
-  OnceType.Declared declared() {
-    return new OnceType.Declared(this, kind);
+  @SuppressWarnings("unchecked") // an entity gives its effects only its own states and events
+  DeclaredEffects declared() {
+    return new DeclaredEffects(
+        type,
+        kind,
+        (state, event, out) -> handle((S) state, (E) event, (Outbox<M>) out),
+        views,
+        (view, state) -> rows(view, (S) state));
   }
 
   /** Runs the handlers that match an event. Troupe calls this; a test may, too. */

@@ -28,6 +28,7 @@ class LivenessTest {
           "troupe-scan",
           "troupe-refill",
           "troupe-maintenance",
+          "troupe-leader-work",
           "troupe-leaders",
           "troupe-placement",
           "troupe-ring",

@@ -55,7 +55,9 @@ class DeliveriesTest {
     JsonNode stuck = until("it has failed", this::stuck, it -> it.at("/0/failures").asInt() > 0);
     JsonNode all = until("all are stored", () -> deliveriesOf("secret"), it -> it.size() == 3);
 
-    assertThat(problem).contains("due for over 1 s: `troupe deliveries`").doesNotContain("secret");
+    assertThat(problem)
+        .contains("due for over 1 s: `troupe deliveries`", "an entity of type Late in shard")
+        .doesNotContain("secret", "|ben");
     assertThat(node.get("/troupe/ready").status()).isEqualTo(200);
     assertThat(stuck).hasSize(1);
     assertThat(stuck.at("/0/number").isTextual()).as("JavaScript cannot round it").isTrue();

@@ -3,6 +3,7 @@ package io.troupe.sharding.spi;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +43,7 @@ public record StoredDelivery(
         id.hasTimer() ? Optional.of(id.getTimer()) : Optional.empty(),
         Instant.ofEpochMilli(delivery.getDue()),
         delivery.getFailures(),
-        failed.map(it -> Instant.ofEpochMilli(it.getNextAttempt())),
+        failed.map(it -> Instant.ofEpochMilli(DuePlace.of(it).time())),
         failed.map(Delivery::getLastFailure),
         EntityReader.stored(
             id.getNumber(), delivery.getDue(), List.of(), delivery.getCommand(), codec));

@@ -363,7 +363,7 @@ class OnceTest {
   }
 
   @Test
-  void an_entity_that_does_not_answer_keeps_only_a_few_attempts_waiting() {
+  void an_entity_that_does_not_answer_holds_up_no_other_send() {
     CompletableFuture<Void> mayStart = new CompletableFuture<>();
     start(
         "Blocked",
@@ -377,13 +377,9 @@ class OnceTest {
             .entityRefFor(Purse.TYPE, "o" + i)
             .tell(Command.of("x", send("Blocked", "a", Command.of("x"))));
       }
-      untilAsserted(
-          () ->
-              assertThat(
-                      IntStream.range(400, 500)
-                          .mapToObj(i -> waitingOf("Purse|o" + i))
-                          .flatMap(List::stream))
-                  .anyMatch(it -> it.getLastFailure().contains("does not answer earlier")));
+      run("o499", Command.of("y", send("unblocked", Command.of("free"))));
+
+      untilAsserted(() -> assertThat(eventsOf("unblocked")).containsExactly("free"));
     } finally {
       mayStart.complete(null);
     }

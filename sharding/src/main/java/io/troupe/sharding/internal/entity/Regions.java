@@ -11,12 +11,14 @@ import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
-import io.troupe.sharding.internal.entity.delivery.DeliveryActor;
+import io.troupe.sharding.internal.entity.delivery.ShardDeliveries;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.entity.once.AskKeys;
+import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.GivenKey;
+import io.troupe.sharding.internal.entity.once.LostEnvelopes;
 import io.troupe.sharding.internal.entity.once.OnceType;
 import io.troupe.sharding.internal.entity.routing.Asks;
 import io.troupe.sharding.internal.entity.views.NodeViews;
@@ -109,7 +111,7 @@ public final class Regions implements Extension {
     this.access = store.shards();
     this.ring = store.ring();
     this.askKeys = new AskKeys(system, run);
-    this.views = new NodeViews(system, run.self(), access);
+    this.views = new NodeViews(system, access);
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
@@ -184,9 +186,9 @@ public final class Regions implements Extension {
    * @throws IllegalArgumentException if that was for another class of messages, or without effects
    */
   public synchronized <M, E> org.apache.pekko.actor.typed.ActorRef<E> init(
-      Entity<M, E> entity, Optional<OnceType.Declared> effects) {
+      Entity<M, E> entity, Optional<DeclaredEffects> effects) {
     String name = entity.typeKey().name();
-    effects.ifPresent(it -> checkEffects(entity.typeKey(), it.effects()));
+    effects.ifPresent(it -> checkEffects(entity.typeKey(), it));
     EntityTypeKey<?> earlier = typeKeys.get(name);
     if (earlier != null && !earlier.equals(entity.typeKey())) {
       throw new IllegalArgumentException(
@@ -194,7 +196,7 @@ public final class Regions implements Extension {
               .formatted(entity.typeKey(), earlier));
     }
     if (earlier == null && !started.containsKey(name)) {
-      effects.ifPresent(it -> views.check(name, it.effects().views()));
+      effects.ifPresent(it -> views.check(name, it.views()));
       EntityType type =
           EntityType.typed(
               entity, system, effects.map(it -> new OnceType(system, it, settings.keyRetention())));
@@ -224,7 +226,7 @@ public final class Regions implements Extension {
     return Behaviors.setup(actor -> entity.createBehavior().apply(context));
   }
 
-  private void checkEffects(EntityTypeKey<?> type, DurableEffects<?, ?, ?> effects) {
+  private void checkEffects(EntityTypeKey<?> type, DeclaredEffects effects) {
     if (!effects.typeKey().equals(type)) {
       throw new IllegalArgumentException(
           "%s cannot be started with the DurableEffects of %s: make them with its own key"
@@ -238,12 +240,9 @@ public final class Regions implements Extension {
   }
 
   private void startDeliveries() {
-    SystemActors.start(
-        system,
-        DeliveryActor.create(
-            run, access, type -> Optional.ofNullable(regions.get(type)).map(Region::actor)),
-        "troupe-delivery",
-        ShardingDispatcher.SELECTOR);
+    LostEnvelopes.watch(system);
+    ShardDeliveries.start(
+        run, access, type -> Optional.ofNullable(regions.get(type)).map(Region::actor));
   }
 
   private <M, E> Extractor extractorOf(Entity<M, E> entity) {

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.node;
 
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.UsedTypes;
 import io.troupe.sharding.internal.shard.client.Activity;
@@ -7,12 +9,15 @@ import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.ReplicaLink;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -24,6 +29,7 @@ public final class ShardAccess {
   private final RestoreGate restoreGate;
   private final LargeItems largeItems;
   private final PromiseRounds promises;
+  private final LeaderWork leaderWork;
   private final HostedEntities hosted = new HostedEntities();
   private final UsedTypes usedTypes = new UsedTypes();
   private final CompletableFuture<Shards> placed = new CompletableFuture<>();
@@ -35,6 +41,8 @@ public final class ShardAccess {
     this.restoreGate = restoreGate;
     this.largeItems = new LargeItems(shared.settings().maxUploadBytes());
     this.promises = new PromiseRounds(system, shared, this::placedNow);
+    this.leaderWork = new LeaderWork(system, shared);
+    open().thenAccept(shards -> leaderWork.follow(shards.all()));
   }
 
   void onPlaced(Shards shards, List<LocalReplica<?, ?, ?>> localReplicas) {
@@ -60,11 +68,38 @@ public final class ShardAccess {
 
   /** Returns the sends and timers of the shards that this node leads, so that each counts once. */
   public WaitingDeliveries ledDeliveries() {
+    return ledLinks()
+        .map(ReplicaLink::deliveries)
+        .reduce(WaitingDeliveries.NONE, WaitingDeliveries::plus);
+  }
+
+  /**
+   * Describes up to three receivers that the oldest of those deliveries wait for, if due by a time.
+   */
+  List<String> overdueReceivers(long dueByMillis) {
+    return ledLinks()
+        .filter(link -> link.deliveries().oldestDue() < dueByMillis)
+        .flatMap(link -> link.oldestReceiver().stream())
+        .map(
+            id ->
+                "an entity of type %s in shard %d"
+                    .formatted(
+                        Printable.of(EntityTypes.of(id)),
+                        placedNow().orElseThrow().of(id).number()))
+        .distinct()
+        .limit(3)
+        .toList();
+  }
+
+  private Stream<ReplicaLink> ledLinks() {
     return placedNow().stream()
         .flatMap(shards -> shards.all().stream())
         .filter(shard -> shard.leader().equals(Optional.of(shared.self())))
-        .map(shard -> shard.link().deliveries())
-        .reduce(WaitingDeliveries.NONE, WaitingDeliveries::plus);
+        .map(Shard::link);
+  }
+
+  public LeaderWork leaderWork() {
+    return leaderWork;
   }
 
   /** Returns the gate that keeps the shards closed until a backup is restored. */

@@ -165,13 +165,17 @@ public final class StoreNode implements Extension {
     return self.holds();
   }
 
-  /** The line names no entity, as health is open to callers without credentials. */
+  /**
+   * The line names a receiver by its type and shard, not by its id, as health is open to callers
+   * without credentials.
+   */
   private List<String> overdue(Duration limit) {
-    return shards.ledDeliveries().oldestAge(run.currentMillis()).compareTo(limit) > 0
-        ? List.of(
-            "a send or a timer has been due for over %d s: `troupe deliveries` shows which, and why"
-                .formatted(limit.toSeconds()))
-        : List.of();
+    return shards.overdueReceivers(run.currentMillis() - limit.toMillis()).stream()
+        .map(
+            receiver ->
+                "a send or a timer has been due for over %d s: `troupe deliveries` shows which, and why. Its receiver is %s"
+                    .formatted(limit.toSeconds(), receiver))
+        .toList();
   }
 
   private void followCluster() {
@@ -214,7 +218,12 @@ public final class StoreNode implements Extension {
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     maintenance.start(
-        system, ring.client(), groups.shards(), groups.replicas(), health::confirmedStates);
+        system,
+        ring.client(),
+        shards.leaderWork(),
+        groups.shards(),
+        groups.replicas(),
+        health::confirmedStates);
     shards.onPlaced(new Shards(first.table().keys(), groups.shards()), groups.replicas());
     return SystemActors.start(
         system,

@@ -7,7 +7,8 @@ import java.util.Deque;
 
 /**
  * Tells which receipts a replica has had for {@link RowLimits#SHORT_RETENTION}, by a monotonic
- * clock. Not thread-safe.
+ * clock. Followers measure too, so that a new leader knows the age. One thread observes, and any
+ * may ask.
  */
 final class AgedOffsets {
   /** Bounds the samples to 121, and makes a receipt wait that much longer at most. */
@@ -18,7 +19,7 @@ final class AgedOffsets {
 
   private final Deque<Sample> young = new ArrayDeque<>(0);
   private long sampled;
-  private long aged;
+  private volatile long aged;
 
   /**
    * Takes note of the replica's newest receipt. If its offset has fallen, the state was replaced,

@@ -60,6 +60,7 @@ public final class Maintenance {
   public void start(
       ActorSystem<?> system,
       RingClient ring,
+      LeaderWork leaderWork,
       List<Shard> shards,
       List<LocalReplica<?, ?, ?>> replicas,
       Function<Map<Integer, Long>, CompletionStage<Set<Integer>>> askOthers) {
@@ -80,7 +81,13 @@ public final class Maintenance {
         system,
         MaintenanceActor.create(
             new MaintenanceActor.Setup(
-                shared, shards, links, largeItems, this::raiseLevel, host.surroundings())),
+                shared,
+                shards,
+                links,
+                largeItems,
+                this::raiseLevel,
+                leaderWork,
+                host.surroundings())),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
     SystemActors.start(

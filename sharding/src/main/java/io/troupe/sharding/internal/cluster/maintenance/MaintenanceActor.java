@@ -17,7 +17,6 @@ import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -52,9 +51,6 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
 
   private record Written(int shard, long reportedIndex) implements Event {}
 
-  /** A request of a {@link ReceiptExpiry} has ended. */
-  private record Answered(Runnable next) implements Event {}
-
   /**
    * The dependencies of this actor.
    *
@@ -67,13 +63,14 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       List<ReplicaLink> links,
       LargeItems largeItems,
       Runnable raiseLevel,
+      LeaderWork leaderWork,
       Surroundings surroundings) {}
 
   private final Setup setup;
   private final TimerScheduler<Event> timers;
   private final long[] reportedIndex;
   private final boolean[] isWriting;
-  private final List<ReceiptExpiry> expiries;
+  private final List<AgedOffsets> ages;
   private final List<LeaseExpiry> leases;
   private final long ticksPerCheckpoint;
   private boolean isPurging;
@@ -86,23 +83,26 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     this.reportedIndex = new long[setup.shards().size()];
     this.isWriting = new boolean[setup.shards().size()];
     this.ticksPerCheckpoint = setup.shared().settings().compareInterval().dividedBy(INTERVAL);
-    ActorRef<Event> self = context.getSelf();
-    this.expiries = setup.shards().stream().map(shard -> expiryOf(shard, setup, self)).toList();
+    this.ages = setup.shards().stream().map(shard -> new AgedOffsets()).toList();
+    setup.leaderWork().add(lead -> expiryOf(lead, setup, ages.get(lead.shard().number())));
     this.leases = setup.shards().stream().map(LeaseExpiry::new).toList();
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
   }
 
-  private static ReceiptExpiry expiryOf(Shard shard, Setup setup, ActorRef<Event> self) {
-    return new ReceiptExpiry(
-        new ReceiptExpiry.Setup(
-            shard.number(),
-            setup.surroundings()::nanoTime,
-            setup.surroundings()::currentTimeMillis,
-            shard.link()::receipts,
-            () -> shard.leader().equals(Optional.of(setup.shared().self())),
-            (number, query) -> setup.shards().get(number).readRows(query),
-            shard::write,
-            next -> self.tell(new Answered(next))));
+  private static LeaderWork.Duty expiryOf(LeaderWork.Lead lead, Setup setup, AgedOffsets aged) {
+    Shard shard = lead.shard();
+    ReceiptExpiry expiry =
+        new ReceiptExpiry(
+            new ReceiptExpiry.Setup(
+                shard.number(),
+                setup.surroundings()::nanoTime,
+                setup.surroundings()::currentTimeMillis,
+                shard.link()::receipts,
+                aged,
+                (number, query) -> setup.shards().get(number).readRows(query),
+                shard::write,
+                lead));
+    return () -> lead.wakeWithin(expiry.tick().toNanos());
   }
 
   static Behavior<Event> create(Setup setup) {
@@ -116,13 +116,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(PurgeRound.class, this::onPurge)
         .onMessage(Written.class, this::onWritten)
-        .onMessage(Answered.class, this::onAnswered)
         .build();
-  }
-
-  private Behavior<Event> onAnswered(Answered answered) {
-    answered.next().run();
-    return this;
   }
 
   private Behavior<Event> onTick() {
@@ -133,7 +127,10 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     }
     setup.links().forEach(link -> link.cuts().age(INTERVAL));
     setup.shards().forEach(this::compareDigests);
-    expiries.forEach(ReceiptExpiry::tick);
+    for (Shard shard : setup.shards()) {
+      ages.get(shard.number())
+          .observe(shard.link().receipts().newestOffset(), setup.surroundings().nanoTime());
+    }
     leases.forEach(expiry -> expiry.tick(INTERVAL));
     return isPurging ? this : onPurge(new PurgeRound(0, false));
   }

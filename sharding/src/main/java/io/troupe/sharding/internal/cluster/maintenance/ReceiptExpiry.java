@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -26,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the receipts of one shard expire while this node leads it. A receipt goes when its time has
- * come by the wall clock, and the replica has had it for long enough by the monotonic clock. The
- * receipt of a send also needs the word of the sender's shard that the send is gone.
+ * Has the receipts of one shard expire in one term of this node as its leader. A receipt goes when
+ * its time has come by the wall clock, and the replica has had it for long enough by the monotonic
+ * clock. The receipt of a send also needs the word of the sender's shard that the send is gone.
  *
  * <p>A round goes through all receipts whose time has come, one page after the other. Those that
  * must stay are passed over, and the next round looks at them again. Not thread-safe.
@@ -55,13 +54,12 @@ final class ReceiptExpiry {
       LongSupplier nanos,
       LongSupplier wallMillis,
       Supplier<StoredReceipts> receipts,
-      BooleanSupplier isLeader,
+      AgedOffsets aged,
       BiFunction<Integer, Query.Builder, CompletionStage<Reply>> read,
       Function<Command, CompletionStage<Reply>> write,
       Executor executor) {}
 
   private final Setup setup;
-  private final AgedOffsets aged = new AgedOffsets();
 
   /** The shards with an open read. None is asked again before that has ended. */
   private final Set<Integer> asked = new HashSet<>();
@@ -75,25 +73,27 @@ final class ReceiptExpiry {
     this.nextRoundNanos = setup.nanos().getAsLong();
   }
 
-  /** Call it about once a second, on followers too: so a new leader knows the receipts' age. */
-  void tick() {
+  /** Returns the time within which to call it again. */
+  Duration tick() {
     StoredReceipts receipts = setup.receipts().get();
     long nowNanos = setup.nanos().getAsLong();
-    aged.observe(receipts.newestOffset(), nowNanos);
+
     if (round != null) {
       round.tick(nowNanos);
-    } else if (aged.upTo() > 0
+    } else if (setup.aged().upTo() > 0
         && nowNanos - nextRoundNanos >= 0
-        && receipts.firstExpiry() <= setup.wallMillis().getAsLong()
-        && setup.isLeader().getAsBoolean()) {
+        && receipts.firstExpiry() <= setup.wallMillis().getAsLong()) {
       round = new Round();
       round.readPage();
     }
+    return receipts.count() == 0 ? PAUSES.longest() : Duration.ofNanos(ANSWER_NANOS);
   }
 
   private final class Round {
     private final ReadExpiring.Builder query =
-        ReadExpiring.newBuilder().setNow(setup.wallMillis().getAsLong()).setUpToOffset(aged.upTo());
+        ReadExpiring.newBuilder()
+            .setNow(setup.wallMillis().getAsLong())
+            .setUpToOffset(setup.aged().upTo());
 
     /** The shards that have not answered in this round, and are not waited for again. */
     private final Set<Integer> silent = new HashSet<>(asked);
@@ -104,13 +104,10 @@ final class ReceiptExpiry {
     private boolean hasExpired;
 
     private void readPage() {
-      if (setup.isLeader().getAsBoolean()) {
-        then(
-            setup.read().apply(setup.shard(), Query.newBuilder().setExpiring(query)),
-            reply -> askSenders(reply.getExpiring()));
-      } else {
-        end();
-      }
+
+      then(
+          setup.read().apply(setup.shard(), Query.newBuilder().setExpiring(query)),
+          reply -> askSenders(reply.getExpiring()));
     }
 
     private void askSenders(ExpiringReceipts found) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.delivery;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.entity.once.Tickets;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -21,24 +22,61 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.util.Timeout;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Future$;
 
 /** Takes a send or a timer to its entity, as an ask with a key. Thread-safe. */
 final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  /** Below this compatibility level, all attempts are {@link Manner#PLAIN}. */
+  static final int LEVEL_OF_MANNERS = 4;
+
+  /** The ways in which a host treats an attempt. */
+  enum Manner {
+    /** The host looks the key up, and says at once if the entity stashes the command. */
+    PLAIN(10),
+    /** There was no attempt before, so the host need not look the key up. */
+    FIRST(10),
+    /** The host lets a command wait that the entity stashes, for half of the timeout. */
+    WAIT_BRIEFLY(10),
+    WAIT_LONG(50);
+
+    private final Duration timeout;
+
+    Manner(int seconds) {
+      this.timeout = Duration.ofSeconds(seconds);
+    }
+  }
+
+  /** The ways in which an attempt ends. */
+  enum End {
+    /** Now or before. */
+    HANDLED,
+    STASHED,
+    /** The attempt has waited for its whole timeout. */
+    UNANSWERED,
+    /** A timer's own command has failed. */
+    FAILED,
+    /** Any other failure. */
+    OTHER_FAILURE
+  }
+
+  record Result(End end, String why) {
+    static Result failure(String why) {
+      return new Result(End.OTHER_FAILURE, KeyedAnswer.failed(why).outcome().getWhy());
+    }
+  }
 
   private final Function<String, Optional<ActorRef>> regions;
   private final NodeId self;
   private final ShardAccess access;
-  private final SilentReceivers<String> entities;
+
   private final SilentReceivers<Integer> shards;
 
   /**
@@ -48,7 +86,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     this.regions = regions;
     this.self = run.self();
     this.access = access;
-    this.entities = new SilentReceivers<>(run.clock());
+
     this.shards = new SilentReceivers<>(run.clock());
   }
 
@@ -57,29 +95,25 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     return id.hasReceiver() ? id.getReceiver() : id.getPersistenceId();
   }
 
-  /** Returns why the attempt has failed, or empty if the command was handled, now or before. */
-  CompletionStage<Optional<String>> make(Delivery delivery, SendSeen seen) {
+  CompletionStage<Result> make(Delivery delivery, SendSeen seen, long term, Manner manner) {
     String receiver = receiverOf(delivery.getId());
     String type = EntityTypes.of(receiver);
     ActorRef region = regions.apply(type).orElse(null);
     if (region == null) {
       access.usedTypes().of(type).asked();
       return CompletableFuture.completedStage(
-          failure(
+          Result.failure(
               ("the type %s is not started on node %s: call ReplicatedSharding.init for it, with"
                       + " DurableEffects, on every node that holds shards")
                   .formatted(Printable.of(type), self)));
     }
     Shard shard = access.placedNow().orElseThrow().of(receiver);
-    if (entities.isSilent(receiver)) {
-      return CompletableFuture.completedStage(
-          failure("the entity does not answer earlier sends or timers"));
-    } else if (shard.leader().isEmpty() && shards.isSilent(shard.number())) {
-      return CompletableFuture.completedStage(failure("the entity's shard has no leader"));
+    if (shard.leader().isEmpty() && shards.isSilent(shard.number())) {
+      return CompletableFuture.completedStage(Result.failure("the entity's shard has no leader"));
     }
-    entities.begin(receiver);
+
     shards.begin(shard.number());
-    Keyed keyed = new Keyed(keyingOf(delivery.getId(), seen), delivery.getCommand());
+    Keyed keyed = new Keyed(keyingOf(delivery.getId(), seen, term, manner), delivery.getCommand());
     LimitedEntityRef<Object> entity =
         new LimitedEntityRef<>(
             region,
@@ -88,47 +122,57 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
             new LimitedEntityRef.Options(Optional.empty(), false, Optional.of(this)),
             this);
     // Not the Java API's stage, which would go on in the common pool.
-    CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+    CompletableFuture<Result> result = new CompletableFuture<>();
     entity
-        .<KeyedAnswer>ask(replyTo -> keyed, Timeout.create(TIMEOUT))
+        .<KeyedAnswer>ask(replyTo -> keyed, Timeout.create(manner.timeout))
         .onComplete(
             answer -> {
-              entities.end(receiver, answer.isSuccess());
               shards.end(shard.number(), answer.isSuccess());
-              return result.complete(failureIn(answer.isSuccess() ? answer.get() : null));
+              return result.complete(
+                  answer.isSuccess()
+                      ? resultOf(answer.get().outcome())
+                      : resultOf(answer.failed().get(), manner));
             },
             ExecutionContext.parasitic$.MODULE$);
     return result;
   }
 
-  private static Keying keyingOf(DeliveryId id, SendSeen seen) {
-    Keying.Builder keying = Keying.newBuilder().setTimeoutMillis(TIMEOUT.toMillis());
+  private static Keying keyingOf(DeliveryId id, SendSeen seen, long term, Manner manner) {
+    Keying.Builder keying =
+        Keying.newBuilder()
+            .setTimeoutMillis(manner.timeout.toMillis())
+            .setIsFirst(manner == Manner.FIRST)
+            .setAwaitsRoom(manner == Manner.WAIT_BRIEFLY || manner == Manner.WAIT_LONG);
     CommandKey.Builder key = CommandKey.newBuilder();
     if (id.hasReceiver()) {
       key.setSend(SendKey.newBuilder().setSender(id.getPersistenceId()).setNumber(id.getNumber()));
       keying.setSeen(seen);
     } else {
+      keying.setTerm(term);
       key.setTimer(TimerKey.newBuilder().setName(id.getTimer()).setNumber(id.getNumber()));
     }
     return keying.setKey(key).build();
   }
 
-  private static Optional<String> failureIn(@Nullable KeyedAnswer answer) {
-    if (answer == null) {
-      return failure(
-          "the entity has not handled it within %d s: it is busy, or its shard has no leader"
-              .formatted(TIMEOUT.toSeconds()));
+  private static Result resultOf(KeyOutcome outcome) {
+    if (outcome.getKind() == KeyOutcome.Kind.HANDLED) {
+      return new Result(End.HANDLED, "");
+    } else if (outcome.getWhy().equals(Tickets.WHY_STASHED)) {
+      return new Result(End.STASHED, outcome.getWhy());
     }
-    return answer.outcome().getKind() == KeyOutcome.Kind.HANDLED
-        ? Optional.empty()
-        : Optional.of(answer.outcome().getWhy());
+    return new Result(outcome.getIsOwnFailure() ? End.FAILED : End.OTHER_FAILURE, outcome.getWhy());
   }
 
-  private static Optional<String> failure(String why) {
-    return Optional.of(KeyedAnswer.failed(why).outcome().getWhy());
+  private static Result resultOf(Throwable failure, Manner manner) {
+    return failure instanceof TimeoutException
+        ? new Result(
+            End.UNANSWERED,
+            "the entity has not handled it within %d s: it is busy, or its shard has no leader"
+                .formatted(manner.timeout.toSeconds()))
+        : Result.failure(failure.toString());
   }
 
-  /** The window of each shard bounds the attempts, so none is refused in an overload. */
+  /** {@link Turns} bounds the attempts, so none is refused in an overload. */
   @Override
   public <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
     return ask.get();

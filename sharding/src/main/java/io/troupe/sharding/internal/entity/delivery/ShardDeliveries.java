@@ -1,180 +1,367 @@
 package io.troupe.sharding.internal.entity.delivery;
 
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
-import io.troupe.sharding.internal.proto.rows.EndAttempts;
-import io.troupe.sharding.internal.proto.rows.FailedAttempt;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
-import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
+import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.pekko.actor.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the sends and timers of one shard, while this node leads it. Each attempt is an ask with
- * a key, so it does no harm if an earlier leader still delivers, too. Outcomes go through the
- * shard's log, so only the attempts that are under way take memory. Belongs to the {@link
- * DeliveryActor}.
+ * Delivers the sends and timers of one shard, in one term of this node as its leader. The replica's
+ * {@link DueFeed} fills the {@link DueQueues}, {@link Turns} begins the attempts, and their
+ * outcomes go through the shard's log. Each attempt is an ask with a key, so it does no harm if an
+ * earlier leader still delivers, or if this class forgets everything and starts over.
  */
-final class ShardDeliveries {
-  /** An attempt that takes longer no longer keeps others from beginning. */
-  static final Duration SLOW = Duration.ofSeconds(1);
-
-  /** The attempts of one shard that may be under way, slow ones included. */
-  private static final int MAX_UNDER_WAY = 1_024;
-
+public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
-  /** The actor's part. */
-  interface Owner {
-    /** Returns the number of attempts that a shard may have under way, slow ones aside. */
-    int window();
+  /** The receivers that have a queue of one kind, in all shards together; and the least in one. */
+  private static final int MAX_QUEUES = 16_384;
 
-    long nowMillis();
+  private static final int MIN_QUEUES = 128;
 
-    long nowNanos();
+  /** The clock is read at least so often while anything waits, as the clock may jump. */
+  private static final long LONGEST_SLEEP_MILLIS = 5_000;
 
-    /** Makes an attempt. The result is why it has failed, or empty; it never fails itself. */
-    CompletionStage<Optional<String>> attempt(Delivery delivery, SendSeen seen);
+  /** A smaller error of a clock may lengthen a pause. */
+  private static final long CLOCK_SLACK_MILLIS = 1_000;
 
-    /** Runs {@code next} in the actor, with the result of a request; empty if that has failed. */
-    <T> void whenDone(CompletionStage<T> request, Consumer<Optional<T>> next);
-  }
+  /** For so long, a new leader may apply sends that the last leader has delivered. */
+  private static final long TAKEOVER_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** The parts that the shards of a node share. */
+  private record Setup(
+      NodeRun run, ShardAccess access, Turns turns, Attempts attempts, DeliveryLog log) {}
+
+  /** A timer that pauses in its place. */
+  private record Pause(long untilMillis, ReceiverQueue queue, Item item) {}
+
+  private final Setup setup;
+  private final LeaderWork.Lead lead;
   private final Shard shard;
-  private final Owner owner;
+  private final DueFeed feed;
+  private final EndedAttempts ended;
+  private final Map<DueKind, DueQueues> queues = new EnumMap<>(DueKind.class);
+  private final Deque<DueKind> readers = new ArrayDeque<>(List.of(DueKind.values()));
+  private final Queue<Pause> pauses =
+      new PriorityQueue<>(Comparator.comparingLong(Pause::untilMillis));
 
-  /** When each attempt that has no outcome began, by its number, oldest first. */
-  private final Map<Long, Long> attempts = new LinkedHashMap<>();
+  /** From here on, failed deliveries may have a next attempt that a wrong clock has set. */
+  private DuePlace unchecked = DuePlace.BEFORE_ALL;
 
-  /** The numbers of those, and of the attempts whose outcome the shard does not have yet. */
-  private final Set<Long> underWay = new HashSet<>();
+  private long nowMillis;
 
-  private EndAttempts.Builder ended = EndAttempts.newBuilder();
-  private boolean isLeader;
+  /** The most that the time of day was ahead of the monotonic clock, after the last start. */
+  private long aheadMillis = Long.MIN_VALUE;
+
+  private long noReadBeforeMillis;
   private boolean isReading;
-  private boolean isWriting;
 
-  /** As the last read has said, unless something has changed since. */
-  private long nextDue;
-
-  ShardDeliveries(Shard shard, Owner owner) {
-    this.shard = shard;
-    this.owner = owner;
+  /**
+   * Has this node deliver the sends and timers of the shards that it leads.
+   *
+   * @param regions finds this node's region for a type
+   */
+  public static void start(
+      NodeRun run, ShardAccess access, Function<String, Optional<ActorRef>> regions) {
+    LeaderWork work = access.leaderWork();
+    Setup setup =
+        new Setup(
+            run,
+            access,
+            new Turns(run.clock(), work::schedule),
+            new Attempts(regions, run, access),
+            new DeliveryLog(run.clock(), work));
+    work.add(lead -> new ShardDeliveries(setup, lead));
   }
 
-  boolean isLeader() {
-    return isLeader;
-  }
-
-  void setLeader(boolean leads) {
-    isLeader = leads;
-    noteChange();
-  }
-
-  /** Something may be due that the last read has not seen. */
-  void noteChange() {
-    nextDue = 0;
-  }
-
-  /** Begins what can begin now. Returns the time at which to call this again, at the latest. */
-  long advance() {
-    writeEnded();
-    long due = Math.max(nextDue, shard.link().deliveries().nextAttempt());
-    if (!isLeader || isReading || due == WaitingDeliveries.NEVER) {
-      return WaitingDeliveries.NEVER;
+  private ShardDeliveries(Setup setup, LeaderWork.Lead lead) {
+    this.setup = setup;
+    this.lead = lead;
+    this.shard = lead.shard();
+    this.feed = shard.link().dueFeed();
+    this.ended = new EndedAttempts(lead, setup.run().clock(), setup.log(), this::onShardFailure);
+    int shards = setup.access().placedNow().orElseThrow().all().size();
+    for (DueKind kind : DueKind.values()) {
+      queues.put(
+          kind,
+          new DueQueues(
+              kind,
+              Math.max(MIN_QUEUES, MAX_QUEUES / shards),
+              queue -> setup.turns().update(queue, this)));
     }
-    long now = owner.nowMillis();
-    if (due > now) {
-      return due;
-    }
-    int room = room();
-    if (room <= owner.window() / 4 || !shard.storesRows()) { // a read is worth several attempts
-      return now + SLOW.toMillis() / 4;
-    }
-    isReading = true;
-    nextDue = WaitingDeliveries.NEVER;
-    ReadDue.Builder query = ReadDue.newBuilder().setNow(now).setLimit(room).addAllExcept(underWay);
-    owner.whenDone(shard.readRows(Query.newBuilder().setDue(query)), this::onRead);
-    return WaitingDeliveries.NEVER;
+    feed.watch(lead::wake);
   }
 
-  private int room() {
-    long slowBefore = owner.nowNanos() - SLOW.toNanos();
-    long slow = attempts.values().stream().takeWhile(began -> began - slowBefore < 0).count();
-    return (int) Math.min(owner.window() - attempts.size() + slow, MAX_UNDER_WAY - underWay.size());
+  private DueQueues queuesOf(DueKind kind) {
+    return Objects.requireNonNull(queues.get(kind));
   }
 
-  private void onRead(Optional<Reply> reply) {
-    isReading = false;
-    if (reply.isEmpty()) {
-      nextDue = owner.nowMillis() + PAUSES.first().toMillis();
-      return;
+  @Override
+  public void end() {
+    feed.watch(null);
+    startOver();
+  }
+
+  private void startOver() {
+    queues.values().forEach(DueQueues::clear);
+    pauses.clear();
+    unchecked = DuePlace.BEFORE_ALL;
+    noReadBeforeMillis = 0;
+  }
+
+  /** Attempts whose outcome is lost are made again, and find their receipts. */
+  private void onShardFailure() {
+    readClock();
+    startOver();
+    noReadBeforeMillis = nowMillis + PAUSES.first().toMillis();
+  }
+
+  /** What was due by a clock that has gone back may not be due, and its pauses end too late. */
+  private void readClock() {
+    long before = nowMillis;
+    long monotonicMillis = TimeUnit.NANOSECONDS.toMillis(setup.run().clock().getAsLong());
+    nowMillis = setup.run().currentMillis();
+    long ahead = nowMillis - monotonicMillis;
+    if (nowMillis < before || ahead + CLOCK_SLACK_MILLIS < aheadMillis) {
+      aheadMillis = ahead;
+      startOver();
     }
-    DueDeliveries due = reply.get().getDue();
-    if (due.hasNextDue()) {
-      nextDue = Math.min(nextDue, due.getNextDue());
-    }
-    SendSeen seen =
-        SendSeen.newBuilder().setShard(shard.number()).setPassed(due.getPassed()).build();
-    for (Delivery delivery : due.getDeliveriesList()) {
-      if (isLeader && underWay.add(delivery.getId().getNumber())) {
-        attempts.put(delivery.getId().getNumber(), owner.nowNanos());
-        owner.whenDone(
-            owner.attempt(delivery, seen), failure -> onAttempt(delivery, failure.orElseThrow()));
+    aheadMillis = Math.max(aheadMillis, ahead);
+  }
+
+  @Override
+  public void advance() {
+    readClock();
+    feed.take().forEach(this::take);
+    while (!pauses.isEmpty() && pauses.element().untilMillis() <= nowMillis) {
+      Pause pause = pauses.remove();
+      if (pause.queue().has(pause.item())) {
+        queuesOf(pause.queue().name().kind())
+            .change(pause.queue(), () -> pause.item().isPaused = false);
       }
     }
-  }
-
-  /** A timer needs no deletion: the write of its command has deleted it. */
-  private void onAttempt(Delivery delivery, Optional<String> failure) {
-    DeliveryId id = delivery.getId();
-    attempts.remove(id.getNumber());
-    if (failure.isPresent()) {
-      long pause = PAUSES.pause(delivery.getFailures()).toMillis();
-      ended.addFailed(
-          FailedAttempt.newBuilder()
-              .setId(id)
-              .setNextAttempt(owner.nowMillis() + pause)
-              .setWhy(failure.get()));
-    } else if (id.hasReceiver()) {
-      ended.addDelivered(id);
-    } else {
-      release(id);
+    setup.turns().begin();
+    ended.write(feed.hasFollowers());
+    if (shard.link().deliveries().oldestDue() != WaitingDeliveries.NEVER) {
+      long next =
+          Math.min(read(), pauses.isEmpty() ? Long.MAX_VALUE : pauses.element().untilMillis());
+      lead.wakeWithin(
+          TimeUnit.MILLISECONDS.toNanos(Math.min(next - nowMillis, LONGEST_SLEEP_MILLIS)));
     }
   }
 
-  /** If the write fails, the attempts are made again, and find their receipts. */
-  private void writeEnded() {
-    if (isWriting || ended.getDeliveredCount() + ended.getFailedCount() == 0) {
+  private void take(DueFeed.Item item) {
+    if (item instanceof DueFeed.Change change) {
+      onChange(change.before(), change.after());
+    } else if (item instanceof DueFeed.Range range) {
+      queues.values().forEach(kind -> kind.add(range, nowMillis));
+      if (range.index() == DueOrder.FAILING && range.covers(unchecked)) {
+        unchecked = range.until();
+        range.deliveries().forEach(this::checkPause);
+      }
+    } else {
+      startOver();
+    }
+  }
+
+  private void onChange(@Nullable Delivery before, @Nullable Delivery after) {
+    if (before != null
+        && after != null
+        && DueKind.of(before) == DueKind.TIMERS
+        && DueKind.of(after) == DueKind.TIMERS) {
+      queuesOf(DueKind.TIMERS).update(after);
       return;
     }
-    EndAttempts outcomes = ended.build();
-    ended = EndAttempts.newBuilder();
-    isWriting = true;
-    owner.whenDone(
-        shard.write(Command.newBuilder().setEndAttempts(outcomes).build()),
-        reply -> {
-          isWriting = false;
-          outcomes.getDeliveredList().forEach(this::release);
-          outcomes.getFailedList().forEach(failed -> release(failed.getId()));
+    if (before != null) {
+      queuesOf(DueKind.of(before)).remove(before);
+    }
+    if (after != null) {
+      DueKind kind = DueKind.of(after);
+      boolean isUntried =
+          kind == DueKind.NEW_SENDS
+              && setup.run().clock().getAsLong() - lead.sinceNanos() > TAKEOVER_NANOS;
+      queuesOf(kind).add(after, isUntried, nowMillis);
+      checkPause(after);
+    }
+  }
+
+  /** Ends a pause that is longer than any right clock has made it. */
+  private void checkPause(Delivery delivery) {
+    long longest = PAUSES.pause(delivery.getFailures() - 1L).toMillis() + CLOCK_SLACK_MILLIS;
+    if (delivery.getHeld() == 0 && delivery.getNextAttempt() > nowMillis + longest) {
+      ended.failed(delivery.getId(), nowMillis, delivery.getLastFailure());
+    }
+  }
+
+  /** Reads a range of an index, if one is needed. Returns when the next one is needed. */
+  private long read() {
+    if (isReading || ended.isFull()) {
+      return Long.MAX_VALUE;
+    } else if (nowMillis < noReadBeforeMillis || !shard.storesRows()) {
+      return nowMillis + PAUSES.first().toMillis();
+    }
+    long next = Long.MAX_VALUE;
+    for (int i = 0; i < readers.size(); i++) {
+      DueKind kind = readers.remove();
+      readers.add(kind);
+      if (kind == DueKind.FAILED && !unchecked.equals(DuePlace.AFTER_ALL)) {
+        read(DueOrder.FAILING, unchecked);
+      } else {
+        queuesOf(kind).nextRead(nowMillis).ifPresent(from -> read(kind.index(), from));
+      }
+      if (isReading) {
+        return Long.MAX_VALUE;
+      }
+      next = Math.min(next, queuesOf(kind).nextReadMillis());
+    }
+    return next;
+  }
+
+  private void read(DueOrder index, DuePlace from) {
+    ReadDue.Builder query = ReadDue.newBuilder().setNow(nowMillis);
+    query.getRangeBuilder().setIndex(index).setTime(from.time()).setNumber(from.number());
+    isReading = true;
+    lead.whenDone(
+        readHere(query),
+        reply -> isReading = false,
+        cause -> {
+          isReading = false;
+          onShardFailure();
         });
   }
 
-  private void release(DeliveryId id) {
-    underWay.remove(id.getNumber());
-    noteChange();
+  /** A stale replica does no harm: the receiver's shard refuses what was delivered before. */
+  private CompletionStage<DueDeliveries> readHere(ReadDue.Builder query) {
+    return setup
+        .log()
+        .watch(shard, shard.readRowsHere(Query.newBuilder().setDue(query)))
+        .thenApply(Reply::getDue);
+  }
+
+  @Override
+  public void attempt(ReceiverQueue queue, Item item, Turns.Turn turn) {
+    queuesOf(queue.name().kind()).change(queue, () -> queue.begin(item));
+    Attempts.Manner manner = mannerOf(queue, item, turn);
+    SendSeen seen = SendSeen.newBuilder().setShard(shard.number()).setPassed(feed.passed()).build();
+    withCommand(item.delivery)
+        .thenCompose(whole -> setup.attempts().make(whole, seen, lead.term(), manner))
+        .exceptionally(cause -> Attempts.Result.failure(Stages.causeOf(cause).toString()))
+        .thenAccept(
+            result ->
+                setup.access().leaderWork().execute(() -> onResult(queue, item, turn, result)));
+  }
+
+  private Attempts.Manner mannerOf(ReceiverQueue queue, Item item, Turns.Turn turn) {
+    if (!hostsKnowManners()) {
+      return Attempts.Manner.PLAIN;
+    } else if (item.isStashed) {
+      return item.delivery.getFailures() <= 1 || holdsOthersUp(queue, turn)
+          ? Attempts.Manner.WAIT_BRIEFLY
+          : Attempts.Manner.WAIT_LONG;
+    }
+    return item.isUntried ? Attempts.Manner.FIRST : Attempts.Manner.PLAIN;
+  }
+
+  private boolean hostsKnowManners() {
+    return shard.level() >= Attempts.LEVEL_OF_MANNERS;
+  }
+
+  private boolean holdsOthersUp(ReceiverQueue queue, Turns.Turn turn) {
+    return turn.hasOthersBehind() || queuesOf(queue.name().kind()).isCrowded();
+  }
+
+  private CompletionStage<Delivery> withCommand(Delivery delivery) {
+    return delivery.hasCommand()
+        ? CompletableFuture.completedStage(delivery)
+        : readHere(ReadDue.newBuilder().setOnly(delivery.getId()))
+            .thenApply(
+                due ->
+                    due.getDeliveriesList().stream()
+                        .findFirst()
+                        .orElseThrow(
+                            () -> new IllegalStateException("its command cannot be read")));
+  }
+
+  /** The turn ends also if the term is over, or the delivery has gone meanwhile. */
+  private void onResult(ReceiverQueue queue, Item item, Turns.Turn turn, Attempts.Result result) {
+    readClock();
+    if (queue.has(item)) {
+      conclude(queue, item, result, holdsOthersUp(queue, turn));
+      lead.wake();
+    }
+    turn.end(result.end() == Attempts.End.HANDLED);
+    setup.turns().begin();
+  }
+
+  private void conclude(
+      ReceiverQueue queue, Item item, Attempts.Result result, boolean holdsOthersUp) {
+    DeliveryId id = item.delivery.getId();
+    Attempts.End end = result.end();
+    if (end == Attempts.End.HANDLED) {
+      if (id.hasReceiver()) {
+        ended.delivered(id);
+      } else { // its write deletes a timer; a cancellation that has failed does not
+        keepInPlace(queue, item, false, PAUSES.first().toMillis());
+      }
+      return;
+    }
+    setup.log().attemptFailed(item.delivery, result.why());
+    boolean isStashed = end == Attempts.End.STASHED;
+    boolean isBusy = end == Attempts.End.UNANSWERED || (isStashed && hostsKnowManners());
+    long pause = isBusy ? 0 : PAUSES.pause(item.delivery.getFailures()).toMillis();
+    DueQueues timers = queuesOf(DueKind.TIMERS);
+    boolean leavesOrder =
+        end == Attempts.End.FAILED
+            || (isStashed && (!isBusy || timers.isCrowded() || (item.isStashed && holdsOthersUp)));
+    if (queue.name().kind() != DueKind.TIMERS || leavesOrder) {
+      ended.failed(id, nowMillis + pause, result.why());
+      return;
+    }
+    ended.failed(id, 0, result.why());
+    if (timers.isCrowded()) {
+      timers.skip(queue, nowMillis + PAUSES.pause(item.delivery.getFailures()).toMillis());
+    } else {
+      keepInPlace(queue, item, isStashed, pause);
+    }
+  }
+
+  private void keepInPlace(ReceiverQueue queue, Item item, boolean isStashed, long pauseMillis) {
+    item.isStashed = isStashed;
+    item.isPaused = pauseMillis > 0;
+    if (item.isPaused) {
+      pauses.add(new Pause(nowMillis + pauseMillis, queue, item));
+    }
+    queuesOf(queue.name().kind()).change(queue, () -> queue.putBack(item));
   }
 }

@@ -8,11 +8,10 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
- * Notices the receivers that do not answer, entities or whole shards. Only a few attempts may wait
- * for such a receiver; the others fail at once, and leave their places to sends that can succeed.
- * Thread-safe.
+ * Notices the shards of receivers that do not answer. Only a few attempts may wait for such a
+ * shard; the others fail at once, and leave their places to sends that can succeed. Thread-safe.
  *
- * @param <K> names a receiver
+ * @param <K> names a shard
  */
 final class SilentReceivers<K> {
   static final int MAX_WAITING = 4;

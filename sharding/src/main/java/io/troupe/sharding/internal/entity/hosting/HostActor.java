@@ -118,7 +118,7 @@ final class HostActor implements ConfirmationRounds.Host {
         new KeyedCommands(
             setup,
             tasks,
-            entityId -> self.tell(new Task(() -> resend(entityId)), self),
+            entityId -> self.tell(new Task(() -> supply(entityId)), self),
             this::accept);
     this.entities =
         new EntityActors(
@@ -181,26 +181,36 @@ final class HostActor implements ConfirmationRounds.Host {
     return Behaviors.same();
   }
 
-  /**
-   * A command with a key takes a round also under the lease, as does an entity to be remembered.
-   */
   private void accept(ToHost sent) {
-    boolean hasKey = sent.message().content() instanceof Keyed;
-    if (hasKey && !keyed.admit(sent)) {
-      return;
+    if (!(sent.message().content() instanceof Keyed) || keyed.admit(sent)) {
+      passOn(sent);
     }
+  }
+
+  /**
+   * The lease is enough for a new send. Any other command with a key takes a round also under the
+   * lease, as does an entity to be remembered.
+   */
+  private void passOn(ToHost sent) {
+    boolean isNewSend = keyed.isNewSend(sent);
     HostSettings settings = setup.settings();
     String entityId = sent.message().entityId();
     boolean isUnderLease =
-        settings.leases() && (settings.isUnderLease() || sent.message().isUnderLease());
+        settings.leases()
+            && (isNewSend || settings.isUnderLease() || sent.message().isUnderLease());
     if (isUnderLease
-        && !hasKey
+        && (isNewSend || !(sent.message().content() instanceof Keyed))
         && (!settings.remembersEntities() || entities.ids().contains(entityId))
         && rounds.letsPass(entityId)) {
       deliver(List.of(sent), 0);
     } else if (!rounds.add(sent, !isUnderLease)) {
       drop(sent, "troupe.sharding.entities.max-held-messages are waiting already");
     }
+  }
+
+  private void supply(String entityId) {
+    resend(entityId);
+    keyed.admitMore(entityId).forEach(this::passOn);
   }
 
   /** Gives an entity the commands with keys again that it has lost, before all later messages. */

@@ -57,7 +57,7 @@ final class KeyedCommands {
     return Optional.ofNullable(host);
   }
 
-  /** Takes a command with a key. Returns whether it goes on to its entity. */
+  /** Takes a command with a key. Returns whether it goes on, to its entity or to a look-up. */
   boolean admit(ToHost sent) {
     if (host == null) {
       KeyedAnswer.failed(
@@ -65,6 +65,11 @@ final class KeyedCommands {
                       + " DurableEffects.none(type)) on every node")
                   .formatted(Printable.of(type)))
           .sendFor(sent.message());
+      return false;
+    }
+    long term = ((Keyed) sent.message().content()).keying().getTerm();
+    if (term != 0 && term < host.term()) { // it could overtake an earlier timer of its entity
+      KeyedAnswer.interrupted("the shard's next leader fires this timer").sendFor(sent.message());
       return false;
     }
     expireSoon(host.tickets());
@@ -116,6 +121,21 @@ final class KeyedCommands {
     if (host != null) {
       host.tickets().stopped(entityId);
     }
+  }
+
+  /**
+   * Returns whether a message is a send that needs no look-up. Nobody hears of it before its write.
+   */
+  boolean isNewSend(ToHost sent) {
+    return host != null
+        && sent.message().content() instanceof Keyed keyed
+        && keyed.keying().getKey().hasSend()
+        && !host.tickets().needsLookUp(sent);
+  }
+
+  /** Returns the sends and timers for which an entity has room again. */
+  List<ToHost> admitMore(String entityId) {
+    return host == null ? List.of() : host.tickets().admitMore(entityId);
   }
 
   /** Returns the commands that an entity must get again. */

@@ -94,7 +94,7 @@ final class CommandWrite implements WithRows.Source {
       makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);
       builder.setKey(keying.getKey()).setReceipt(receipt);
       if (keying.hasSeen()) {
-        builder.setSeen(keying.getSeen());
+        builder.setSeen(envelope.ticket.seen());
       }
     }
     rows = builder.build();

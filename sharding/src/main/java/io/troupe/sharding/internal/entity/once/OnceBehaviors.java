@@ -96,6 +96,7 @@ public final class OnceBehaviors {
       } else if (isRestart) {
         host.tickets().restarted(entityId);
       }
+      host.tickets().wake(entityId);
       return new CommandWrapper(host, entityId, traces, Objects.requireNonNull(numbers));
     }
 

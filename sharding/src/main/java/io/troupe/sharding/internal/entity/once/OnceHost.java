@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
+import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
@@ -49,11 +50,7 @@ public record OnceHost(OnceType type, Shard shard, long term, Tickets tickets) {
   private CompletionStage<Done> read(List<ToHost> unknown) {
     ReadKeys.Builder query = ReadKeys.newBuilder();
     for (int i = 0, bytes = 0; i < unknown.size() && bytes < MAX_QUERY_BYTES; i++) {
-      EntityKey key =
-          EntityKey.newBuilder()
-              .setPersistenceId(persistenceId(unknown.get(i).message().entityId()))
-              .setKey(Ticket.keyedIn(unknown.get(i)).keying().getKey())
-              .build();
+      EntityKey key = keyOf(unknown.get(i));
       query.addKeys(key);
       bytes += key.getSerializedSize() + Integer.BYTES;
     }
@@ -72,6 +69,15 @@ public record OnceHost(OnceType type, Shard shard, long term, Tickets tickets) {
                   ? CompletableFuture.completedStage(Done.getInstance())
                   : read(unknown.subList(states.size(), unknown.size()));
             });
+  }
+
+  private EntityKey keyOf(ToHost sent) {
+    Keying keying = Ticket.keyedIn(sent).keying();
+    EntityKey.Builder key =
+        EntityKey.newBuilder()
+            .setPersistenceId(persistenceId(sent.message().entityId()))
+            .setKey(keying.getKey());
+    return (keying.hasSeen() ? key.setSeen(keying.getSeen()) : key).build();
   }
 
   /** Stores the rows of a command that persists nothing. Ends where users' code may run. */

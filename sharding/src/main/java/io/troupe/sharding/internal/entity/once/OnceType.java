@@ -3,8 +3,8 @@ package io.troupe.sharding.internal.entity.once;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.StoreContract;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
@@ -21,25 +21,14 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A type of entity that is started with {@link DurableEffects}. Thread-safe. */
+/** A type of entity that is started with {@code DurableEffects}. Thread-safe. */
 public final class OnceType {
   private static final Logger LOG = LoggerFactory.getLogger(OnceType.class);
 
   /** So many classes of replies that cannot be stored are logged. */
   private static final int MAX_WARNINGS = 100;
 
-  /** The behavior for which effects are written. */
-  public enum Kind {
-    /** Any, as there are no effects. */
-    NONE,
-    EVENTS,
-    STATE
-  }
-
-  /** The effects of a type, with what their API does not show. */
-  public record Declared(DurableEffects<?, ?, ?> effects, Kind kind) {}
-
-  private final DurableEffects<Object, Object, Object> effects;
+  private final DeclaredEffects effects;
   private final Kind kind;
   private final Config config;
   private final Plugins plugins;
@@ -55,14 +44,15 @@ public final class OnceType {
    * @throws IllegalArgumentException if the type's name cannot be stored
    * @throws TroupeConfigurationException if this version of Pekko does not fit
    */
-  @SuppressWarnings("unchecked") // a handler casts its state, and gets only its own events
-  public OnceType(ActorSystem<?> system, Declared declared, Duration keyRetention) {
-    this.effects = (DurableEffects<Object, Object, Object>) declared.effects();
+  public OnceType(ActorSystem<?> system, DeclaredEffects declared, Duration keyRetention) {
+    this.effects = declared;
     this.kind = declared.kind();
     this.config = system.settings().config();
     this.plugins = Plugins.get(system.classicSystem());
     this.codec = new PayloadCodec(system.classicSystem());
-    this.views = new TypeViews(effects, codec::serialize);
+    this.views =
+        new TypeViews(
+            declared.typeKey().name(), declared.views(), declared.rows(), codec::serialize);
     this.keyRetention = keyRetention;
     RowNames.persistenceId(name(), "id");
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());
@@ -72,8 +62,8 @@ public final class OnceType {
     return effects.typeKey().name();
   }
 
-  DurableEffects<Object, Object, Object> effects() {
-    return effects;
+  DeclaredEffects.Handler effects() {
+    return effects.handler();
   }
 
   /** Returns whether events may lead to sends, timers or rows of views. */

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.once.Ticket.Stage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
@@ -11,6 +10,7 @@ import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,15 @@ public final class Tickets {
   /** After so many stops in a row without a command handled, an entity's asks fail. */
   static final int MAX_FRUITLESS_STOPS = 5;
 
-  private static final KeyedAnswer STASHED = KeyedAnswer.failed("the entity has stashed it");
+  /** Nodes recognise a stashed send or timer by this text, in answers and in stored failures. */
+  public static final String WHY_STASHED = "the entity has stashed it";
+
+  private static final KeyedAnswer STASHED = KeyedAnswer.failed(WHY_STASHED);
+  private static final KeyedAnswer LOST =
+      KeyedAnswer.interrupted(
+          "the entity has not got to it: its mailbox or its stash is full, or it is blocked");
+  private static final KeyedAnswer READ_TOO_EARLY =
+      KeyedAnswer.interrupted("receipts have expired while it was on its way, so it is read again");
 
   /** The open keys of one entity, in the order in which their commands came. */
   private static final class OfEntity {
@@ -43,24 +51,36 @@ public final class Tickets {
     /** While set, the entity gets none of these commands, so that they keep their order. */
     private boolean awaitsResend;
 
+    /** Whether that resend waits for a further attempt, or until the entity runs again. */
+    private boolean isResendPutOff;
+
     private int fruitlessStops;
-    private @Nullable Arrivals arrivals;
+
+    /** For sends, and for timers. */
+    private final Map<CommandKey.KindCase, Arrivals> arrivals =
+        new EnumMap<>(CommandKey.KindCase.class);
+
+    /** Whether the host is about to call {@link #admitMore}. */
+    private boolean awaitsAdmission;
   }
 
   private final LongSupplier clock;
   private final int maxCommands;
   private final Consumer<String> askForResend;
   private final Map<String, OfEntity> entities = new HashMap<>();
+  private final FirstAttempts firstAttempts;
   private int commands;
 
   /**
    * Makes the tickets of a host that has just started.
    *
    * @param maxCommands that may wait, repeats included
-   * @param askForResend has the host call {@link #resend} for an entity, on the host's thread
+   * @param askForResend has the host call {@link #resend} and {@link #admitMore} for an entity, on
+   *     the host's thread
    */
   public Tickets(LongSupplier clock, int maxCommands, Consumer<String> askForResend) {
     this.clock = clock;
+    this.firstAttempts = new FirstAttempts(clock.getAsLong());
     this.maxCommands = maxCommands;
     this.askForResend = askForResend;
   }
@@ -72,8 +92,8 @@ public final class Tickets {
   }
 
   /**
-   * Takes a message whose content is {@link Keyed}. Returns whether it has a ticket of its own, and
-   * goes on to its entity now.
+   * Takes a message whose content is {@link Keyed}. Returns whether it goes into a confirmation
+   * round now: on its way to its entity, or only for a look-up.
    */
   public synchronized boolean admit(ToHost sent) {
     Keyed keyed = Ticket.keyedIn(sent);
@@ -86,18 +106,25 @@ public final class Tickets {
     }
     OfEntity entity = entities.computeIfAbsent(sent.message().entityId(), id -> new OfEntity());
     Ticket ticket = entity.open.get(keyed.keying().getKey());
+    boolean isFirst =
+        keyed.keying().getKey().hasSend()
+            ? firstAttempts.isFirst(keyed, clock.getAsLong())
+            : keyed.keying().getIsFirst();
     if (ticket == null) {
       Ticket opened = new Ticket(sent, clock.getAsLong());
+      opened.needsLookUp = !isFirst;
       entity.open.put(opened.key(), opened);
       commands++;
-      if (keyed.isDelivery() && entity.arrivals == null) {
-        entity.arrivals = new Arrivals();
+      if (keyed.isDelivery() && !arrivalsOf(opened).add(opened)) {
+        return needsLookUp(sent);
       }
-      return !keyed.isDelivery() || Objects.requireNonNull(entity.arrivals).add(opened);
-    } else if (ticket.stage == Stage.STORED) {
+      opened.moveTo(Stage.WAITING);
+      return true;
+    } else if (ticket.stage() == Stage.STORED) {
       Ticket.answer(ticket.receipt, sent).sendFor(sent.message());
-    } else if (ticket.isStashed && keyed.isDelivery()) {
-      STASHED.sendFor(sent.message());
+    } else if (keyed.isDelivery()) {
+      renew(ticket, sent);
+      return needsLookUp(sent);
     } else if (!ticket.isOf(sent)) {
       ticket.repeats.add(sent);
       commands++;
@@ -105,31 +132,85 @@ public final class Tickets {
     return false;
   }
 
-  @SuppressWarnings("ReferenceEquality") // an equal copy may have a later ticket
-  private @Nullable Ticket waiting(ToHost sent) {
-    OfEntity entity = entities.get(sent.message().entityId());
-    Ticket ticket = entity == null ? null : entity.open.get(Ticket.keyedIn(sent).keying().getKey());
-    return ticket != null && ticket.sent == sent && ticket.stage == Stage.WAITING ? ticket : null;
+  private void renew(Ticket ticket, ToHost attempt) {
+    commands += 1 - ticket.repeats.size();
+    ticket.renew(attempt, clock.getAsLong());
+    if (ticket.stage()
+        == Stage.STASHED) { // an entity that waits for long is passivated now and then
+      entityOf(ticket).fruitlessStops = 0;
+    }
+    wake(ticket.entityId());
+    if (!ticket.awaitsRoom()) {
+      stopWaiting(ticket);
+    }
   }
 
-  /** Returns those among some messages whose keys may have a receipt. */
-  public synchronized List<ToHost> toLookUp(List<ToHost> messages) {
-    List<ToHost> unknown = new ArrayList<>();
-    for (ToHost sent : messages) {
-      Ticket ticket = sent.message().content() instanceof Keyed ? waiting(sent) : null;
-      if (ticket != null && ticket.needsLookUp) {
-        unknown.add(sent);
-      }
+  /** An attempt waits no longer for an entity that stashes. */
+  private void stopWaiting(Ticket ticket) {
+    if (ticket.stage() == Stage.STASHED) {
+      sayStashed(ticket);
+    } else {
+      arrivalsOf(ticket).stopWaiting(ticket);
+      admitSoon(ticket);
     }
-    return unknown;
+  }
+
+  private Arrivals arrivalsOf(Ticket ticket) {
+    return entityOf(ticket)
+        .arrivals
+        .computeIfAbsent(ticket.key().getKindCase(), kind -> new Arrivals());
+  }
+
+  private @Nullable Ticket ticketWithKeyOf(ToHost copy) {
+    OfEntity entity = entities.get(copy.message().entityId());
+    return entity != null && copy.message().content() instanceof Keyed keyed
+        ? entity.open.get(keyed.keying().getKey())
+        : null;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // an equal copy may have a later ticket
+  private @Nullable Ticket waiting(ToHost sent) {
+    Ticket ticket = ticketWithKeyOf(sent);
+    return ticket != null && ticket.sent == sent && ticket.stage() == Stage.WAITING ? ticket : null;
+  }
+
+  /**
+   * Returns the ticket to which a look-up of a copy applies. A send is looked up as soon as an
+   * attempt comes, also if it waits on: later, receipts may have expired after the attempt's read.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  private @Nullable Ticket subjectOfLookUp(ToHost copy) {
+    Ticket ticket = ticketWithKeyOf(copy);
+    if (ticket == null || !ticket.key().hasSend()) {
+      return waiting(copy);
+    }
+    boolean belongs = ticket.sent == copy || ticket.repeats.stream().anyMatch(it -> it == copy);
+    return belongs && ticket.stage().isBeforeHandler() && !ticket.isNeverHandled ? ticket : null;
+  }
+
+  /** Returns whether a message has a key that may have a receipt. */
+  public synchronized boolean needsLookUp(ToHost sent) {
+    Ticket ticket = subjectOfLookUp(sent);
+    return ticket != null && (ticket.needsLookUp || !Ticket.keyedIn(sent).keying().getIsFirst());
+  }
+
+  /** Returns those among some messages that {@linkplain #needsLookUp need a look-up}. */
+  public synchronized List<ToHost> toLookUp(List<ToHost> messages) {
+    return messages.stream().filter(this::needsLookUp).toList();
   }
 
   /** Takes what the shard has said of a command's key, and answers the command if that is used. */
   public synchronized void lookedUp(ToHost sent, KeyState state) {
-    Ticket ticket = waiting(sent);
-    if (ticket != null && state.getIsUsed()) {
+    Ticket ticket = subjectOfLookUp(sent);
+    if (ticket == null) {
+      return;
+    } else if (state.getIsUsed()) {
       ticket.receipt = state.getReceipt();
       answerFromReceipt(ticket);
+    } else if (!state.getMayHaveExpired()) {
+      ticket.isNeverHandled = state.hasMayHaveExpired();
+    } else if (!ticket.stage().isAtEntity()) {
+      answerAll(ticket, ticket.awaitsRoom() ? STASHED : READ_TOO_EARLY);
     }
   }
 
@@ -139,9 +220,9 @@ public final class Tickets {
     if (ticket == null) {
       return Optional.empty();
     }
-    ticket.stage = Stage.DELIVERED;
-    ticket.envelope = new Envelope(ticket);
-    return Optional.of(ticket.envelope);
+    ticket.moveTo(Stage.DELIVERED);
+    ticket.deliveredNanos = clock.getAsLong();
+    return Optional.ofNullable(ticket.envelope);
   }
 
   /** Returns whether a command with a key still has to reach its entity. */
@@ -160,13 +241,12 @@ public final class Tickets {
   /** The entity's actor has stopped, so it finishes nothing. Call {@link #resend} next. */
   public synchronized void stopped(String entityId) {
     for (Ticket ticket : ticketsOf(entityId)) {
-      if (ticket.stage == Stage.STORED) {
+      if (ticket.stage() == Stage.STORED) {
         answerFromReceipt(ticket);
-      } else if (ticket.stage == Stage.WRITING) {
-        ticket.isOrphan = true;
-      } else if (ticket.stage == Stage.HANDLING) {
-        ticket.stage = Stage.DELIVERED;
-        ticket.envelope = null;
+      } else if (ticket.stage() == Stage.WRITING) {
+        ticket.moveTo(Stage.ORPHANED);
+      } else if (ticket.stage() == Stage.HANDLING) {
+        ticket.moveTo(Stage.DELIVERED);
       }
     }
     OfEntity entity = entities.get(entityId);
@@ -177,28 +257,36 @@ public final class Tickets {
 
   /**
    * Returns the commands that an entity must get again, in order, because its actor has stopped or
-   * restarted, or a write has failed. The envelopes that it has got for them count no more. Sends
-   * and timers for which it has room again follow.
+   * restarted, or a write has failed. The envelopes that it has got for them count no more.
    */
   public synchronized List<ToHost> resend(String entityId) {
+    OfEntity entity = entities.get(entityId);
+    return entity == null || !entity.awaitsResend
+        ? List.of()
+        : takeBack(entity).stream().map(ticket -> ticket.sent).toList();
+  }
+
+  /** Returns the sends and timers for which an entity has room again. */
+  public synchronized List<ToHost> admitMore(String entityId) {
     OfEntity entity = entities.get(entityId);
     if (entity == null) {
       return List.of();
     }
-    List<Ticket> next = new ArrayList<>(entity.awaitsResend ? takeBack(entity) : List.of());
-    if (entity.arrivals != null) {
-      next.addAll(entity.arrivals.admitMore());
-    }
+    entity.awaitsAdmission = false;
+    List<Ticket> next = new ArrayList<>();
+    entity.arrivals.values().forEach(arrivals -> next.addAll(arrivals.admitMore()));
+    next.forEach(ticket -> ticket.moveTo(Stage.WAITING));
     return next.stream().map(ticket -> ticket.sent).toList();
   }
 
   private List<Ticket> takeBack(OfEntity entity) {
     entity.awaitsResend = false;
+    entity.isResendPutOff = false;
     List<Ticket> again = new ArrayList<>();
     for (Ticket ticket : List.copyOf(entity.open.values())) {
-      if (ticket.isStashed && (ticket.keyed.isDelivery() || ticket.isGivenUp(clock.getAsLong()))) {
+      if (ticket.stage() == Stage.STASHED && ticket.isGivenUp(clock.getAsLong())) {
         close(ticket); // nobody waits for it
-      } else if (ticket.stage == Stage.DELIVERED) {
+      } else if (ticket.stage().isAtEntity()) {
         again.add(ticket);
       }
     }
@@ -208,34 +296,62 @@ public final class Tickets {
               "the entity has stopped again and again before it handled the command. Either it"
                   + " fails, and the log of its node says why, or it is passivated with the command"
                   + " in its stash");
-      again.forEach(ticket -> answerAll(ticket, why));
+      again.forEach(ticket -> interrupt(ticket, why));
+      entity.fruitlessStops = 0;
       return List.of();
     }
     for (Ticket ticket : again) {
-      ticket.stage = Stage.WAITING;
-      ticket.envelope = null;
-      ticket.isStashed = false;
+      ticket.moveTo(Stage.WAITING);
+
       ticket.needsLookUp = true;
     }
     return again;
   }
 
   /**
+   * Timers stay open, and so keep their order. A stashed send has not failed, and stays open too.
+   */
+  private void interrupt(Ticket ticket, KeyedAnswer why) {
+    boolean isStashed = ticket.stage() == Stage.STASHED;
+    if (!ticket.key().hasTimer() && !(isStashed && ticket.key().hasSend())) {
+      answerAll(ticket, why);
+      return;
+    } else if (!isStashed) {
+      ticket.endWait().ifPresent(attempt -> why.sendFor(attempt.message()));
+    }
+    ticket.envelope = null;
+    entityOf(ticket).awaitsResend = true;
+    entityOf(ticket).isResendPutOff = true;
+  }
+
+  /** An entity runs, or is asked for again: a resend that was put off is due. */
+  synchronized void wake(String entityId) {
+    OfEntity entity = entities.get(entityId);
+    if (entity != null && entity.isResendPutOff) {
+      entity.isResendPutOff = false;
+      askForResend.accept(entityId);
+    }
+  }
+
+  /**
    * Closes the tickets whose senders wait no more, as the entity may have lost their commands.
+   * Answers the attempts that have waited enough for an entity that stashes.
    *
    * @return their repeats, which the host must take as new commands
    */
   public synchronized List<ToHost> expire() {
     long now = clock.getAsLong();
-    List<Ticket> expired =
-        entities.values().stream()
-            .flatMap(entity -> entity.open.values().stream())
-            .filter(ticket -> ticket.hasExpired(now))
-            .toList();
     List<ToHost> repeats = new ArrayList<>();
-    for (Ticket ticket : expired) {
-      repeats.addAll(ticket.repeats);
-      close(ticket);
+    for (Ticket ticket :
+        entities.values().stream().flatMap(it -> it.open.values().stream()).toList()) {
+      if (ticket.hasExpired(now) && ticket.keyed.isDelivery() && ticket.stage().isAtEntity()) {
+        answerAll(ticket, LOST);
+      } else if (ticket.hasExpired(now)) {
+        repeats.addAll(ticket.keyed.isDelivery() ? List.of() : ticket.repeats);
+        close(ticket);
+      } else if (ticket.hasWaitedEnough(now)) {
+        stopWaiting(ticket);
+      }
     }
     return repeats;
   }
@@ -245,13 +361,17 @@ public final class Tickets {
   /** Returns whether the command in an envelope goes to the command handler now. */
   synchronized boolean take(Envelope envelope) {
     Ticket ticket = envelope.ticket;
-    if (ticket.stage != Stage.DELIVERED
+    if (!ticket.stage().isAtEntity()
         || !envelope.equals(ticket.envelope)
         || entityOf(ticket).awaitsResend) {
+      wake(ticket.entityId());
+      return false;
+    } else if (ticket.isAbandoned(clock.getAsLong())) {
+      close(ticket);
       return false;
     }
-    ticket.stage = Stage.HANDLING;
-    ticket.isStashed = false;
+    ticket.moveTo(Stage.HANDLING);
+
     return true;
   }
 
@@ -260,35 +380,37 @@ public final class Tickets {
   }
 
   private static boolean isHandled(Envelope envelope) {
-    return envelope.ticket.stage == Stage.HANDLING && envelope.equals(envelope.ticket.envelope);
+    return envelope.ticket.stage() == Stage.HANDLING && envelope.equals(envelope.ticket.envelope);
   }
 
   /**
    * The handler wants to stash a command. Returns whether it may: only a few sends and timers wait
-   * in a stash, which would drop them in silence if it overflowed. The others wait for their next
-   * attempt.
+   * in a stash, which would drop them in silence if it overflowed. The next attempts of the others
+   * wait for room.
    */
   synchronized boolean stash(Envelope envelope) {
     Ticket ticket = envelope.ticket;
     if (!isHandled(envelope)) {
       return false;
-    } else if (!ticket.keyed.isDelivery()) {
-      ticket.stage = Stage.DELIVERED;
-      ticket.isStashed = true;
-      return true;
-    }
-    long stashed = entityOf(ticket).open.values().stream().filter(it -> it.isStashed).count();
-    if (stashed >= Arrivals.MAX_ADMITTED) {
+    } else if (ticket.keyed.isDelivery() && !arrivalsOf(ticket).stash(ticket)) {
       answerAll(ticket, STASHED);
       return false;
     }
-    ticket.stage = Stage.DELIVERED;
-    ticket.isStashed = true;
-    ticket.deadlineNanos = clock.getAsLong() + RowLimits.SHORT_RETENTION.toNanos();
-    STASHED.sendFor(ticket.sent.message());
-    answerRepeats(ticket, copy -> STASHED);
-    makeRoom(ticket);
+    ticket.moveTo(Stage.STASHED);
+    if (ticket.keyed.isDelivery()) {
+      if (!ticket.awaitsRoom()) {
+        sayStashed(ticket);
+      }
+      admitSoon(ticket);
+    }
     return true;
+  }
+
+  /**
+   * The sender then offers the entity its next send or timer, which may be what the entity awaits.
+   */
+  private void sayStashed(Ticket ticket) {
+    ticket.endWait().ifPresent(attempt -> STASHED.sendFor(attempt.message()));
   }
 
   /** An ask that is unhandled gets no answer, unless a side effect gives one. */
@@ -303,8 +425,13 @@ public final class Tickets {
   /** The command has taken no effect, and is not tried again by the host. */
   synchronized void fail(Envelope envelope, String why) {
     Ticket ticket = envelope.ticket;
-    if (ticket.stage != Stage.CLOSED && envelope.equals(ticket.envelope)) {
-      answerAll(ticket, KeyedAnswer.failed(why));
+    if (ticket.stage() != Stage.CLOSED && envelope.equals(ticket.envelope)) {
+      answerAll(
+          ticket,
+          new KeyedAnswer(
+              KeyedAnswer.failed(why).outcome().toBuilder()
+                  .setIsOwnFailure(ticket.key().hasTimer())
+                  .build()));
     }
   }
 
@@ -318,7 +445,7 @@ public final class Tickets {
   /** The entity can handle no command with a key, now or when one reaches it. */
   synchronized void failAll(String entityId, String why) {
     for (Ticket ticket : ticketsOf(entityId)) {
-      if (ticket.stage == Stage.WAITING || ticket.stage == Stage.DELIVERED) {
+      if (ticket.stage().isBeforeHandler()) {
         answerAll(ticket, KeyedAnswer.failed(why));
       }
     }
@@ -331,6 +458,7 @@ public final class Tickets {
   }
 
   private void awaitResend(String entityId) {
+    wake(entityId);
     OfEntity entity = entities.get(entityId);
     if (entity != null && !entity.awaitsResend) {
       entity.awaitsResend = true;
@@ -340,7 +468,7 @@ public final class Tickets {
 
   /** The entity sends the reply itself, now that the write is stored. */
   synchronized void replied(Envelope envelope) {
-    if (envelope.ticket.stage == Stage.STORED) {
+    if (envelope.ticket.stage() == Stage.STORED) {
       close(envelope.ticket);
     }
   }
@@ -352,7 +480,7 @@ public final class Tickets {
     if (!isHandled(envelope)) {
       return false;
     }
-    envelope.ticket.stage = Stage.WRITING;
+    envelope.ticket.moveTo(Stage.WRITING);
     return true;
   }
 
@@ -364,32 +492,32 @@ public final class Tickets {
   synchronized void stored(Envelope envelope, Receipt receipt, boolean isReplyToCome) {
     Ticket ticket = envelope.ticket;
     ticket.receipt = receipt;
-    if (ticket.keyed.isDelivery() || (ticket.isOrphan && receipt.getHasPersisted())) {
+    if (ticket.keyed.isDelivery()
+        || (ticket.stage() == Stage.ORPHANED && receipt.getHasPersisted())) {
       answerFromReceipt(ticket);
       return;
     }
     answerRepeats(ticket, copy -> Ticket.answer(receipt, copy));
     if (isReplyToCome) {
-      ticket.stage = Stage.STORED;
+      ticket.moveTo(Stage.STORED);
     } else {
       close(ticket);
     }
   }
 
   /**
-   * The command's write may be stored or not. A look-up will tell. A send or a timer is left to its
-   * next attempt, which comes from a new read of its shard.
+   * The command's write may be stored or not. A look-up will tell. A send is left to its next
+   * attempt, which comes from a new read of its shard.
    */
   synchronized void writeFailed(Envelope envelope, String why) {
     Ticket ticket = envelope.ticket;
-    if (ticket.stage != Stage.WRITING || !envelope.equals(ticket.envelope)) {
+    if (!ticket.stage().isWriting() || !envelope.equals(ticket.envelope)) {
       return;
-    } else if (ticket.keyed.isDelivery()) {
+    } else if (ticket.key().hasSend()) {
       answerAll(ticket, KeyedAnswer.interrupted("its write has failed: " + why));
     } else {
-      ticket.stage = Stage.DELIVERED;
-      ticket.envelope = null;
-      ticket.isOrphan = false;
+      ticket.moveTo(Stage.DELIVERED);
+
       awaitResend(ticket.entityId());
     }
   }
@@ -401,7 +529,7 @@ public final class Tickets {
   synchronized void voidTimers(String entityId, List<TimerChange> changes) {
     for (Ticket ticket : ticketsOf(entityId)) {
       if (ticket.key().hasTimer()
-          && (ticket.stage == Stage.WAITING || ticket.stage == Stage.DELIVERED)
+          && ticket.stage().isBeforeHandler()
           && changes.stream()
               .anyMatch(it -> it.getName().equals(ticket.key().getTimer().getName()))) {
         answerFromReceipt(ticket);
@@ -434,17 +562,21 @@ public final class Tickets {
     ticket.repeats.clear();
   }
 
-  private void makeRoom(Ticket ticket) {
-    Arrivals arrivals = entityOf(ticket).arrivals;
-    if (arrivals != null && arrivals.remove(ticket)) {
+  private void admitSoon(Ticket ticket) {
+    OfEntity entity = entityOf(ticket);
+    if (!entity.awaitsAdmission && arrivalsOf(ticket).hasMore()) {
+      entity.awaitsAdmission = true;
       askForResend.accept(ticket.entityId());
     }
   }
 
   private void close(Ticket ticket) {
-    makeRoom(ticket);
+    if (ticket.keyed.isDelivery()) {
+      arrivalsOf(ticket).remove(ticket, ticket.stage().isWriting());
+      admitSoon(ticket);
+    }
     OfEntity entity = entityOf(ticket);
-    ticket.stage = Stage.CLOSED;
+    ticket.moveTo(Stage.CLOSED);
     commands -= 1 + ticket.repeats.size();
     entity.open.remove(ticket.key());
     entity.fruitlessStops = 0;

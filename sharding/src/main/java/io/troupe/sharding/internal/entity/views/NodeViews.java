@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.persistence.Printable;
-import io.troupe.protocols.NodeId;
 import io.troupe.sharding.View;
+import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewLimits;
@@ -10,11 +10,9 @@ import io.troupe.sharding.internal.common.ViewSettings;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
-import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,11 +31,11 @@ public final class NodeViews {
   private final ViewReads reads;
   private final ConcurrencyLimit recoveries;
   private final Map<String, RecoveredRows> types = new ConcurrentSkipListMap<>();
-  private final CompletionStage<List<ViewBuilder>> builders;
+  private final LeaderWork work;
   private final AtomicLong lastStartNanos = new AtomicLong();
   private @Nullable ReadOnlyStores stores;
 
-  public NodeViews(ActorSystem<?> system, NodeId self, ShardAccess access) {
+  public NodeViews(ActorSystem<?> system, ShardAccess access) {
     ViewSettings settings = ViewSettings.read(system.settings().config());
     this.steps = Steps.of(system);
     this.system = system;
@@ -45,17 +43,9 @@ public final class NodeViews {
     this.reads = new ViewReads(system, access);
     this.recoveries = new ConcurrencyLimit(settings.recoveriesAtOnce(), steps.executor());
     ViewBuilder.Setup setup =
-        new ViewBuilder.Setup(self, steps, types, settings.dropAfter(), lastStartNanos::get);
-    this.builders =
-        access
-            .open()
-            .thenApply(open -> open.all().stream().map(shard -> builderOf(shard, setup)).toList());
-  }
-
-  private static ViewBuilder builderOf(Shard shard, ViewBuilder.Setup setup) {
-    ViewBuilder builder = new ViewBuilder(shard, setup);
-    shard.link().watchViews(builder::wake);
-    return builder;
+        new ViewBuilder.Setup(steps, types, settings.dropAfter(), lastStartNanos::get);
+    this.work = access.leaderWork();
+    work.add(lead -> new ViewBuilder(lead, setup));
   }
 
   /**
@@ -124,7 +114,7 @@ public final class NodeViews {
     lastStartNanos.set(steps.nowNanos());
     types.put(
         type.type(), new RecoveredRows(system, type, behaviors, stores, recoveries, usersCode));
-    builders.thenAccept(all -> all.forEach(ViewBuilder::wake));
+    work.wakeAll();
   }
 
   /**

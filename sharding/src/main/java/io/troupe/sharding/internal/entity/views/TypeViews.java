@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.internal.common.RowLimits;
@@ -12,6 +11,7 @@ import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.RowsOfView;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
@@ -21,15 +21,10 @@ import troupe.shaded.protobuf.ByteString;
  * Runs users' code. Thread-safe.
  */
 public record TypeViews(
-    DurableEffects<?, ?, Object> effects, Function<Object, Serialized> serializer) {
-
-  public String type() {
-    return effects.typeKey().name();
-  }
-
-  public List<View<?>> views() {
-    return effects.views();
-  }
+    String type,
+    List<View<?>> views,
+    BiFunction<View<?>, Object, Map<ViewKey, ?>> rowsOfState,
+    Function<Object, Serialized> serializer) {
 
   /** Returns the names that the views have in the shards. */
   List<String> names() {
@@ -79,7 +74,7 @@ public record TypeViews(
       return rows.build();
     }
     int bytes = 0;
-    for (Map.Entry<ViewKey, ?> row : effects.rows(view, state).entrySet()) {
+    for (Map.Entry<ViewKey, ?> row : rowsOfState.apply(view, state).entrySet()) {
       ByteString key = ViewKeys.encode(row.getKey().parts());
       Serialized value = serialize(row.getValue());
       bytes += key.size() + value.getSerializedSize();

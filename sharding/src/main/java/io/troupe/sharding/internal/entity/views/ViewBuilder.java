@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
-import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
@@ -25,27 +24,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.Cancellable;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * Builds and drops the views of one shard while this node leads it. All progress is stored in the
- * shard, so the next leader goes on. It takes one step at a time, and does nothing while all views
- * are ready. Thread-safe.
+ * Builds and drops the views of one shard in one term of this node as its leader. All progress is
+ * stored in the shard, so the next leader goes on. It takes one step at a time, and does nothing
+ * while all views are ready.
  */
-final class ViewBuilder {
+final class ViewBuilder implements LeaderWork.Duty {
 
   private static final Logger LOG = LoggerFactory.getLogger(ViewBuilder.class);
 
@@ -54,7 +50,7 @@ final class ViewBuilder {
   /** A command has at most so many bytes of rows, and those of one entity more. */
   private static final int BYTES_IN_COMMAND = 64 << 10;
 
-  private static final Backoff RETRIES = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final Duration LASTING_FAILURE = Duration.ofSeconds(3);
 
   /** A node may take so long between the starts of two types of a view. */
@@ -68,7 +64,6 @@ final class ViewBuilder {
    * @param lastStartNanos when the last of the types was started
    */
   record Setup(
-      NodeId self,
       Steps steps,
       Map<String, RecoveredRows> types,
       Duration dropAfter,
@@ -85,7 +80,7 @@ final class ViewBuilder {
   private static final class Pass {
     private ByteString from = ByteString.EMPTY;
     private boolean hasFailed;
-    private Duration retry = RETRIES.first();
+    private int failedPasses;
     private long notBeforeNanos;
 
     private Pass(long nowNanos) {
@@ -95,71 +90,74 @@ final class ViewBuilder {
 
   private final Shard shard;
   private final Setup setup;
-  private final AtomicBoolean isWatching = new AtomicBoolean();
-  private volatile boolean leads;
-  private volatile long leadsFromNanos;
-
-  /** The calls of {@link #wake} that no run has answered; a run is under way unless this is 0. */
-  private final AtomicInteger wakes = new AtomicInteger();
-
-  // These belong to the run.
+  private final LeaderWork.Lead lead;
   private final Map<Integer, Pass> passes = new HashMap<>();
-  private @Nullable Cancellable alarm;
+  private int knownTypes;
   private int turn;
-  private Duration afterFailure = RETRIES.first();
+  private int failedSteps;
+  private boolean isStepping;
+  private boolean mayHaveWork;
 
-  ViewBuilder(Shard shard, Setup setup) {
-    this.shard = shard;
+  /** When work that waits is due, or a step that has failed is tried again. */
+  private OptionalLong dueNanos = OptionalLong.empty();
+
+  ViewBuilder(LeaderWork.Lead lead, Setup setup) {
+    this.lead = lead;
+    this.shard = lead.shard();
     this.setup = setup;
+    shard.link().watchViews(() -> lead.execute(() -> mayHaveWork = true));
   }
 
-  /** Looks for work, if this node leads the shard. Returns at once. */
-  void wake() {
-    if (!isWatching.getAndSet(true)) {
-      shard.group().watchLeader(now -> onLeader(now.isOf(setup.self())));
+  @Override
+  public void end() {
+    shard.link().watchViews(() -> {});
+  }
+
+  @Override
+  public void advance() {
+    if (isStepping) {
+      return;
     }
-    if (leads && wakes.getAndIncrement() == 0) {
-      setup.steps().repeat(this::stepOrPause);
+    long waitNanos =
+        dueNanos.isPresent() ? dueNanos.getAsLong() - setup.steps().nowNanos() : Long.MAX_VALUE;
+    if (waitNanos <= 0
+        || (failedSteps == 0 && (mayHaveWork || knownTypes != setup.types().size()))) {
+      beginStep();
+    } else if (dueNanos.isPresent()) {
+      lead.wakeWithin(waitNanos);
     }
   }
 
-  private void onLeader(boolean isSelf) {
-    if (isSelf && !leads) {
-      leadsFromNanos = setup.steps().nowNanos();
-    }
-    leads = isSelf;
-    wake();
-  }
-
-  private CompletionStage<Boolean> stepOrPause() {
-    int answered = wakes.get();
-    CompletionStage<Boolean> step =
-        leads
-            ? shard
-                .awaitViews()
-                .thenCompose(level -> ViewReads.keptBy(shard))
-                .thenComposeAsync(this::step, setup.steps().executor())
-            : CompletableFuture.completedStage(false);
-    return step.thenApply(
-            hasWorked -> {
-              afterFailure = RETRIES.first();
-              return hasWorked;
-            })
-        .exceptionallyCompose(this::pauseAfter)
-        .thenApply(hasWorked -> hasWorked || !wakes.compareAndSet(answered, 0));
+  private void beginStep() {
+    isStepping = true;
+    mayHaveWork = false;
+    knownTypes = setup.types().size();
+    dueNanos = OptionalLong.empty();
+    lead.whenDone(
+        shard
+            .awaitViews()
+            .thenCompose(level -> ViewReads.keptBy(shard))
+            .thenComposeAsync(this::step, lead),
+        hasWorked -> {
+          isStepping = false;
+          failedSteps = 0;
+          mayHaveWork |= hasWorked;
+        },
+        this::pauseAfter);
   }
 
   /** A step may fail in any failover, so only a failure that lasts is worth a warning. */
-  private CompletionStage<Boolean> pauseAfter(Throwable failure) {
-    afterFailure = RETRIES.after(afterFailure);
-    if (afterFailure.compareTo(LASTING_FAILURE) > 0) {
+  private void pauseAfter(Throwable failure) {
+    isStepping = false;
+    Duration pause = PAUSES.pause(++failedSteps);
+    if (pause.compareTo(LASTING_FAILURE) > 0) {
       LOG.warn(
           "the views of shard {} cannot be built or dropped, which is tried again in {} s: {}",
           shard.number(),
-          afterFailure.toSeconds(),
-          Printable.of(Stages.causeOf(failure).toString()));
+          pause.toSeconds(),
+          Printable.of(failure.toString()));
     }
-    return setup.steps().pause(afterFailure);
+    wakeAfter(pause.toNanos());
   }
 
   /**
@@ -189,7 +187,7 @@ final class ViewBuilder {
       RecoveredRows type = setup.types().get(view.getType());
       long waitNanos = Long.MAX_VALUE;
       if (view.getIsDropped() || type == null || !type.views().names().contains(view.getName())) {
-        waitNanos = view.getIsDropped() ? 0 : leadsFromNanos + setup.dropAfter().toNanos() - now;
+        waitNanos = view.getIsDropped() ? 0 : lead.sinceNanos() + setup.dropAfter().toNanos() - now;
         if (waitNanos <= 0) {
           work.add(() -> drop(view));
         } else if (goesOnWithoutType(view)) {
@@ -247,19 +245,10 @@ final class ViewBuilder {
   }
 
   private void wakeAfter(long nanos) {
-    if (alarm != null) {
-      alarm.cancel();
+    if (nanos != Long.MAX_VALUE) {
+      dueNanos =
+          OptionalLong.of(setup.steps().nowNanos() + Math.min(nanos, PAUSES.longest().toNanos()));
     }
-    Steps steps = setup.steps();
-    alarm =
-        nanos == Long.MAX_VALUE
-            ? null
-            : steps
-                .scheduler()
-                .scheduleOnce(
-                    Duration.ofNanos(Math.min(nanos, RETRIES.longest().toNanos())),
-                    this::wake,
-                    steps.executor());
   }
 
   private CompletionStage<?> drop(KeptView view) {
@@ -298,7 +287,7 @@ final class ViewBuilder {
                               .get()
                               .thenCompose(
                                   now -> store(stillMarked(made, view, now), marked.getLastMark()))
-                              .thenRun(() -> advance(pass, view, marked, made)));
+                              .thenRunAsync(() -> goOn(pass, view, marked, made), lead));
             },
             setup.steps().executor());
   }
@@ -329,7 +318,7 @@ final class ViewBuilder {
   }
 
   /** After a pass in which rows could not be made, the next one waits, and longer each time. */
-  private void advance(Pass pass, KeptView view, Listing marked, List<RowsOfEntity> made) {
+  private void goOn(Pass pass, KeptView view, Listing marked, List<RowsOfEntity> made) {
     for (RowsOfEntity entity : made) {
       for (RowsOfView rows : entity.getViewsList()) {
         if (!pass.hasFailed
@@ -347,8 +336,8 @@ final class ViewBuilder {
     }
     pass.from = marked.hasCompleteTo() ? ViewKeys.after(marked.getCompleteTo()) : ByteString.EMPTY;
     if (!marked.hasCompleteTo()) {
-      pass.retry = pass.hasFailed ? RETRIES.after(pass.retry) : RETRIES.first();
-      pass.notBeforeNanos = setup.steps().nowNanos() + pass.retry.toNanos();
+      pass.failedPasses = pass.hasFailed ? pass.failedPasses + 1 : 0;
+      pass.notBeforeNanos = setup.steps().nowNanos() + PAUSES.pause(pass.failedPasses).toNanos();
       pass.hasFailed = false;
     }
   }

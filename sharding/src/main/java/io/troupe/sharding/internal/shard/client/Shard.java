@@ -243,6 +243,13 @@ public final class Shard {
     return retries.untilAnswered(() -> group.read(built));
   }
 
+  /** Answers a query about rows from this node's replica, which may lack the newest writes. */
+  public CompletionStage<Reply> readRowsHere(Query.Builder query) {
+    Query built = query.build();
+    reads.increment();
+    return retries.untilAnswered(() -> group.readLocal(built));
+  }
+
   /** Returns whether all nodes understand numbered requests, and what came with them. */
   public boolean isAtLevel2() {
     return shared.isAtLevel2();

@@ -4,12 +4,15 @@ import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +48,8 @@ public final class ReplicaLink {
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
-  private volatile @Nullable Runnable deliveryWatcher;
+  private volatile Supplier<Optional<String>> oldestReceiver = Optional::empty;
+  private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
@@ -91,20 +95,18 @@ public final class ReplicaLink {
     return deliveries;
   }
 
-  /**
-   * Sets who is told, on the replica's thread, that the answer to {@code ReadDue} may have gained a
-   * send or a timer. It must return at once.
-   */
-  public void watchDeliveries(Runnable watcher) {
-    deliveryWatcher = watcher;
+  public DueFeed dueFeed() {
+    return dueFeed;
   }
 
-  void publish(WaitingDeliveries now, boolean hasNew) {
+  /** Returns the persistence id that gets the send or timer which is due first. */
+  public Optional<String> oldestReceiver() {
+    return oldestReceiver.get();
+  }
+
+  void publish(WaitingDeliveries now, Supplier<Optional<String>> receiver) {
+    oldestReceiver = receiver;
     deliveries = now;
-    Runnable told = deliveryWatcher;
-    if (hasNew && told != null) {
-      told.run();
-    }
   }
 
   /**

@@ -46,6 +46,7 @@ import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -150,7 +151,17 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.views = new ShardViews(keys, overlay, digest, streams);
     this.filters = new RowFilters(database, overlay, memory.filters());
     this.rows =
-        new ShardRows(keys, shards, overlay, counters, digest, streams, changes, views, filters);
+        new ShardRows(
+            keys,
+            shards,
+            overlay,
+            counters,
+            digest,
+            streams,
+            changes,
+            views,
+            link.dueFeed(),
+            filters);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
     this.space = new FreedSpace(keys, database, overlay, digest);
@@ -234,7 +245,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   }
 
   private void publishNoRows() {
-    link.publish(WaitingDeliveries.NONE, false);
+    link.publish(WaitingDeliveries.NONE, Optional::empty);
     link.publish(StoredReceipts.NONE);
   }
 
@@ -242,7 +253,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void publishRows() {
     if (!loading.isLoading() && rows.takeHasChanged()) {
       link.publish(rows.storedReceipts());
-      link.publish(rows.waitingDeliveries(), rows.takeHasNewDelivery());
+      link.publish(rows.waitingDeliveries(), rows.oldestReceiver());
+    }
+    if (loading.isLoading()) {
+      rows.withholdDue();
+    } else {
+      rows.publishDue();
     }
     if (!loading.isLoading() && views.takeHasNewWork()) {
       link.announceViews();

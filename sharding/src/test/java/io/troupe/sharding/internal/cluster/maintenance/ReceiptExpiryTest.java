@@ -64,6 +64,7 @@ class ReceiptExpiryTest {
   private final Map<Integer, List<CompletableFuture<Reply>>> away = new HashMap<>();
 
   private ReceiptExpiry expiry;
+  private AgedOffsets aged;
   private long nanos = Long.MAX_VALUE - ofMinutes(5).toNanos(); // overflows
   private long wallMillis = TIME;
   private boolean isLeader = true;
@@ -100,13 +101,14 @@ class ReceiptExpiryTest {
   }
 
   private ReceiptExpiry newExpiry() {
+    aged = new AgedOffsets();
     return new ReceiptExpiry(
         new ReceiptExpiry.Setup(
             RECEIVER,
             () -> nanos,
             () -> wallMillis,
             receiver.link()::receipts,
-            () -> isLeader,
+            aged,
             this::read,
             this::write,
             tasks::add));
@@ -143,7 +145,10 @@ class ReceiptExpiryTest {
     for (long second = 0; second < time.toSeconds(); second++) {
       nanos += ofSeconds(1).toNanos();
       wallMillis += 1_000;
-      expiry.tick();
+      aged.observe(receiver.link().receipts().newestOffset(), nanos);
+      if (isLeader) {
+        expiry.tick();
+      }
       while (!tasks.isEmpty()) {
         tasks.remove().run();
       }

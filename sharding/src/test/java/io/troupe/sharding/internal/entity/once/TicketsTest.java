@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -151,12 +153,86 @@ class TicketsTest {
 
     for (int done = 0; done < admitted.size(); done++) {
       roomy.lookedUp(admitted.get(done), USED);
-      resends.forEach(entity -> admitted.addAll(roomy.resend(entity)));
+      resends.forEach(entity -> admitted.addAll(roomy.admitMore(entity)));
       resends.clear();
       assertThat(admitted.size() - done - 1).isLessThanOrEqualTo(Arrivals.MAX_ADMITTED);
     }
 
     assertThat(admitted).isEqualTo(timers);
+  }
+
+  @Test
+  void a_ticket_refuses_a_stage_that_cannot_follow() {
+    Ticket ticket = deliver(command("1")).ticket;
+
+    assertThatThrownBy(() -> ticket.moveTo(Ticket.Stage.STORED))
+        .hasMessageContaining("from DELIVERED to STORED");
+  }
+
+  private static ToHost send(long number, boolean isFirst) {
+    Keying.Builder keying = Keying.newBuilder().setTimeoutMillis(1_000).setIsFirst(isFirst);
+    keying.getKeyBuilder().getSendBuilder().setNumber(number);
+    return new ToHost(ORIGIN, 1, new EntityMessage("a", new Keyed(keying.build(), "m"), 0, 0));
+  }
+
+  private boolean isLookedUp(ToHost sent) {
+    tickets.admit(sent);
+    boolean is = tickets.needsLookUp(sent);
+    tickets.dropped(sent);
+    return is;
+  }
+
+  @Test
+  void a_first_attempt_is_looked_up_only_if_another_may_have_overtaken_it() {
+    assertThat(isLookedUp(send(1, true))).as("at a new host").isTrue();
+    clock.set(Duration.ofSeconds(2).toNanos());
+
+    assertThat(isLookedUp(send(2, true))).isFalse();
+    assertThat(isLookedUp(send(3, false))).isTrue();
+    assertThat(isLookedUp(send(3, true))).isTrue();
+  }
+
+  @Test
+  void a_send_passes_the_horizon_only_on_the_word_of_its_shard() {
+    List<ToHost> sends = List.of(send(1, false), send(2, false), send(3, false));
+    sends.forEach(tickets::admit);
+
+    tickets.lookedUp(sends.get(0), KeyState.newBuilder().setMayHaveExpired(true).build());
+    tickets.lookedUp(sends.get(1), KeyState.getDefaultInstance());
+    tickets.lookedUp(sends.get(2), KeyState.newBuilder().setMayHaveExpired(false).build());
+
+    assertThat(sends.stream().flatMap(it -> tickets.deliver(it).stream()))
+        .extracting(it -> ((Envelope) it).ticket.seen().getPassed())
+        .containsExactly(0L, Long.MAX_VALUE);
+  }
+
+  @Test
+  void stashed_timers_keep_their_order_while_their_entity_stops_again_and_again() {
+    List<ToHost> timers =
+        Stream.of("t", "u")
+            .map(
+                name ->
+                    command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName(name))))
+            .toList();
+    timers.forEach(tickets::admit);
+    List<ToHost> next = timers;
+    for (int stops = 0; stops <= Tickets.MAX_FRUITLESS_STOPS; stops++) {
+      assertThat(next).isEqualTo(timers);
+      for (ToHost timer : next) {
+        Envelope envelope = (Envelope) tickets.deliver(timer).orElseThrow();
+        tickets.take(envelope);
+        tickets.stash(envelope);
+      }
+      clock.addAndGet(Duration.ofSeconds(2).toNanos());
+      tickets.stopped("a");
+      next = tickets.resend("a");
+    }
+    assertThat(next).isEmpty();
+
+    assertThat(tickets.admit(timers.get(1))).isFalse();
+
+    assertThat(resends).containsExactly("a");
+    assertThat(tickets.resend("a")).isEqualTo(timers);
   }
 
   @Test

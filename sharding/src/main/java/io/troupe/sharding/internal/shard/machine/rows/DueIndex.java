@@ -4,20 +4,25 @@ import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
+import io.troupe.sharding.internal.proto.rows.DueRange;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
-import io.troupe.sharding.internal.shard.machine.rows.TimeIndex.Place;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
 
@@ -32,6 +37,11 @@ final class DueIndex {
   /** The entry of a larger delivery has only its id. */
   private static final int MAX_COPY_BYTES = 512;
 
+  /** The feed gets no larger command. */
+  private static final int MAX_FED_BYTES = 512;
+
+  private static final int ENTRIES_IN_RANGE = 256;
+
   private final RowKeys keys;
   private final Overlay overlay;
 
@@ -44,9 +54,13 @@ final class DueIndex {
   /** Those of the timed ones that have failed, by the time at which they were first due. */
   private final TimeIndex failing;
 
-  private boolean hasNew;
+  private final DueFeed feed;
+  private final RowCounts counts;
+  private final List<DueFeed.Item> unpublished = new ArrayList<>();
 
-  DueIndex(RowKeys keys, Overlay overlay, RowCounts counts) {
+  DueIndex(RowKeys keys, Overlay overlay, RowCounts counts, DueFeed feed) {
+    this.feed = feed;
+    this.counts = counts;
     this.keys = keys;
     this.overlay = overlay;
     this.untried =
@@ -60,25 +74,68 @@ final class DueIndex {
     untried.reset();
     timed.reset();
     failing.reset();
-    hasNew = true;
+    forgetChanges();
+  }
+
+  /** The leader will read the indexes again, in place of the changes so far. */
+  void forgetChanges() {
+    unpublished.clear();
+    unpublished.add(new DueFeed.Gap());
+  }
+
+  /** Gives the feed all that has happened up to an offset. */
+  void publish(long passed) {
+    if (feed.isWatched()) {
+      long indexed = counts.get(Count.UNTRIED_SENDS) + counts.get(Count.TIMED);
+      feed.publish(
+          unpublished, passed, counts.get(Count.SENDS) + counts.get(Count.TIMERS) > indexed);
+    }
+    unpublished.clear();
   }
 
   void add(Delivery delivery) {
+    replace(null, delivery);
+  }
+
+  void remove(Delivery delivery) {
+    replace(delivery, null);
+  }
+
+  void replace(@Nullable Delivery before, @Nullable Delivery after) {
+    if (before != null) {
+      delete(before);
+    }
+    if (after != null) {
+      insert(after);
+    }
+    if (feed.isWatched()) {
+      unpublished.add(
+          new DueFeed.Change(
+              before == null ? null : small(before), after == null ? null : small(after)));
+    }
+  }
+
+  private static Delivery small(Delivery delivery) {
+    return delivery.getCommand().getSerializedSize() <= MAX_FED_BYTES
+        ? delivery
+        : delivery.toBuilder().clearCommand().build();
+  }
+
+  private void insert(Delivery delivery) {
     ByteString entry =
         delivery.getSerializedSize() <= MAX_COPY_BYTES
             ? delivery.toByteString()
             : Delivery.newBuilder().setId(delivery.getId()).build().toByteString();
-    indexOf(delivery).add(placeOf(delivery), entry);
+    indexOf(delivery).add(DuePlace.of(delivery), entry);
     if (delivery.getFailures() != 0) {
-      failing.add(firstPlaceOf(delivery), entry);
+      failing.add(DuePlace.firstOf(delivery), entry);
     }
-    hasNew = true;
   }
 
-  void remove(Delivery delivery) {
-    indexOf(delivery).remove(placeOf(delivery));
+  private void delete(Delivery delivery) {
+    indexOf(delivery).remove(DuePlace.of(delivery));
     if (delivery.getFailures() != 0) {
-      failing.remove(firstPlaceOf(delivery));
+      failing.remove(DuePlace.firstOf(delivery));
     }
   }
 
@@ -106,24 +163,33 @@ final class DueIndex {
     return delivery.getFailures() == 0 && !delivery.getId().hasTimer() ? untried : timed;
   }
 
-  /** No attempt of a timer comes before the timer's time. */
-  private static Place placeOf(Delivery delivery) {
-    if (delivery.getFailures() == 0) {
-      return firstPlaceOf(delivery);
-    }
-    long earliest = delivery.getId().hasTimer() ? firstPlaceOf(delivery).time() : 0;
-    return new Place(Math.max(earliest, delivery.getNextAttempt()), delivery.getId().getNumber());
-  }
-
-  private static Place firstPlaceOf(Delivery delivery) {
-    return new Place(Math.max(0, delivery.getDue()), delivery.getId().getNumber());
-  }
-
-  /** Returns whether anything was added, or the state replaced, after the last call. */
-  boolean takeHasNew() {
-    boolean had = hasNew;
-    hasNew = false;
-    return had;
+  /** Adds the next entries that are due to what the feed gets. */
+  void readRange(DueRange range, long now) {
+    TimeIndex index =
+        switch (range.getIndex()) {
+          case UNTRIED -> untried;
+          case TIMED -> timed;
+          case FAILING, UNRECOGNIZED -> failing;
+        };
+    long lastTime = range.getIndex() == DueOrder.TIMED ? now : Long.MAX_VALUE;
+    DuePlace from = new DuePlace(range.getTime(), range.getNumber());
+    Map<DuePlace, Delivery> entries = new LinkedHashMap<>();
+    DuePlace until =
+        index.scan(
+            from,
+            (place, entry) ->
+                place.time() <= lastTime
+                    && entries.size() < ENTRIES_IN_RANGE
+                    && entries.put(place, parse(entry)) == null);
+    entries.replaceAll(
+        (place, entry) ->
+            range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand()
+                ? entry.toBuilder()
+                    .setDue(place.time())
+                    .build() // all that a send has before it fails
+                : small(whole(entry)));
+    unpublished.add(
+        new DueFeed.Range(range.getIndex(), from, until, List.copyOf(entries.values())));
   }
 
   /** See {@link WaitingDeliveries#oldestDue}. */
@@ -131,26 +197,35 @@ final class DueIndex {
     return Math.min(untried.firstTime(), Math.min(timed.firstTime(), failing.firstTime()));
   }
 
-  /** See {@link WaitingDeliveries#nextAttempt}. */
-  long nextAttempt() {
-    return untried.after(Place.BEFORE_ALL).isPresent() ? 0 : timed.firstTime();
+  /** The entry is parsed only if somebody asks. */
+  Supplier<Optional<String>> oldestReceiver() {
+    TimeIndex sooner = untried.firstTime() < timed.firstTime() ? untried : timed;
+    var oldest =
+        (failing.firstTime() < sooner.firstTime() ? failing : sooner).after(DuePlace.BEFORE_ALL);
+    return () ->
+        oldest
+            .map(entry -> parse(entry.getValue()).getId())
+            .map(id -> id.hasReceiver() ? id.getReceiver() : id.getPersistenceId());
   }
 
-  /**
-   * Merges sends and timers by their times, so that neither can keep the others waiting for ever.
-   */
+  /** See {@link WaitingDeliveries#nextAttempt}. */
+  long nextAttempt() {
+    return untried.after(DuePlace.BEFORE_ALL).isPresent() ? 0 : timed.firstTime();
+  }
+
+  /** Answers a node of release b4105cb2, which reads sends and timers in one order of time. */
   DueDeliveries.Builder read(ReadDue query) {
     Set<Long> except = new HashSet<>(query.getExceptList());
     long limit = Math.min(Integer.toUnsignedLong(query.getLimit()), PageBuilder.MAX_ITEMS);
     DueDeliveries.Builder answer = DueDeliveries.newBuilder();
-    Map.Entry<Place, ByteString> send = next(untried, Place.BEFORE_ALL, except);
-    Map.Entry<Place, ByteString> other = next(timed, Place.BEFORE_ALL, except);
+    Map.Entry<DuePlace, ByteString> send = next(untried, DuePlace.BEFORE_ALL, except);
+    Map.Entry<DuePlace, ByteString> other = next(timed, DuePlace.BEFORE_ALL, except);
     int bytes = 0;
     while (send != null || other != null) {
       long sendTime =
           send == null ? Long.MAX_VALUE : Math.min(send.getKey().time(), query.getNow());
       boolean isSend = send != null && (other == null || sendTime <= other.getKey().time());
-      Map.Entry<Place, ByteString> first = Objects.requireNonNull(isSend ? send : other);
+      Map.Entry<DuePlace, ByteString> first = Objects.requireNonNull(isSend ? send : other);
       long time = isSend ? sendTime : first.getKey().time();
       if (time > query.getNow() || answer.getDeliveriesCount() >= limit) {
         return answer.setNextDue(time);
@@ -177,9 +252,9 @@ final class DueIndex {
   Deliveries.Builder read(ReadStuck query) {
     long limit = Math.min(Integer.toUnsignedLong(query.getLimit()), PageBuilder.MAX_ITEMS);
     PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparing(Cursor::place));
-    Cursor.after(failing, Place.BEFORE_ALL, Long.MAX_VALUE).ifPresent(cursors::add);
-    Cursor.after(untried, Place.BEFORE_ALL, query.getDueBy()).ifPresent(cursors::add);
-    Cursor.after(timed, Place.BEFORE_ALL, query.getDueBy()).ifPresent(cursors::add);
+    Cursor.after(failing, DuePlace.BEFORE_ALL, Long.MAX_VALUE).ifPresent(cursors::add);
+    Cursor.after(untried, DuePlace.BEFORE_ALL, query.getDueBy()).ifPresent(cursors::add);
+    Cursor.after(timed, DuePlace.BEFORE_ALL, query.getDueBy()).ifPresent(cursors::add);
     Set<Long> given = new HashSet<>();
     Deliveries.Builder answer = Deliveries.newBuilder();
     int bytes = 0;
@@ -199,22 +274,22 @@ final class DueIndex {
   }
 
   /** The next entry of an index that is read up to a time. */
-  private record Cursor(TimeIndex index, Map.Entry<Place, ByteString> entry, long lastTime) {
-    static Optional<Cursor> after(TimeIndex index, Place place, long lastTime) {
+  private record Cursor(TimeIndex index, Map.Entry<DuePlace, ByteString> entry, long lastTime) {
+    static Optional<Cursor> after(TimeIndex index, DuePlace place, long lastTime) {
       return index
           .after(place)
           .filter(next -> next.getKey().time() <= lastTime)
           .map(next -> new Cursor(index, next, lastTime));
     }
 
-    Place place() {
+    DuePlace place() {
       return entry.getKey();
     }
   }
 
-  private static Map.@Nullable Entry<Place, ByteString> next(
-      TimeIndex index, Place after, Set<Long> except) {
-    Map.Entry<Place, ByteString> next = index.after(after).orElse(null);
+  private static Map.@Nullable Entry<DuePlace, ByteString> next(
+      TimeIndex index, DuePlace after, Set<Long> except) {
+    Map.Entry<DuePlace, ByteString> next = index.after(after).orElse(null);
     while (next != null && except.contains(next.getKey().number())) {
       next = index.after(next.getKey()).orElse(null);
     }

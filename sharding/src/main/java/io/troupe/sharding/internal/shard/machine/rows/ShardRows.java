@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DropDelivery;
+import io.troupe.sharding.internal.proto.rows.DueDeliveries;
 import io.troupe.sharding.internal.proto.rows.EndAttempts;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
@@ -13,6 +14,7 @@ import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.KeyStates;
 import io.troupe.sharding.internal.proto.rows.NewSend;
+import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
 import io.troupe.sharding.internal.proto.rows.ReadWaitingSends;
 import io.troupe.sharding.internal.proto.rows.Rows;
@@ -37,6 +39,7 @@ import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Carries out the commands and answers the queries of {@code rows.proto}. */
 public final class ShardRows implements RowWriter {
@@ -67,6 +70,7 @@ public final class ShardRows implements RowWriter {
       Streams streams,
       ChangeIndex changes,
       ShardViews views,
+      DueFeed feed,
       RowFilters filters) {
     RowKeys keys = new RowKeys(shardKeys);
     this.shard = shardKeys.shard();
@@ -78,7 +82,7 @@ public final class ShardRows implements RowWriter {
     this.counts = new RowCounts(keys, overlay);
     this.receipts = new Receipts(keys, shards, overlay, digest, counts, filters);
 
-    this.due = new DueIndex(keys, overlay, counts);
+    this.due = new DueIndex(keys, overlay, counts, feed);
     this.waiting = new WaitingRows(keys, overlay, counters, digest, counts, due, filters);
 
     this.imported = new ImportedRows(shardKeys, overlay, streams, counters, receipts, waiting);
@@ -279,8 +283,7 @@ public final class ShardRows implements RowWriter {
   public Optional<Reply> answer(Query query) {
     Reply.Builder reply =
         switch (query.getBodyCase()) {
-          case DUE ->
-              Reply.newBuilder().setDue(due.read(query.getDue()).setPassed(counters.passed()));
+          case DUE -> Reply.newBuilder().setDue(read(query.getDue()).setPassed(counters.passed()));
           case KEYS -> Reply.newBuilder().setKeys(read(query.getKeys()));
           case DELIVERIES -> Reply.newBuilder().setDeliveries(waiting.read(query.getDeliveries()));
           case STUCK -> Reply.newBuilder().setDeliveries(due.read(query.getStuck()));
@@ -291,11 +294,29 @@ public final class ShardRows implements RowWriter {
     return reply == null ? Optional.empty() : Optional.of(reply.build());
   }
 
+  private DueDeliveries.Builder read(ReadDue query) {
+    if (query.hasRange()) {
+      due.readRange(query.getRange(), query.getNow());
+      publishDue();
+      return DueDeliveries.newBuilder();
+    }
+    return query.hasOnly()
+        ? DueDeliveries.newBuilder()
+            .addAllDeliveries(waiting.get(query.getOnly()).stream().toList())
+        : due.read(query);
+  }
+
   private KeyStates.Builder read(ReadKeys query) {
     KeyStates.Builder answer = KeyStates.newBuilder();
     int bytes = 0;
     for (EntityKey key : query.getKeysList()) {
       KeyState state = stateOf(key.getPersistenceId(), key.getKey());
+      if (key.hasSeen()) {
+        state =
+            state.toBuilder()
+                .setMayHaveExpired(receipts.mayHaveExpired(key.getKey().getSend(), key.getSeen()))
+                .build();
+      }
       bytes += state.getSerializedSize() + OVERHEAD_BYTES;
       if (bytes > PageBuilder.MAX_BYTES && answer.getStatesCount() > 0) {
         break;
@@ -319,9 +340,16 @@ public final class ShardRows implements RowWriter {
     return counts.takeHasChanged();
   }
 
-  /** Returns whether {@code ReadDue} may have gained a send or a timer after the last call. */
-  public boolean takeHasNewDelivery() {
-    return due.takeHasNew();
+  /** Gives the {@link DueFeed} what has changed after the last call. */
+  public void publishDue() {
+    due.publish(counters.passed());
+  }
+
+  /**
+   * Keeps those changes from the feed, whose reader starts over at the next {@link #publishDue}.
+   */
+  public void withholdDue() {
+    due.forgetChanges();
   }
 
   public WaitingDeliveries waitingDeliveries() {
@@ -331,6 +359,11 @@ public final class ShardRows implements RowWriter {
         counts.get(Count.FAILING),
         due.oldestDue(),
         due.nextAttempt());
+  }
+
+  /** Returns the receiver of the delivery that is due first now. Any thread may ask for it. */
+  public Supplier<Optional<String>> oldestReceiver() {
+    return due.oldestReceiver();
   }
 
   public StoredReceipts storedReceipts() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -20,25 +21,8 @@ final class TimeIndex {
   /** So many entries are read at once. Adding entries does not make the head longer than that. */
   private static final int HEAD_ENTRIES = 256;
 
-  /** More than a leader has under way in a shard, so that followers have those in memory too. */
+  /** So that most deliveries that end are found in memory, also by followers. */
   private static final int MIN_HEAD_ENTRIES = 160;
-
-  /**
-   * The place of a delivery.
-   *
-   * @param time not negative
-   * @param number the delivery's
-   */
-  record Place(long time, long number) implements Comparable<Place> {
-    static final Place BEFORE_ALL = new Place(0, 0);
-
-    @Override
-    public int compareTo(Place other) {
-      return time != other.time
-          ? Long.compare(time, other.time)
-          : Long.compare(number, other.number);
-    }
-  }
 
   private final ShardKeys keys;
   private final byte[] prefix;
@@ -47,12 +31,15 @@ final class TimeIndex {
   private final RowCounts.Count size;
 
   /** Has all entries, or else all before {@link #unread}. */
-  private final NavigableMap<Place, ByteString> head = new TreeMap<>();
+  private final NavigableMap<DuePlace, ByteString> head = new TreeMap<>();
 
   /** The values of the head, by their numbers. */
   private final Map<Long, ByteString> byNumber = new HashMap<>();
 
-  private Place unread = Place.BEFORE_ALL;
+  private DuePlace unread = DuePlace.BEFORE_ALL;
+
+  /** No entry comes after this place, but many deleted keys may. */
+  private DuePlace highest = DuePlace.AFTER_ALL;
 
   TimeIndex(
       ShardKeys keys, byte[] prefix, Overlay overlay, RowCounts counts, RowCounts.Count size) {
@@ -67,10 +54,12 @@ final class TimeIndex {
   void reset() {
     head.clear();
     byNumber.clear();
-    unread = Place.BEFORE_ALL;
+    highest = DuePlace.AFTER_ALL;
+    unread = DuePlace.BEFORE_ALL;
   }
 
-  void add(Place place, ByteString value) {
+  void add(DuePlace place, ByteString value) {
+    highest = counts.get(size) == 0 ? place : highest.max(place);
     if (unreadEntries() == 0 || place.compareTo(unread) < 0) {
       keep(place, value);
       if (head.size() > HEAD_ENTRIES) {
@@ -82,45 +71,84 @@ final class TimeIndex {
     counts.add(size, 1);
   }
 
-  void remove(Place place) {
+  void remove(DuePlace place) {
     forget(place);
     overlay.remove(keyOf(place), 0);
     counts.add(size, -1);
   }
 
-  private void keep(Place place, ByteString value) {
+  private void keep(DuePlace place, ByteString value) {
     head.put(place, value);
     byNumber.put(place.number(), value);
   }
 
-  private void forget(Place place) {
+  private void forget(DuePlace place) {
     head.remove(place);
     byNumber.remove(place.number());
   }
 
   /** Returns the value of the entry with a number, if that is among the first. */
   Optional<ByteString> inHead(long number) {
-    if (head.size() < MIN_HEAD_ENTRIES && unreadEntries() > 0) {
-      readMore(HEAD_ENTRIES - head.size());
-    }
+    fillHead();
     return Optional.ofNullable(byNumber.get(number));
   }
 
   /** Returns the first time; {@link WaitingDeliveries#NEVER} if the index is empty. */
   long firstTime() {
-    return after(Place.BEFORE_ALL)
+    return after(DuePlace.BEFORE_ALL)
         .map(first -> first.getKey().time())
         .orElse(WaitingDeliveries.NEVER);
   }
 
-  /** Returns the entry after {@link Place#BEFORE_ALL}, or after one that this has returned. */
-  Optional<Map.Entry<Place, ByteString>> after(Place place) {
-    Map.Entry<Place, ByteString> next = head.higherEntry(place);
+  /** Returns the entry after {@link DuePlace#BEFORE_ALL}, or after one that this has returned. */
+  Optional<Map.Entry<DuePlace, ByteString>> after(DuePlace place) {
+    Map.Entry<DuePlace, ByteString> next = head.higherEntry(place);
     if (next == null && unreadEntries() > 0) {
       readMore(HEAD_ENTRIES);
       next = head.higherEntry(place);
     }
     return Optional.ofNullable(next);
+  }
+
+  /**
+   * Passes on the entries from a place on, without making the head longer than usual.
+   *
+   * @return the place of the entry that the visitor has refused, or else {@link DuePlace#AFTER_ALL}
+   */
+  DuePlace scan(DuePlace from, BiPredicate<DuePlace, ByteString> visitor) {
+    fillHead();
+    for (Map.Entry<DuePlace, ByteString> entry : head.tailMap(from).entrySet()) {
+      if (!visitor.test(entry.getKey(), entry.getValue())) {
+        return entry.getKey();
+      }
+    }
+    return unreadEntries() == 0 || highest.isBefore(from)
+        ? DuePlace.AFTER_ALL
+        : scanStored(from.max(unread), visitor);
+  }
+
+  private DuePlace scanStored(DuePlace from, BiPredicate<DuePlace, ByteString> visitor) {
+    DuePlace[] last = {from};
+    boolean[] isRefused = {false};
+    overlay.scan(
+        keyOf(from),
+        prefix,
+        (key, value) -> {
+          last[0] = new DuePlace(ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key));
+          isRefused[0] = !visitor.test(last[0], ByteString.copyFrom(value));
+          return !isRefused[0] && last[0].isBefore(highest);
+        });
+    if (isRefused[0]) {
+      return last[0];
+    }
+    highest = last[0];
+    return DuePlace.AFTER_ALL;
+  }
+
+  private void fillHead() {
+    if (head.size() < MIN_HEAD_ENTRIES && unreadEntries() > 0) {
+      readMore(HEAD_ENTRIES - head.size());
+    }
   }
 
   private long unreadEntries() {
@@ -134,9 +162,9 @@ final class TimeIndex {
         keyOf(unread),
         prefix,
         (key, value) -> {
-          Place place = new Place(ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key));
+          DuePlace place = new DuePlace(ShardKeys.lastLongButOne(key), ShardKeys.lastLong(key));
           keep(place, ByteString.copyFrom(value));
-          unread = new Place(place.time(), place.number() + 1);
+          unread = new DuePlace(place.time(), place.number() + 1);
           return head.size() < wanted;
         });
     if (head.size() < wanted) {
@@ -144,7 +172,7 @@ final class TimeIndex {
     }
   }
 
-  private byte[] keyOf(Place place) {
+  private byte[] keyOf(DuePlace place) {
     return ByteBuffer.allocate(prefix.length + 2 * Long.BYTES)
         .put(prefix)
         .putLong(place.time())

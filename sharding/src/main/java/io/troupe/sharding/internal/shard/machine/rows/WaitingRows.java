@@ -181,8 +181,7 @@ final class WaitingRows {
     digest.add(value);
     overlay.put(key, value);
     if (id.hasTimer() || pairs.isFirst(id.getNumber())) {
-      due.remove(before);
-      due.add(after);
+      due.replace(before, after);
     }
   }
 

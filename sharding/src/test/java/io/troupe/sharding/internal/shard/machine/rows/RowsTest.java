@@ -286,18 +286,20 @@ class RowsTest {
   @Test
   void the_watcher_is_told_of_what_becomes_due_and_of_nothing_else() {
     AtomicInteger told = new AtomicInteger();
-    shard.link().watchDeliveries(told::incrementAndGet);
     shard.restartMachine();
+    shard.link().dueFeed().watch(told::incrementAndGet);
     write(WRITER.append(ANNA, 1, 1));
     assertThat(told).hasValue(0);
 
     write(writeRows(ANNA, rows().addSends(send("b", "1"))));
-    write(writeRows(ANNA, keyed(given("k"), TIME).addSends(send("b", "2"))));
+    write(writeRows(ANNA, keyed(given("k"), TIME)));
     assertThat(told).hasValue(1);
+    write(writeRows(ANNA, rows().addSends(send("b", "2"))));
+    assertThat(shard.link().dueFeed().hasFollowers()).isTrue();
     write(delivered(dueAt(0)));
-    assertThat(told).hasValue(2);
+    assertThat(told).hasValue(3);
     shard.restartMachine();
-    assertThat(told.get()).isGreaterThan(2);
+    assertThat(told.get()).isGreaterThan(3);
     assertThat(shard.link().deliveries().sends()).isOne();
     shard.machine().destroy();
     assertThat(shard.link().deliveries()).isEqualTo(WaitingDeliveries.NONE);

@@ -1,0 +1,36 @@
+package io.troupe.sharding.internal.entity.delivery;
+
+import io.troupe.sharding.internal.entity.once.Tickets;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
+
+/** A receiver has a queue for each kind, so that no kind of delivery waits behind another. */
+enum DueKind {
+  /** Sends that the receiver has not been offered yet. One of them may be what it waits for. */
+  NEW_SENDS(DueOrder.UNTRIED),
+  /** Timers in the order of their times. Their failures are stored without a next attempt. */
+  TIMERS(DueOrder.TIMED),
+  /** Those that the receiver wants to stash. Their attempts wait until the receiver has room. */
+  STASHED(DueOrder.TIMED),
+  /** Those that have failed, after their pause. */
+  FAILED(DueOrder.TIMED);
+
+  private final DueOrder index;
+
+  DueKind(DueOrder index) {
+    this.index = index;
+  }
+
+  DueOrder index() {
+    return index;
+  }
+
+  static DueKind of(Delivery delivery) {
+    if (delivery.getId().hasTimer() && delivery.getNextAttempt() == 0) {
+      return TIMERS;
+    } else if (delivery.getFailures() == 0) {
+      return NEW_SENDS;
+    }
+    return delivery.getLastFailure().equals(Tickets.WHY_STASHED) ? STASHED : FAILED;
+  }
+}

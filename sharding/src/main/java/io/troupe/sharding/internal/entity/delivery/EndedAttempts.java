@@ -1,0 +1,89 @@
+package io.troupe.sharding.internal.entity.delivery;
+
+import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
+import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.EndAttempts;
+import io.troupe.sharding.internal.proto.rows.FailedAttempt;
+import io.troupe.sharding.internal.proto.store.Command;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Writes the outcomes of a shard's attempts to its log, one command at a time. Delivered sends are
+ * gathered for a moment, unless a later send of some pair waits for their deletion.
+ */
+final class EndedAttempts {
+  private static final long GATHER_NANOS = Duration.ofMillis(250).toNanos();
+  private static final int ENOUGH = 64;
+  private static final int MAX_IN_COMMAND = 256;
+
+  /** With so many unwritten outcomes, the shard reads no further deliveries. */
+  private static final int TOO_MANY = 1_024;
+
+  private final LeaderWork.Lead lead;
+  private final LongSupplier clock;
+  private final DeliveryLog log;
+  private final Runnable onFailure;
+  private final List<DeliveryId> delivered = new ArrayList<>();
+  private final Map<Long, FailedAttempt> failed = new LinkedHashMap<>();
+  private long nextWriteNanos;
+  private boolean isWriting;
+
+  EndedAttempts(LeaderWork.Lead lead, LongSupplier clock, DeliveryLog log, Runnable onFailure) {
+    this.log = log;
+    this.lead = lead;
+    this.clock = clock;
+    this.onFailure = onFailure;
+    this.nextWriteNanos = clock.getAsLong();
+  }
+
+  void delivered(DeliveryId send) {
+    delivered.add(send);
+  }
+
+  void failed(DeliveryId id, long nextAttempt, String why) {
+    failed.put(
+        id.getNumber(),
+        FailedAttempt.newBuilder().setId(id).setNextAttempt(nextAttempt).setWhy(why).build());
+  }
+
+  boolean isFull() {
+    return delivered.size() + failed.size() >= TOO_MANY;
+  }
+
+  void write(boolean hasFollowers) {
+    if (isWriting || (delivered.isEmpty() && failed.isEmpty())) {
+      return;
+    }
+    long waitNanos = nextWriteNanos - clock.getAsLong();
+    if (waitNanos > 0 && !hasFollowers && failed.isEmpty() && delivered.size() < ENOUGH) {
+      lead.wakeWithin(waitNanos);
+      return;
+    }
+    List<DeliveryId> first = delivered.subList(0, Math.min(delivered.size(), MAX_IN_COMMAND));
+    EndAttempts.Builder outcomes = EndAttempts.newBuilder().addAllDelivered(first);
+    first.clear();
+    failed.values().stream().limit(MAX_IN_COMMAND).forEach(outcomes::addFailed);
+    outcomes.getFailedList().forEach(attempt -> failed.remove(attempt.getId().getNumber()));
+    isWriting = true;
+    lead.whenDone(
+        log.watch(
+            lead.shard(),
+            lead.shard()
+                .write(Command.newBuilder().setEndAttempts(outcomes).build())
+                .thenApply(Results::done)),
+        done -> {
+          isWriting = false;
+          nextWriteNanos = clock.getAsLong() + GATHER_NANOS;
+        },
+        cause -> {
+          isWriting = false;
+          onFailure.run();
+        });
+  }
+}

@@ -1,0 +1,187 @@
+package io.troupe.sharding.internal.entity.delivery;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which attempt of a node begins next. Receivers take turns, and so do the shards that have
+ * something for one receiver. A node has only a few hundred attempts under way, so that a flood of
+ * timers leaves room for other commands. Belongs to the {@link LeaderWork}.
+ */
+final class Turns {
+  /** The attempts that a node has under way for one receiver and one {@link DueKind}. */
+  static final int WINDOW_OF_RECEIVER = 32;
+
+  /** An attempt that takes longer no longer keeps those of other receivers from beginning. */
+  private static final Duration SLOW = Duration.ofSeconds(1);
+
+  /** With its slow attempts, a window has at most so many times its size under way. */
+  private static final int SLOW_FACTOR = 8;
+
+  /** The shard of a queue. */
+  interface Sender {
+    /** Begins an attempt, and later calls {@link Turn#end}. */
+    void attempt(ReceiverQueue queue, ReceiverQueue.Item item, Turn turn);
+  }
+
+  /** Room for attempts, and the receivers that wait for it. */
+  private static final class Window {
+    private final int size;
+    private final Set<Receiver> line = new LinkedHashSet<>();
+    private final Set<Turn> recent = new LinkedHashSet<>();
+    private int underWay;
+
+    private Window(int size) {
+      this.size = size;
+    }
+
+    private boolean hasRoom(long nowNanos) {
+      if (recent.size() >= size) {
+        Turn oldest = recent.iterator().next();
+        if (nowNanos - oldest.beganNanos > SLOW.toNanos()) {
+          recent.remove(oldest);
+        }
+      }
+      return recent.size() < size && underWay < size * SLOW_FACTOR;
+    }
+  }
+
+  private static final class Receiver {
+    private final ReceiverQueue.Name name;
+
+    /** The queues that have a next delivery. */
+    private final Map<ReceiverQueue, Sender> ready = new LinkedHashMap<>(2);
+
+    private @Nullable Window waitsFor;
+    private int underWay;
+    private boolean hasHandledLast;
+
+    private Receiver(ReceiverQueue.Name name) {
+      this.name = name;
+    }
+  }
+
+  /** An attempt that is under way. */
+  final class Turn {
+    private final Receiver receiver;
+    private final Window window;
+    private final long beganNanos = clock.getAsLong();
+
+    private Turn(Receiver receiver, Window window) {
+      this.receiver = receiver;
+      this.window = window;
+    }
+
+    /** Returns whether further deliveries wait for the same receiver. */
+    boolean hasOthersBehind() {
+      return !receiver.ready.isEmpty();
+    }
+
+    void end(boolean isHandled) {
+      window.recent.remove(this);
+      window.underWay--;
+      receiver.underWay--;
+      receiver.hasHandledLast = isHandled;
+      lineUp(receiver);
+    }
+  }
+
+  // A receiver that is busy, stashes or fails takes no room from one that is idle.
+  private final Window idle = new Window(320);
+  private final Window busy = new Window(128);
+  private final Window stashing = new Window(512);
+  private final Window stashingForLong = new Window(512);
+  private final Window failing = new Window(128);
+  private final List<Window> windows = List.of(idle, busy, stashing, stashingForLong, failing);
+
+  private final Map<ReceiverQueue.Name, Receiver> receivers = new HashMap<>();
+  private final LongSupplier clock;
+  private final BiConsumer<Duration, Runnable> scheduler;
+  private boolean hasAlarm;
+
+  Turns(LongSupplier clock, BiConsumer<Duration, Runnable> scheduler) {
+    this.clock = clock;
+    this.scheduler = scheduler;
+  }
+
+  /** Call it after each change of a queue. */
+  void update(ReceiverQueue queue, Sender sender) {
+    Receiver receiver = receivers.computeIfAbsent(queue.name(), Receiver::new);
+    if (queue.next().isPresent()) {
+      receiver.ready.putIfAbsent(queue, sender);
+    } else {
+      receiver.ready.remove(queue);
+    }
+    lineUp(receiver);
+  }
+
+  private void lineUp(Receiver receiver) {
+    Window wanted =
+        receiver.ready.isEmpty() || receiver.underWay >= WINDOW_OF_RECEIVER
+            ? null
+            : windowOf(receiver);
+    if (receiver.waitsFor != null && !receiver.waitsFor.equals(wanted)) {
+      receiver.waitsFor.line.remove(receiver);
+    }
+    receiver.waitsFor = wanted;
+    if (wanted != null) {
+      wanted.line.add(receiver);
+    } else if (receiver.underWay == 0) {
+      receivers.remove(receiver.name);
+    }
+  }
+
+  private Window windowOf(Receiver receiver) {
+    ReceiverQueue.Item next = receiver.ready.keySet().iterator().next().next().orElseThrow();
+    if (next.delivery.getFailures() > 1 && !receiver.hasHandledLast) {
+      return next.isStashed ? stashingForLong : failing;
+    } else if (next.isStashed) {
+      return stashing;
+    }
+    return receiver.underWay == 0 ? idle : busy;
+  }
+
+  /** Begins all attempts for which there is room. */
+  void begin() {
+    boolean hasBegun;
+    do {
+      hasBegun = false;
+      for (Window window : windows) {
+        if (!window.line.isEmpty() && window.hasRoom(clock.getAsLong())) {
+          beginIn(window);
+          hasBegun = true;
+        } else if (!window.line.isEmpty() && !hasAlarm) {
+          hasAlarm = true;
+          scheduler.accept(SLOW.dividedBy(4), this::onAlarm);
+        }
+      }
+    } while (hasBegun);
+  }
+
+  private void onAlarm() {
+    hasAlarm = false;
+    begin();
+  }
+
+  /** The attempt changes its queue, which brings the queue and the receiver to the back. */
+  private void beginIn(Window window) {
+    Receiver receiver = window.line.iterator().next();
+    window.line.remove(receiver);
+    ReceiverQueue queue = receiver.ready.keySet().iterator().next();
+    Sender sender = Objects.requireNonNull(receiver.ready.remove(queue));
+    Turn turn = new Turn(receiver, window);
+    window.recent.add(turn);
+    window.underWay++;
+    receiver.underWay++;
+    sender.attempt(queue, queue.next().orElseThrow(), turn);
+  }
+}
