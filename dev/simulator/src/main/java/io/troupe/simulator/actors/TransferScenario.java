@@ -21,6 +21,7 @@ public final class TransferScenario {
   private final List<Outage> outages = new ArrayList<>();
   private final OptionalInt shardsOfRestore;
   private final boolean skipsTime;
+  private final boolean hasFanIn;
   private final boolean hasProjections;
   private final RandomGenerator random;
 
@@ -43,6 +44,7 @@ public final class TransferScenario {
             ? OptionalInt.of(List.of(2, 3, 5).get(random.nextInt(3)))
             : OptionalInt.empty();
     this.skipsTime = random.nextInt(10) > 0;
+    this.hasFanIn = !hasProjections && seed % 2 == 1;
   }
 
   public static TransferScenario draw(long seed) {
@@ -52,6 +54,10 @@ public final class TransferScenario {
   /** Draws the same faults as {@link #draw}, for a run that also has projections. */
   public static TransferScenario drawWithProjections(long seed) {
     return new TransferScenario(seed, true);
+  }
+
+  boolean hasFanIn() {
+    return hasFanIn;
   }
 
   boolean hasProjections() {

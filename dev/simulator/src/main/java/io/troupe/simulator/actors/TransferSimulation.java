@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * and the moving shards of an {@link EntitySimulation}, then outages, of which one may outlast the
  * receipts, and then perhaps a restore of a backup that was taken under load. {@link
  * TransferClients} and {@link TransferAudit} check the accounts (I39 to I42). After a quiet time,
- * no node may have a row (L11). {@link LeaseClients} compete for a lease all the while.
+ * no node may have a row (L11). {@link LeaseClients} compete for a lease all the while. With an odd
+ * seed, a {@link FanIn} lasts through the outages.
  */
 public final class TransferSimulation extends OutageWorld {
   /** As in transfers.conf. It outlasts the longest outage. */
@@ -49,6 +50,7 @@ public final class TransferSimulation extends OutageWorld {
   private final BackupOperator backups;
   private final LeaseClients leases;
   private final RandomGenerator whims;
+  private final FanIn fanIn;
   private final @Nullable ProjectedTotals totals;
 
   private final HandledCommands handled = new HandledCommands(this::count);
@@ -76,6 +78,7 @@ public final class TransferSimulation extends OutageWorld {
         new LeaseClients(this, seed.stream("leases"), scenario.first().plan().keepsClocks());
     this.totals =
         scenario.hasProjections() ? new ProjectedTotals(this, seed.stream("totals")) : null;
+    this.fanIn = new FanIn(this, seed.stream("fan-in"));
     this.whims = seed.stream("whims");
     this.hasHadFaults = !scenario.first().isCalm();
   }
@@ -97,6 +100,9 @@ public final class TransferSimulation extends OutageWorld {
   @Override
   NodeId start(NodeId node, ActorSystem<?> system) {
     TransferAccount.init(system, new Place(node, node(node).lives()));
+    if (scenario.hasFanIn()) {
+      fanIn.init(system);
+    }
     int life = node(node).lives();
     totals().ifPresent(it -> it.init(system, () -> isOver(node, life)));
     return node;
@@ -219,12 +225,19 @@ public final class TransferSimulation extends OutageWorld {
     clients.settle();
     totals().ifPresent(ProjectedTotals::erase);
     totals().ifPresent(it -> it.keepBusy(BURST.toNanos(), TRANSFERS_IN_BURST));
+    if (scenario.hasFanIn()) {
+      fanIn.begin();
+    }
     URI target = path("backups").toUri();
     for (Outage outage : scenario.outages()) {
       if (scenario.shardsOfRestore().isPresent()) {
         backups.take(target, false);
       }
       undergo(outage);
+    }
+    if (scenario.hasFanIn()) {
+      awaitLateRequests();
+      fanIn.end();
     }
     if (scenario.shardsOfRestore().isPresent()) {
       clients.forgetKeys();
@@ -280,6 +293,10 @@ public final class TransferSimulation extends OutageWorld {
   }
 
   private void countLongWaits(Outage outage) {
+    if (scenario.hasFanIn()) {
+      count(TransferCase.STASHED_FOR_TEN_MINUTES);
+      return;
+    }
     for (Shard shard : replicas().filter(it -> it.link().deliveries().sends() > 0).toList()) {
       count(
           outage.faults().contains(new StoreFault.ShardSilenced(shard.number()))
@@ -313,9 +330,7 @@ public final class TransferSimulation extends OutageWorld {
     for (int minute = 0; minute < 6 && clients.isAsking(); minute++) {
       passMinutes(1); // the leap below ends the keys that are older than ten minutes
     }
-    await(
-        () -> waiting(it -> isPutOffByWrongClock(it) ? 0 : it.sends()) == 0,
-        () -> "sends wait: " + deliveries());
+    await(() -> waiting(WaitingDeliveries::sends) == 0, () -> "sends wait: " + deliveries());
     Map<String, Book> books = Map.of();
     Map<String, Book> before;
     do {
@@ -330,17 +345,9 @@ public final class TransferSimulation extends OutageWorld {
     new TransferAudit(books, this::count).check();
   }
 
-  /** A next attempt that a clock has set while it was ahead comes late, as the manual says. */
-  private boolean isPutOffByWrongClock(WaitingDeliveries waiting) {
-    long longestPause = Duration.ofMinutes(1).toMillis();
-    return waiting.failing() > 0
-        && waiting.nextAttempt() > timeOfDayMillis(nodes().get(0)) + longestPause
-        && waiting.nextAttempt() <= latestTimeOfDayMillis() + longestPause;
-  }
-
   /** The time of day leaps on all nodes, beyond any that a wrong clock has shown. */
   private void leapBeyondAllTimers() {
-    if (waiting(it -> it.timers() + it.failing()) > 0 || leapt.isZero()) {
+    if (waiting(WaitingDeliveries::timers) > 0 || leapt.isZero()) {
       leapt =
           leapt
               .plusMillis(latestTimeOfDayMillis() - timeOfDayMillis(nodes().get(0)))

@@ -1,0 +1,137 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.simulator.InvariantViolation;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * More senders than a stash takes send to one of the {@link Tallies}, which stashes their commands
+ * through all outages of a {@link TransferSimulation}. Then a send ends the wait, and the receiver
+ * works slowly through its backlog. Checks fairness (L14), and the order of sends and timers.
+ */
+final class FanIn {
+  private static final String RECEIVER = "total";
+  private static final int SENDERS = 50;
+  private static final List<String> SENDS = List.of("gated ", "slow ");
+  private static final List<String> TIMERS = List.of("gated first", "gated second", "gated third");
+
+  /** Beside the backlog, another send or timer may take so many times as long as without one. */
+  private static final int TOLERANCE = 4;
+
+  private static final long SLACK_NANOS = Duration.ofMillis(300).toNanos();
+
+  /** The longest pause between two attempts, after the longest sleep of a leader. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(66);
+
+  private final TransferSimulation world;
+  private final RandomGenerator random;
+  private final Tallies tallies = new Tallies("tally");
+  private int probes;
+
+  FanIn(TransferSimulation world, RandomGenerator random) {
+    this.world = world;
+    this.random = random;
+  }
+
+  void init(ActorSystem<?> system) {
+    tallies.init(system);
+  }
+
+  /** Returns when the sends and timers are stored. Call it while there is no fault. */
+  void begin() {
+    for (String send : SENDS) {
+      Map<String, String> commands = new LinkedHashMap<>();
+      IntStream.range(0, SENDERS)
+          .forEach(i -> commands.put("sender" + i, "send " + RECEIVER + " " + send + i));
+      store(commands);
+    }
+    for (String timer : TIMERS) {
+      store(Map.of(RECEIVER, "timer " + 2_000 * TIMERS.indexOf(timer) + " " + timer));
+    }
+  }
+
+  /** Call it when the outages are over. */
+  void end() {
+    world.pass(LONGEST_PAUSE);
+    probe(); // starts the entities
+    long usualNanos = Math.max(probe(), probe());
+    long limitNanos = TOLERANCE * usualNanos + SLACK_NANOS;
+    store(Map.of("prober", "send " + RECEIVER + " open"));
+    require("the send that ends the wait", timeUntil(() -> got().contains("open")), limitNanos);
+    require("another send or timer", probe(), limitNanos);
+    int all = SENDERS * SENDS.size() + 2 * TIMERS.size() + 1;
+    if (got().size() < all) {
+      world.count(TransferCase.PASSED_A_BACKLOG);
+    }
+    while (got().size() < all) {
+      int before = got().size();
+      require(
+          "the next send to a receiver with room",
+          timeUntil(() -> got().size() > before),
+          limitNanos);
+    }
+    checkOrder();
+  }
+
+  /** Returns how long a timer takes, with the send that its command makes. */
+  private long probe() {
+    String note = "probe " + ++probes;
+    store(Map.of("prober", "timer 0 send idle " + note));
+    return timeUntil(() -> tallies.eventsOf("idle").contains(note));
+  }
+
+  private static void require(String what, long nanos, long limitNanos) {
+    if (nanos > limitNanos) {
+      throw new InvariantViolation(
+          "L14",
+          "%s has taken %s; the limit is %s"
+              .formatted(what, Duration.ofNanos(nanos), Duration.ofNanos(limitNanos)));
+    }
+  }
+
+  private void checkOrder() {
+    requireOnceInOrder("I41", TIMERS);
+    IntStream.range(0, SENDERS)
+        .forEach(i -> requireOnceInOrder("I40", SENDS.stream().map(send -> send + i).toList()));
+  }
+
+  private void requireOnceInOrder(String invariant, List<String> commands) {
+    List<String> found = got().stream().filter(commands::contains).toList();
+    if (!found.equals(commands)) {
+      throw new InvariantViolation(invariant, RECEIVER + " has got " + found + ", not " + commands);
+    }
+  }
+
+  private List<String> got() {
+    return tallies.eventsOf(RECEIVER);
+  }
+
+  private long timeUntil(BooleanSupplier reached) {
+    long began = world.time().nowNanos();
+    world.await(reached, () -> "the tallies stand still, and " + RECEIVER + " has " + got());
+    return world.time().nowNanos() - began;
+  }
+
+  /** Has each of some entities store a command. */
+  private void store(Map<String, String> commands) {
+    commands.forEach(this::insist);
+    world.runAll();
+    timeUntil(
+        () ->
+            commands.entrySet().stream()
+                .allMatch(it -> tallies.eventsOf(it.getKey()).contains(it.getValue())));
+  }
+
+  private void insist(String id, String command) {
+    if (!tallies.eventsOf(id).contains(command)) {
+      tallies.tell(world.anyProcess(random).system(), id, command);
+      world.time().after(Duration.ofSeconds(1).toNanos(), () -> insist(id, command));
+    }
+  }
+}

@@ -1,0 +1,253 @@
+package io.troupe.simulator.actors;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.troupe.simulator.Loss;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Sends and timers whose receivers are busy, stash them, or cannot be reached; in virtual time. */
+class BusyReceiversTest {
+  private final Tallies tallies = new Tallies("Tally");
+  private StoreWorld world;
+
+  @Test
+  @Tag("ci")
+  void a_backlog_delays_only_its_own_receiver() {
+    run(
+        "",
+        () -> {
+          fanIn(2_000, "add");
+          world.await("not all have sent", () -> !tallies.eventsOf("sender1999").isEmpty());
+          int before = tallies.eventsOf("total").size();
+
+          tell("a", "timer 0 ring");
+          tell("b", "send c hello");
+          while (tallies.eventsOf("a").size() + tallies.eventsOf("c").size() < 3
+              && tallies.eventsOf("total").size() < 2_000) {
+            world.pass(ofMillis(5));
+          }
+
+          assertThat(before).isLessThan(1_000);
+          assertThat(tallies.eventsOf("total").size() - before).isLessThan(50);
+          timeUntil("total", 2_000);
+        });
+  }
+
+  @Test
+  void a_receiver_that_stashes_gets_sends_as_quickly_as_plain_messages() {
+    run(
+        "",
+        () -> {
+          IntStream.range(0, 200).forEach(i -> tell("plain", "slow " + i));
+          Duration plain = timeUntil("plain", 200);
+
+          fanIn(200, "slow");
+
+          assertThat(timeUntil("total", 200)).isLessThan(plain.multipliedBy(13).dividedBy(10));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void sends_wait_in_a_stash_once_and_the_send_that_ends_their_wait_passes_them() {
+    run(
+        "pekko.persistence.typed.stash-capacity = 50",
+        () -> {
+          fanIn(100, "gated");
+          for (int minute = 0; minute < 25; minute++) {
+            tell("sender" + minute, "send total add " + minute); // waits behind its pair's first
+            tell("other" + minute, "send total note " + minute); // its receipt expires meanwhile
+            passMinute();
+          }
+          tell("total", "gated plain");
+          int starts = tallies.startsOf("total");
+
+          tell("other0", "send total open");
+          world.pass(ofSeconds(3));
+
+          assertThat(tallies.eventsOf("total")).contains("gated plain").hasSize(152);
+          assertThat(tallies.startsOf("total")).as("no write is refused").isEqualTo(starts);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_send_that_a_full_stash_drops_comes_again() {
+    run(
+        "pekko.persistence.typed.stash-capacity = 5",
+        () -> {
+          fanIn(10, "gated");
+          world.pass(ofSeconds(2));
+          tell("total", "open");
+
+          assertThat(timeUntil("total", 11)).isLessThan(ofSeconds(20));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_clock_that_was_ahead_puts_no_attempt_off() {
+    for (String level : List.of("", "troupe.compatibility.max-level = 3")) {
+      String total = "total" + level.length();
+      run(
+          level,
+          () -> {
+            tell("a", "send " + total + " gated");
+            tell("a", "send " + total + " next");
+            world.pass(ofSeconds(1));
+            world.setTimeOfDayError(0, Duration.ofHours(1));
+            world.pass(ofSeconds(3));
+            world.setTimeOfDayError(0, Duration.ZERO);
+            tell(total, "open");
+
+            assertThat(timeUntil(total, 3)).isLessThan(Duration.ofMinutes(1));
+          });
+    }
+  }
+
+  @Test
+  void timers_keep_their_order_when_their_type_starts_late() {
+    run(
+        "",
+        () -> {
+          tell("a", "timer 5000 open");
+          tell("a", "timer 10000 close");
+          world.pass(ofSeconds(1));
+          restartWithAnotherType();
+          world.pass(ofSeconds(8));
+          tallies.init(world.life(0).system());
+
+          timeUntil("a", 4);
+          assertThat(tallies.eventsOf("a")).endsWith("open", "close");
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void timers_keep_their_order_through_a_stash_and_pass_one_that_fails() {
+    run(
+        "",
+        () -> {
+          List<String> timers = IntStream.range(0, 80).mapToObj(i -> "slow " + i).toList();
+          tell("a", "timer 0 unhandled");
+          timers.forEach(timer -> tell("a", "timer 1000 " + timer));
+
+          timeUntil("a", 161);
+          assertThat(tallies.eventsOf("a")).containsSubsequence(timers);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_large_command_is_read_when_its_turn_has_come() {
+    run(
+        "",
+        () -> {
+          String large = "x".repeat(600);
+          tell("a", "timer 0 send total gated " + large);
+          world.pass(ofSeconds(1));
+          restartWithAnotherType();
+          tallies.init(world.life(0).system());
+          tell("total", "open");
+
+          timeUntil("total", 2);
+          assertThat(tallies.eventsOf("total")).endsWith("gated " + large);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void the_cause_is_logged_if_a_shard_cannot_store_the_outcome_of_an_attempt() {
+    Logger logger = (Logger) LoggerFactory.getLogger("io.troupe.sharding.internal.entity.delivery");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.list = new CopyOnWriteArrayList<>();
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.WARN);
+    try {
+      run(
+          "",
+          () -> {
+            tell("a", "send total unhandled");
+            world.pass(ofMillis(100));
+            world.all().get(0).disk().fill();
+
+            world.await(
+                "nothing is logged",
+                () ->
+                    lines.list.stream()
+                        .anyMatch(
+                            it ->
+                                it.getFormattedMessage()
+                                    .matches(".*its sends and timers.*hold-timeout.*")));
+          });
+    } finally {
+      logger.setLevel(null);
+      logger.detachAppender(lines);
+    }
+  }
+
+  private void restartWithAnotherType() {
+    world.all().get(0).crash(Loss.NOTHING);
+    world.all().get(0).restart();
+    new Tallies("Other").init(world.life(0).system());
+  }
+
+  /** The clock leaps over most of it. */
+  private void passMinute() {
+    world.pass(ofSeconds(2));
+    var clock = world.all().get(0).clock();
+    clock.freeze();
+    world.pass(ofSeconds(56));
+    clock.jump(ofSeconds(56).toNanos());
+    clock.thaw();
+    world.pass(ofSeconds(2));
+  }
+
+  private void fanIn(int senders, String command) {
+    for (int i = 0; i < senders; i++) {
+      tell("sender" + i, "send total " + command + " " + i);
+    }
+  }
+
+  private void tell(String id, String command) {
+    tallies.tell(world.life(0).system(), id, command);
+    world.runAll();
+  }
+
+  private Duration timeUntil(String id, int events) {
+    long began = world.time().nowNanos();
+    world.await(
+        () -> tallies.eventsOf(id).size() >= events,
+        () -> id + " has only " + tallies.eventsOf(id).size() + " events");
+    assertThat(tallies.eventsOf(id)).hasSize(events).doesNotHaveDuplicates();
+    return Duration.ofNanos(world.time().nowNanos() - began);
+  }
+
+  private void run(String settings, Runnable test) {
+    new StoreWorld(
+            1,
+            "ring",
+            "troupe.sharding { founding-nodes = [n1], replicas = 1 }\n" + settings,
+            entity -> Behaviors.ignore(),
+            started -> {
+              world = started;
+              tallies.init(world.life(0).system());
+              test.run();
+            })
+        .run();
+  }
+}
