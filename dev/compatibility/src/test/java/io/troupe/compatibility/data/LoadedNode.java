@@ -64,6 +64,10 @@ final class LoadedNode {
     try {
       ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "stored", config);
       Entities.init(system, name -> {});
+      if (Boolean.getBoolean(Courier.PROPERTY)) {
+        Courier.init(system);
+        Courier.keepSending(system);
+      }
       new LoadedNode(system, outcomesOf(directory, number)).startClients();
     } catch (RuntimeException refused) {
       refused.printStackTrace();

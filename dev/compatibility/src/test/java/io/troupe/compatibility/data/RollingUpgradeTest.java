@@ -50,6 +50,7 @@ class RollingUpgradeTest {
   private final Map<Integer, JvmProcess> running = new HashMap<>();
   private final List<JvmGroup> started = new ArrayList<>();
   private Engine engine;
+  private boolean hasSends;
 
   @AfterEach
   void end_the_processes() {
@@ -68,6 +69,7 @@ class RollingUpgradeTest {
   void no_request_fails_and_the_way_back_is_open_until_the_level_rises(Release release, Engine used)
       throws Exception {
     engine = used;
+    hasSends = release.level() >= 3;
     List<Path> released = release.classPath();
     List<Path> today = Release.todaysClassPath();
     String held = "-Dtroupe.compatibility.max-level=" + release.level();
@@ -117,6 +119,7 @@ class RollingUpgradeTest {
     ports.forEach(port -> arguments.add(port.toString()));
     List<String> options = new ArrayList<>(Release.JVM_OPTIONS);
     options.add("-Dtests.log=INFO");
+    options.add("-D" + Courier.PROPERTY + "=" + hasSends);
     options.addAll(List.of(properties));
     String name = "node-" + node;
     JvmSpec spec =
@@ -157,6 +160,9 @@ class RollingUpgradeTest {
   private void assertAllIsStored() {
     try (Systems nodes = new Systems(directory, engine, Entities.settings(engine))) {
       NODES.forEach(node -> Entities.init(nodes.start(node), name -> {}));
+      if (hasSends) {
+        NODES.forEach(node -> Courier.init(nodes.system(node)));
+      }
       for (String notebook : Notebooks.NAMES) {
         String prefix = LoadedNode.ACKNOWLEDGED + " " + notebook + " ";
         List<String> acknowledged =
@@ -169,6 +175,9 @@ class RollingUpgradeTest {
             .as("the lines of %s", notebook)
             .doesNotHaveDuplicates()
             .containsAll(acknowledged);
+      }
+      if (hasSends) {
+        Courier.assertAllArrives(nodes.system(1));
       }
     }
   }
