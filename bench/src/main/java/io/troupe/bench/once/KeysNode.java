@@ -113,7 +113,9 @@ final class KeysNode implements ForkedJvm.Program, Wallet.Listener {
         .init(
             Entity.of(
                 Wallet.ONCE,
-                it -> new Wallet(PersistenceId.of(Wallet.ONCE.name(), it.getEntityId()), listener)),
+                it ->
+                    Wallet.create(
+                        PersistenceId.of(Wallet.ONCE.name(), it.getEntityId()), listener)),
             Wallet.EFFECTS);
     return nodes;
   }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
     name = "once",
     description = {
       "Compares asks with a key, and transfers by sends, with plain asks that persist, on three",
-      "nodes in this JVM. Then measures many keys, timers that are due together, and timers that",
-      "wait."
+      "nodes in this JVM. Then measures many keys, timers that are due together, timers that",
+      "wait, a receiver that stashes, and a receiver with a backlog."
     })
 public final class OnceBenchmark extends Benchmark {
   private static final double WARM_UP_TURN_SECONDS = 2;
@@ -24,7 +24,9 @@ public final class OnceBenchmark extends Benchmark {
     RATES,
     KEYS,
     DUE,
-    WAITING
+    WAITING,
+    STASH,
+    BACKLOG
   }
 
   @Option(names = "--phases", split = ",", description = "What is measured.")
@@ -44,7 +46,7 @@ public final class OnceBenchmark extends Benchmark {
 
   @Option(
       names = "--rounds",
-      description = "Turns of each kind in RATES, and of each store in KEYS.")
+      description = "Turns of each kind in RATES and STASH, and of each store in KEYS.")
   private int rounds = 5;
 
   @Option(names = "--seconds", description = "Of a turn in RATES.")
@@ -63,6 +65,9 @@ public final class OnceBenchmark extends Benchmark {
 
   @Option(names = "--waiting", description = "The timers that wait.")
   private int waiting = 1_000_000;
+
+  @Option(names = "--backlogs", split = ",", description = "The sends that wait for one receiver.")
+  private List<Integer> backlogs = List.of(0, 20_000, 200_000);
 
   @Option(names = "--idle", description = "Seconds for which the idle CPU is measured.")
   private int idle = 10;
@@ -95,6 +100,13 @@ public final class OnceBenchmark extends Benchmark {
       if (phases.contains(Phase.WAITING)) {
         timers.compareWaiting(waiting, idle);
       }
+      BusyReceivers busy = new BusyReceivers(wallets);
+      if (phases.contains(Phase.STASH)) {
+        busy.compareStashing(rounds);
+      }
+      if (phases.contains(Phase.BACKLOG)) {
+        busy.compareBacklogs(backlogs);
+      }
       wallets.requireAllEvents();
     }
     return true;
@@ -105,6 +117,7 @@ public final class OnceBenchmark extends Benchmark {
     requireAtLeast(0, "--warm-up", List.of(warmUp));
     requireAtLeast(1, "--rounds", List.of(rounds));
     requireAtLeast(1, "--keys", List.of(keys));
+    requireAtLeast(0, "--backlogs", backlogs);
     requireAtLeast(1, "--idle", List.of(idle));
     requireAtLeast(10, "--due", List.of(due));
     requireAtLeast(1_000, "--waiting", List.of(waiting));

@@ -2,10 +2,15 @@ package io.troupe.bench.once;
 
 import io.troupe.sharding.DurableEffects;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
@@ -21,6 +26,7 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
           .on(
               Paid.class,
               (events, paid, out) -> out.send(ONCE, paid.to(), new Credit(paid.caller())))
+          .on(Fed.class, (events, fed, out) -> out.send(ONCE, fed.to(), new Take(fed.restMillis())))
           .on(
               Scheduled.class,
               (events, set, out) -> {
@@ -42,6 +48,14 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
   /** A send. */
   record Credit(int caller) implements Command {}
 
+  /** Sends a {@link Take}, and stops the entity. */
+  record Feed(String to, int restMillis, ActorRef<Reply> replyTo) implements Command {}
+
+  /** After this command, the entity stashes further ones of its kind for a while. */
+  record Take(int restMillis) implements Command {}
+
+  private record Rested() implements Command {}
+
   /** Sets timers that are due at one time of day, and stops the entity. */
   record Schedule(int timers, long due, ActorRef<Reply> replyTo) implements Command {}
 
@@ -59,6 +73,8 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
 
   record Paid(String to, int caller) implements Event {}
 
+  record Fed(String to, int restMillis) implements Event {}
+
   record Scheduled(int timers, long due) implements Event {}
 
   /** Is told of the sends and timers whose events are stored. Called on any thread. */
@@ -66,12 +82,21 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
     void credited(int caller);
 
     void rung();
+
+    default void taken() {}
   }
 
   private final Listener listener;
+  private final ActorRef<Command> self;
+  private boolean isResting;
 
-  Wallet(PersistenceId id, Listener listener) {
+  static Behavior<Command> create(PersistenceId id, Listener listener) {
+    return Behaviors.setup(context -> new Wallet(id, listener, context.getSelf()));
+  }
+
+  private Wallet(PersistenceId id, Listener listener, ActorRef<Command> self) {
     super(id);
+    this.self = self;
     this.listener = listener;
   }
 
@@ -103,9 +128,38 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
                     .persist(new Scheduled(it.timers(), it.due()))
                     .thenStop()
                     .thenReply(it.replyTo(), Reply::new))
+        .onCommand(
+            Feed.class,
+            it ->
+                Effect()
+                    .persist(new Fed(it.to(), it.restMillis()))
+                    .thenStop()
+                    .thenReply(it.replyTo(), Reply::new))
+        .onCommand(
+            Take.class,
+            it ->
+                isResting
+                    ? Effect().stash()
+                    : Effect().persist(new Added(1)).thenRun(() -> rest(it.restMillis())))
+        .onCommand(
+            Rested.class,
+            it -> {
+              isResting = false;
+              return Effect().none().thenUnstashAll();
+            })
         .onCommand(Ring.class, it -> Effect().persist(new Added(1)).thenRun(listener::rung))
         .onCommand(Count.class, it -> Effect().stop().thenReply(it.replyTo(), Reply::new))
         .build();
+  }
+
+  /** Pekko's scheduler would round the time up to its tick. */
+  private void rest(int millis) {
+    listener.taken();
+    isResting = millis > 0;
+    if (isResting) {
+      CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(() -> self.tell(new Rested()));
+    }
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
@@ -55,6 +56,7 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
   private final List<ReplicatedSharding> shardings;
   private final AtomicReferenceArray<CompletableFuture<Boolean>> credits;
   private final LongAdder rings = new LongAdder();
+  private final LongAdder takes = new LongAdder();
   private final LongAdder callersKeys = new LongAdder();
 
   /** The events of the callers' wallets that were acknowledged. */
@@ -90,8 +92,8 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
     return Nodes.start("wallets", spec.ports().get(node), settings);
   }
 
-  private Wallet create(EntityContext<Wallet.Command> entity) {
-    return new Wallet(
+  private Behavior<Wallet.Command> create(EntityContext<Wallet.Command> entity) {
+    return Wallet.create(
         PersistenceId.of(entity.getEntityTypeKey().name(), entity.getEntityId()), this);
   }
 
@@ -156,6 +158,15 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
   @Override
   public void rung() {
     rings.increment();
+  }
+
+  @Override
+  public void taken() {
+    takes.increment();
+  }
+
+  long takes() {
+    return takes.sum();
   }
 
   /** Returns the timers that have taken effect so far. */
