@@ -50,23 +50,35 @@ final class StoreIdentity {
 
   /**
    * Takes a peer's answer, and returns whether this node has founded a second store: voters of an
-   * older store list it, and are a majority together with it. So one forgotten node does not end a
-   * restored cluster. A store of one node yields whatever its age, as its clock may have been
-   * wrong.
+   * older store list it, and are a majority together with it. A store of one node yields whatever
+   * its age, as its clock may have been wrong.
    */
   boolean isSecondStore(NodeId self, RingState own, NodeId peer, KnownStore other) {
     ofPeers.put(peer, other);
+    List<NodeId> witnesses =
+        other.voters().stream()
+            .filter(
+                it ->
+                    answerOf(it, other.foundedMillis())
+                        .filter(KnownStore::listsFounder)
+                        .isPresent())
+            .toList();
     return own.hasTable()
         && other.foundedMillis() != own.getFoundedMillis()
         && (other.foundedMillis() < own.getFoundedMillis() || own.getMembersCount() == 1)
         && other.voters().contains(peer)
-        && Majority.of(
-            other.voters(),
-            voter ->
-                voter.equals(self)
-                    || answerOf(voter, other.foundedMillis())
-                        .filter(KnownStore::listsFounder)
-                        .isPresent());
+        && (witnesses.size() > 1 || isOneLostDisk(self, own, other))
+        && Majority.of(other.voters(), voter -> voter.equals(self) || witnesses.contains(voter));
+  }
+
+  /**
+   * Returns whether the loss of this node's disk alone explains the two stores. If not, a single
+   * voter may be the forgotten rest of a lost cluster, and must not end the restored one.
+   */
+  private static boolean isOneLostDisk(NodeId self, RingState own, KnownStore other) {
+    return own.getFounding().getMembersCount() == 1
+        && RingRecords.nodes(own.getMembersList()).stream()
+            .noneMatch(member -> !member.equals(self) && other.voters().contains(member));
   }
 
   /** Returns whether two states belong to different stores. */

@@ -26,14 +26,14 @@ class StoreIdentityTest {
     return letters.chars().mapToObj(letter -> new NodeId(Character.toString(letter))).toList();
   }
 
-  private static RingState store(long founded, String founder, String voters) {
+  private static RingState store(long founded, String founders, String voters) {
     RingState.Builder state =
         RingState.newBuilder()
             .setFoundedMillis(founded)
             .setTable(Table.getDefaultInstance())
             .setFounding(
                 RingRecords.founding(
-                    List.of(RingMember.of(new NodeId(founder))), KeySpace.of(2), 3));
+                    ids(founders).stream().map(RingMember::of).toList(), KeySpace.of(2), 3));
     ids(voters)
         .forEach(
             it -> state.addKeepers(it.value()).addMembers(RingRecords.record(RingMember.of(it))));
@@ -72,6 +72,17 @@ class StoreIdentityTest {
                 .anyMatch(peer -> identity.isSecondStore(A, store(20, "a", members), peer, other)))
         .as(name)
         .isEqualTo(stops);
+  }
+
+  /** The old store has lost two of its three voters, and so a backup was restored. */
+  @ParameterizedTest(name = "founders {0}, members {1}, old voters {2}")
+  @CsvSource({"abc, abc, abd", "abc, abc, ade", "a, abc, abd"})
+  void the_last_voter_of_a_lost_store_does_not_end_the_restored_one(
+      String founders, String members, String oldVoters) {
+    KnownStore lost = KnownStore.of(store(10, founders, oldVoters), A);
+
+    assertThat(identity.isSecondStore(A, store(20, founders, members), new NodeId("d"), lost))
+        .isFalse();
   }
 
   @Test
