@@ -181,13 +181,33 @@ class LateTypesTest {
           restart(world, 3);
           late.keepSendingFrom(0);
           admin.admit(fourth);
-          world.pass(ofSeconds(15));
+          world.pass(ofSeconds(45));
+          assertThat(late.longestWait()).isLessThan(ofSeconds(2));
+          assertThat(world.problemsAt(0)).anyMatch(it -> it.contains("[n4] lack entity types"));
           late.startTypeOn(3);
 
           world.await(
               "the node gets no shard",
               () -> world.shardsAt(0).stream().anyMatch(it -> it.nodes().contains(fourth)));
           assertThat(late.longestWait()).isLessThan(ofSeconds(2));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_drained_node_gives_up_its_shards_although_it_alone_has_a_busy_type() {
+    run(
+        3,
+        "troupe.sharding.replicas = 1",
+        world -> {
+          new Callers(world, "Removed").startTypeOn(0).keepSendingFrom(0);
+          NodeId first = world.nodes().get(0);
+
+          ShardingAdmin.get(world.life(0).system()).drain(first);
+
+          world.await(
+              "the node keeps a shard",
+              () -> world.shardsAt(1).stream().noneMatch(it -> it.nodes().contains(first)));
         });
   }
 

@@ -74,6 +74,11 @@ record LeaderChoice(
         || targets.stream().noneMatch(changedLately::contains);
   }
 
+  /** Returns whether each of the nodes lacks a type that gets messages here, in this shard. */
+  boolean allLackAnAskedType(int shard, List<NodeId> nodes) {
+    return nodes.stream().allMatch(it -> rank(it, self, shard, Need.ASKED) == Rank.LACKS_A_TYPE);
+  }
+
   /** Returns the types in use in a shard that this node lacks and another node has. */
   Stream<String> lacking(int shard) {
     return uses.stream()

@@ -65,6 +65,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   private final TimerScheduler<Event> timers;
   private final HealthLog healthLog;
   private Placement placement;
+  private volatile List<String> problems = List.of();
 
   private PlacementActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
     super(context);
@@ -72,6 +73,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     this.timers = timers;
     this.placement = setup.placement();
     this.healthLog = new HealthLog(setup.self());
+    setup.types().problems().add("the moves", () -> problems);
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
   }
 
@@ -100,6 +102,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   }
 
   private Behavior<Event> onTick() {
+    problems = waitingMoves();
     healthLog.check(setup.health().apply(placement));
     placeShards();
     placeRing();
@@ -137,7 +140,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     List<NodeId> target = placement.moves().getOrDefault(shard, placement.nodesOf(shard));
     boolean hasArrived =
         found.status().isPresent()
-            && (target.contains(setup.self()) || setup.types().choice().mayMove(shard, target))
+            && (target.contains(setup.self()) || mayLeave(shard, target))
             && setup.replicas().get(shard).moveTo(target, found.status().get());
     if (hasArrived && placement.moves().containsKey(shard)) {
       setup.ring().finished(shard, target);
@@ -145,6 +148,36 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       timers.startSingleTimer(new CheckMove(shard), WHILE_MOVING);
     }
     return this;
+  }
+
+  private boolean mayLeave(int shard, List<NodeId> target) {
+    LeaderChoice choice = setup.types().choice();
+    return choice.mayMove(shard, target) && !waitsForAskedType(shard, choice);
+  }
+
+  /**
+   * A move that only spreads the shards can wait for a type without a limit. While a node must be
+   * replaced, no move does so, as it would take the turn of a move that is needed.
+   */
+  private boolean waitsForAskedType(int shard, LeaderChoice choice) {
+    List<NodeId> target = placement.moves().get(shard);
+    return target != null
+        && choice.allLackAnAskedType(shard, target)
+        && placement.nodes().size() == placement.members().size();
+  }
+
+  private List<String> waitingMoves() {
+    return placement.moves().entrySet().stream()
+        .filter(move -> setup.replicas().get(move.getKey()).leads())
+        .filter(move -> waitsForAskedType(move.getKey(), setup.types().choice()))
+        .map(
+            move ->
+                ("a shard does not move, because the nodes %s lack entity types that get messages:"
+                        + " start the types there, or drain or stop node %s")
+                    .formatted(move.getValue(), setup.self()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private Behavior<Event> onCheckMove(int shard) {

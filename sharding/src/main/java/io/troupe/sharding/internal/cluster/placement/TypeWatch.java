@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.Candidate;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.UsedTypes;
 import io.troupe.sharding.internal.common.UsedTypes.Use;
 import java.time.Duration;
@@ -45,6 +46,11 @@ public final class TypeWatch {
     this.health = health;
     this.used = used;
     health.notes().listen(UseNote.TOPIC, this::onNote);
+  }
+
+  /** Returns where to report what waits for a type. */
+  ProblemSources problems() {
+    return health.problems();
   }
 
   private synchronized void onNote(NodeId sender, String text) {
