@@ -139,6 +139,21 @@ class SlowStopsTest {
         });
   }
 
+  @Test
+  @Tag("ci")
+  void an_added_type_does_not_wait_for_the_full_time_of_slow_workers() {
+    run(
+        world -> {
+          restart(world, node -> startWorkers(world, node, "slow", ofSeconds(30)));
+          world.await("no hand-over begins", () -> stopsBegun > 0);
+
+          Callers added = new Callers(world, "Added").startTypeOn(1).keepSendingFrom(1);
+          world.pass(ofSeconds(13));
+
+          assertThat(added.longestWait()).isLessThan(ofSeconds(8));
+        });
+  }
+
   private static int workersOn(StoreWorld world, int node, String name) {
     return StoreNode.get(world.life(node).system())
         .shards()

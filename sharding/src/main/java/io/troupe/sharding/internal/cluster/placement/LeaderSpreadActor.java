@@ -19,6 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +64,9 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     private final HandOverAttempts attempts = new HandOverAttempts();
     private boolean isHere;
     private long sinceNanos;
+
+    /** The offer for which entities stop with their full time. An urgent offer takes its place. */
+    private @Nullable Offer preparing;
 
     private Lead(Shard shard) {
       this.shard = shard;
@@ -161,7 +165,8 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     Lead lead = offer.lead();
     return lead.isHere
         && (offer.isUrgent() || !hasJustWon(lead))
-        && lead.attempts.isDue(offer.target(), surroundings.nanoTime());
+        && ((offer.isUrgent() && lead.preparing != null)
+            || lead.attempts.isDue(offer.target(), surroundings.nanoTime()));
   }
 
   private void askForLag(Offer offer) {
@@ -183,6 +188,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     }
     Shard shard = offer.lead().shard;
     offer.lead().attempts.begin(offer.target());
+    offer.lead().preparing = offer.isUrgent() ? null : offer;
     if (offer.isUrgent()) {
       shard.group().transferLeadership(Optional.of(offer.target()));
     } else {
@@ -198,6 +204,10 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
 
   private Behavior<Event> onPrepared(Prepared prepared) {
     Offer offer = prepared.offer();
+    if (!offer.equals(offer.lead().preparing)) {
+      return this;
+    }
+    offer.lead().preparing = null;
     if (prepared.haveAllStopped()) {
       offer.lead().shard.group().transferLeadership(Optional.of(offer.target()));
     } else {
