@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class Deployment implements AutoCloseable {
   private final TestCluster cluster;
-  private final LoadBalancer balancer = new LoadBalancer();
+  private final LoadBalancer balancer = new LoadBalancer(this::isReady);
   private final Map<String, ReleaseClassLoader> loaded = new HashMap<>();
 
   private Deployment(TestCluster cluster) {
@@ -58,6 +58,9 @@ public final class Deployment implements AutoCloseable {
     String seeds = runningNodesAsSeeds();
     Map<String, CompletionStage<Optional<Object>>> started = new LinkedHashMap<>();
     for (String node : nodes) {
+      if (!cluster.running().contains(node)) {
+        balancer.forget(node); // it may have ended by itself
+      }
       ReleaseClassLoader classes = release.load();
       ActorSystem<?> system = Waiting.get(runWith(classes, () -> cluster.start(node, seeds)));
       Optional.ofNullable(loaded.put(node, classes)).ifPresent(ReleaseClassLoader::close);
@@ -72,6 +75,11 @@ public final class Deployment implements AutoCloseable {
               List::isEmpty);
           application.ifPresent(it -> balancer.add(node, it));
         });
+  }
+
+  private boolean isReady(String node) {
+    return cluster.running().contains(node)
+        && StoreReadiness.objections(cluster.system(node)).isEmpty();
   }
 
   /** The founding nodes may all have been replaced. */

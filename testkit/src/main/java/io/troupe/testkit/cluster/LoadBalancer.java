@@ -22,10 +22,19 @@ final class LoadBalancer {
   private record Target(String node, Object application, AtomicInteger openCalls) {}
 
   private final List<Target> targets = new ArrayList<>();
+  private final Predicate<String> isReady;
   private long turn;
 
-  synchronized void add(String node, Object application) {
+  LoadBalancer(Predicate<String> isReady) {
+    this.isReady = isReady;
+  }
+
+  /** Takes a node out without waiting for its calls. */
+  synchronized void forget(String node) {
     targets.removeIf(target -> target.node().equals(node));
+  }
+
+  synchronized void add(String node, Object application) {
     targets.add(new Target(node, application, new AtomicInteger()));
   }
 
@@ -49,8 +58,8 @@ final class LoadBalancer {
           }
           return call(
               Waiting.untilPresent(
-                  "a running node whose start method has returned an object to call",
-                  () -> begin(nodes)),
+                  "a ready node whose start method has returned an object to call",
+                  () -> begin(nodes.and(isReady))),
               method,
               arguments);
         };

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys outlive a release of the application, on one node. */
+/** Keys outlive a release of the application, and a deployment serves its clients. */
 class NextReleaseTest {
   private static Path lastRelease;
   private static Path thisBuild;
@@ -75,6 +75,20 @@ class NextReleaseTest {
       }
       assertThatThrownBy(() -> get(till.count("count", "Total", "other", 31)))
           .hasCauseInstanceOf(KeyReusedException.class);
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_node_that_has_ended_by_itself_gets_no_calls() {
+    try (Deployment deployment = Deployment.start(nodes.size(3), release(lastRelease))) {
+      Client till = deployment.client(Client.class);
+
+      deployment.cluster().stop("node-3");
+
+      for (long call = 1; call <= 3; call++) {
+        assertThat(get(till.count("count-" + call, "Total", "calls", 1))).isEqualTo(call);
+      }
     }
   }
 
