@@ -64,7 +64,8 @@ final class LateKeys {
       case "class", "lease-class" ->
           keys.require(
               isClass(keys.text(key)), key, "name a class on the class path, or leave the key out");
-      case "throughput", "parallelism-min", "max-failures" -> keys.number(key, 0);
+      case "throughput" -> keys.number(key);
+      case "parallelism-min", "max-failures" -> keys.number(key, 0);
       case "parallelism-max" -> keys.number(key, 1);
       case "parallelism-factor" -> keys.factor(key);
       case "fixed-pool-size" -> {
@@ -74,7 +75,12 @@ final class LateKeys {
       }
       case "max-wait", "blocked-after", "call-timeout", "reset-timeout" ->
           keys.duration(key, Duration.ZERO);
-      case "plugin-dispatcher", "replay-dispatcher", "read-dispatcher", "io-dispatcher" ->
+      case "plugin-dispatcher" -> // empty for Pekko's default dispatcher
+          keys.require(
+              keys.text(key).isEmpty() || exists(keys.text(key)),
+              key,
+              "name the section of a dispatcher");
+      case "replay-dispatcher", "read-dispatcher", "io-dispatcher" ->
           keys.require(exists(keys.text(key)), key, "name the section of a dispatcher");
       case "journal-plugin" -> requireJournal(key);
       case "write-plugin" -> {

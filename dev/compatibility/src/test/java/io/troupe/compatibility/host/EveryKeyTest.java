@@ -78,9 +78,21 @@ class EveryKeyTest {
     Stream<Map.Entry<String, ConfigValue>> amounts =
         keys()
             .filter(it -> amount.matcher(it.getValue().unwrapped().toString()).matches())
+            .filter(it -> !it.getKey().endsWith(".throughput")) // Pekko allows any
             .filter(it -> !TAKE_ANY_NUMBER.contains(it.getKey()));
 
     assertThat(faults(amounts, "-1")).isEmpty();
+  }
+
+  @Test
+  void unusual_values_that_pekko_gives_a_meaning_are_accepted() {
+    assertThat(
+            Stream.of(
+                    "troupe.io-dispatcher.throughput = -1",
+                    "troupe.sharding.journal.plugin-dispatcher = \"\"",
+                    "troupe.sharding.journal.circuit-breaker.call-timeout = 0s")
+                .flatMap(setting -> refusalOf(setting).stream()))
+        .isEmpty();
   }
 
   @Test
