@@ -30,6 +30,10 @@ public final class CounterService implements Callable<Long> {
 
   private record Add(ActorRef<Long> replyTo) {}
 
+  public static void main(String[] arguments) {
+    System.out.println("the count is " + new CounterService().call());
+  }
+
   /** Starts, adds one, stops, and returns the count. */
   @Override
   public Long call() {

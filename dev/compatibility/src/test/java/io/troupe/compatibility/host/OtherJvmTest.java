@@ -3,12 +3,14 @@ package io.troupe.compatibility.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.ReplicatedSharding;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OtherJvmTest {
   /** What Pekko Persistence needs, and {@code java.xml} for Logback. */
   private static final String MODULES = "--limit-modules=java.logging,java.xml,jdk.unsupported";
+
+  private static final String CLASS_PATH = System.getProperty("java.class.path");
 
   @TempDir private Path directory;
 
@@ -66,17 +70,51 @@ class OtherJvmTest {
     }
   }
 
+  @Test
+  void a_service_starts_with_the_store_on_the_module_path() throws Exception {
+    Path classes =
+        Path.of(
+            ReplicatedSharding.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path jar = directory.resolve("store.jar");
+    if (Files.isDirectory(classes)) {
+      ToolProvider.findFirst("jar")
+          .orElseThrow()
+          .run(System.out, System.err, "c0f", jar.toString(), "-C", classes.toString(), ".");
+    } else {
+      Files.copy(classes, jar);
+    }
+
+    assertThat(
+            java(
+                List.of("--module-path=" + jar, "--add-modules=ALL-MODULE-PATH"),
+                "-cp",
+                classPathOfService(),
+                CounterService.class.getName()))
+        .contains("the count is 1");
+  }
+
   private String run(int times, String... options) throws Exception {
-    String classPath = System.getProperty("java.class.path");
-    String ofService =
-        Stream.of(classPath.split(File.pathSeparator))
-            .filter(entry -> !entry.matches(".*\\b(management|app|demo)(\\Wtarget|[-_]\\d).*"))
-            .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + directory));
+    return java(
+        List.of(options),
+        "-cp",
+        CLASS_PATH,
+        Reloader.class.getName(),
+        classPathOfService(),
+        "" + times);
+  }
+
+  private String classPathOfService() {
+    return Stream.of(CLASS_PATH.split(File.pathSeparator))
+        .filter(entry -> !entry.matches(".*\\b(management|app|demo)(\\Wtarget|[-_]\\d).*"))
+        .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + directory));
+  }
+
+  private String java(List<String> options, String... arguments) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of(options));
-    command.addAll(List.of("-cp", classPath, Reloader.class.getName(), ofService, "" + times));
+    command.addAll(options);
+    command.addAll(List.of(arguments));
     Path log = directory.resolve("output");
     Process jvm =
         new ProcessBuilder(command)

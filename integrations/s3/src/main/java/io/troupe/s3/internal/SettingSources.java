@@ -34,7 +34,8 @@ final class SettingSources {
 
   /** The operator's command runs without it. */
   private static boolean hasConfigLibrary() {
-    return SettingSources.class.getResource("/com/typesafe/config/Config.class") != null;
+    return SettingSources.class.getClassLoader().getResource("com/typesafe/config/Config.class")
+        != null;
   }
 
   /** A class of its own, which is loaded only if the library is there. */

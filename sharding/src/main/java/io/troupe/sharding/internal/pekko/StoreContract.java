@@ -67,7 +67,9 @@ public enum StoreContract {
   private enum Artifact {
     SHARDING(true),
     PERSISTENCE_TYPED(
-        Artifact.class.getResource("/org/apache/pekko/persistence/typed/PersistenceId.class")
+        Artifact.class
+                .getClassLoader()
+                .getResource("org/apache/pekko/persistence/typed/PersistenceId.class")
             != null);
 
     private final boolean isPresent;
