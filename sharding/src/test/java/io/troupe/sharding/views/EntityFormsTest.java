@@ -5,8 +5,13 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigUtil;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
@@ -18,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -64,8 +71,9 @@ class EntityFormsTest {
   private static final Map<String, Form> FORMS = forms();
 
   private static TestCluster cluster;
+  private static AdminResult<Rehearsal.Result> rehearsed;
 
-  private interface Form extends Function<PersistenceId, Behavior<Write>> {}
+  interface Form extends Function<PersistenceId, Behavior<Write>> {}
 
   private static Map<String, Form> forms() {
     Map<String, Form> forms = new LinkedHashMap<>();
@@ -95,29 +103,62 @@ class EntityFormsTest {
     forms.put(
         "around outside",
         id -> DurableEffects.around(supervised(Behaviors.logMessages(new Diary(id)))));
+    ManualForms.all()
+        .forEach(
+            (name, form) -> {
+              forms.put(name, form);
+              forms.put("start of " + name, id -> supervised(started(form.apply(id))));
+            });
     return forms;
   }
 
   /** Each entity writes without a view first, so that its row must come from a build. */
   @BeforeAll
   static void start(@TempDir Path directory) {
-    Entity<Write, ?> entity =
-        Entity.of(
-            TYPE,
-            it ->
-                FORMS.get(it.getEntityId()).apply(PersistenceId.of(TYPE.name(), it.getEntityId())));
+    Entity<Write, ?> entity = Entity.of(TYPE, it -> create(it.getEntityId()));
     cluster = TestCluster.in(directory).size(1).settings(SETTINGS).start();
     sharding().init(entity);
     for (String form : FORMS.keySet()) {
       get(sharding().entityRefFor(TYPE, form).<String>ask(to -> new Write("a", to), PATIENCE));
     }
     cluster.stop("node-1");
-    cluster.start("node-1", "");
+    cluster.start(
+        "node-1",
+        "troupe.persistence.leveldb { journal.dir = %s, snapshot-store.dir = %s }"
+            .formatted(
+                ConfigUtil.quoteString(directory.resolve("journal").toString()),
+                ConfigUtil.quoteString(directory.resolve("snapshots").toString())));
+    rehearsed = rehearseWithACopy();
     sharding()
         .init(
             entity,
             DurableEffects.none(TYPE)
-                .view(TEXTS, (text, rows) -> rows.put(ViewKey.of("all"), (String) text)));
+                .view(TEXTS, (text, rows) -> rows.put(ViewKey.of("all"), text.toString())));
+  }
+
+  private static Behavior<Write> create(String form) {
+    return FORMS.get(form).apply(PersistenceId.of(TYPE.name(), form));
+  }
+
+  private static AdminResult<Rehearsal.Result> rehearseWithACopy() {
+    ShardingAdmin admin = ShardingAdmin.get(cluster.system("node-1"));
+    CopySource copy =
+        CopySource.empty()
+            .withJournal("troupe.persistence.leveldb.journal")
+            .withSnapshotStore("troupe.persistence.leveldb.snapshot-store")
+            .withStateStore("troupe.persistence.leveldb.durable-state")
+            .withIds(
+                FORMS.keySet().stream().map(it -> PersistenceId.of(TYPE.name(), it).id()).toList());
+    untilAsserted(
+        () ->
+            assertThat(
+                    get(
+                        admin.copyTo(
+                            copy.journal(), copy.snapshotStore(), copy.stateStore(), it -> {})))
+                .isInstanceOf(AdminResult.Done.class));
+    return get(
+        admin.rehearse(
+            Rehearsal.of(copy).withType(TYPE.name(), EntityFormsTest::create), it -> {}));
   }
 
   @AfterAll
@@ -144,6 +185,28 @@ class EntityFormsTest {
                       assertThat(get(ask(TYPE, form, "b"))).isEqualTo(first).endsWith("b");
                       assertThat(rowOf(form)).containsExactly(last);
                     }));
+  }
+
+  @Test
+  void each_form_takes_a_rehearsal() {
+    assertThat(rehearsed.<Long>match(done -> done.value().same(), refused -> 0L, unknown -> 0L))
+        .as("%s", rehearsed)
+        .isEqualTo(FORMS.size());
+  }
+
+  @Test
+  void a_start_that_fails_once_is_left_to_the_supervisor() {
+    Map.<String, UnaryOperator<Behavior<Write>>>of(
+            "Plain", it -> supervised(it),
+            "Around", it -> DurableEffects.around(Behaviors.logMessages(supervised(it))),
+            "Audited", it -> Behaviors.intercept(Audit::new, DurableEffects.around(supervised(it))))
+        .forEach(
+            (name, layers) -> {
+              EntityTypeKey<Write> type =
+                  init(name, id -> layers.apply(failingOnce(new Diary(id))));
+
+              assertThat(ask(type, "a", "x")).as(name).succeedsWithin(PATIENCE).isEqualTo("x");
+            });
   }
 
   @Test
@@ -208,6 +271,10 @@ class EntityFormsTest {
             "$Audit would not see commands with a key, sends and timers. If it need not, write"
                 + " Behaviors.intercept(interceptor, DurableEffects.around(behavior))",
             init("Intercepted", id -> supervised(Behaviors.intercept(Audit::new, new Diary(id)))),
+            "$Audit would not see",
+            init(
+                "Second",
+                id -> supervised(failingOnce(Behaviors.intercept(Audit::new, new Diary(id))))),
             "in place of start(behavior, context), return the behavior itself",
             init("Early", id -> started(supervised(new Diary(id)))),
             "Behaviors.setup(context -> new Account(id))",
@@ -243,6 +310,17 @@ class EntityFormsTest {
     return get(Views.get(cluster.system("node-1")).read(TEXTS.all())).rows().stream()
         .filter(row -> row.entityId().equals(id))
         .map(row -> row.value());
+  }
+
+  private static Behavior<Write> failingOnce(Behavior<Write> behavior) {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    return Behaviors.setup(
+        context -> {
+          if (!hasFailed.getAndSet(true)) {
+            throw new IllegalStateException("as the test wishes");
+          }
+          return behavior;
+        });
   }
 
   private static Behavior<Write> started(Behavior<Write> behavior) {

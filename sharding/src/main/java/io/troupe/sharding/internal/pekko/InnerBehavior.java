@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.pekko;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.SuperviseBehavior;
@@ -18,6 +19,9 @@ public final class InnerBehavior {
 
   /** Changes the parts of an entity's behavior, each time that they start. */
   public interface Changes {
+    /** Runs a search, which throws if a {@code setup} of the application does. */
+    Behavior<Object> search(Supplier<Behavior<Object>> search);
+
     /** Returns what runs in place of the persistent behavior. */
     Behavior<Object> persistent(Behavior<Object> found);
 
@@ -55,7 +59,8 @@ public final class InnerBehavior {
 
   /** Returns a behavior with the same supervisors and interceptors, and with changes. */
   public static Behavior<Object> changed(Behavior<Object> outer, Changes changes) {
-    return Behaviors.setup(context -> change(afterSetups(outer, context), context, changes));
+    return Behaviors.setup(
+        context -> changes.search(() -> change(afterSetups(outer, context), context, changes)));
   }
 
   private static Behavior<Object> change(

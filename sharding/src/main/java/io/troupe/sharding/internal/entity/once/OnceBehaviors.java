@@ -52,6 +52,9 @@ public final class OnceBehaviors {
     private @Nullable SequenceNumbers numbers;
     private boolean isFound;
 
+    /** True if the last search has thrown. A supervisor that keeps the entity alive repeats it. */
+    private boolean hasSearchFailed;
+
     /** Why the entity must stop, whatever its supervisors would do. */
     private @Nullable IllegalStateException refusal;
 
@@ -59,6 +62,17 @@ public final class OnceBehaviors {
       super(Object.class);
       this.host = host;
       this.entityId = entityId;
+    }
+
+    @Override
+    public Behavior<Object> search(Supplier<Behavior<Object>> search) {
+      hasSearchFailed = false;
+      try {
+        return search.get();
+      } catch (Throwable thrown) { // Scala code throws checked exceptions, too
+        hasSearchFailed = true;
+        throw thrown;
+      }
     }
 
     @Override
@@ -76,10 +90,10 @@ public final class OnceBehaviors {
       return new OpeningInterceptor(found, host);
     }
 
-    /** Such a behavior will do if {@link #around} has shown the persistent one inside it. */
+    /** Such a behavior will do if {@link #around} has found the persistent one, or still may. */
     @Override
     public Behavior<Object> other(Behavior<Object> started, String why) {
-      if (isFound || !Behavior.isAlive(started)) {
+      if (isFound || hasSearchFailed || !Behavior.isAlive(started)) {
         return started;
       }
       refuse(why);
