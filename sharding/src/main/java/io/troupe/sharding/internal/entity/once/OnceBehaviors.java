@@ -55,7 +55,7 @@ public final class OnceBehaviors {
     /** True if the last search has thrown. A supervisor that keeps the entity alive repeats it. */
     private boolean hasSearchFailed;
 
-    /** Why the entity must stop, whatever its supervisors would do. */
+    /** The reason to stop the entity, whatever its supervisors would do. */
     private @Nullable IllegalStateException refusal;
 
     private Running(OnceHost host, String entityId) {
