@@ -154,7 +154,7 @@ class PlantedBugsTest {
         // The shard does not check the receipt.
         arguments(
             List.of(NO_LOOK_UP, new OmittedCall("ShardRows", "refusalOfKey", "getIsUsed")),
-            3,
+            4,
             "I39"),
         // The shard takes the write of a cancelled timer's command.
         arguments(
@@ -174,13 +174,14 @@ class PlantedBugsTest {
     requireFound(bug, "violationOfLostReplies", 50, 400, "I40");
   }
 
-  /** This seed finds both bugs in rows, so the shard's check is what protects here. */
+  /** These seeds find the bugs in rows, so the shard's check is what protects here. */
   @Test
   void the_shards_check_is_enough_without_the_precautions_of_hosts()
       throws ReflectiveOperationException {
     MutantLoader mutant = new MutantLoader(List.of(NO_LOOK_UP, NO_VOIDING));
 
     assertThat(mutant.violation("violationOfTransfers", 3)).isEmpty();
+    assertThat(mutant.violation("violationOfTransfers", 4)).isEmpty();
   }
 
   static Stream<Arguments> inHealth() {

@@ -147,7 +147,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     noReadBeforeMillis = nowMillis + PAUSES.first().toMillis();
   }
 
-  /** What was due by a clock that has gone back may not be due, and its pauses end too late. */
+  /** After a clock has gone back, queued timers may not be due, and pauses end too late. */
   private void readClock() {
     long before = nowMillis;
     long monotonicMillis = TimeUnit.NANOSECONDS.toMillis(setup.run().clock().getAsLong());

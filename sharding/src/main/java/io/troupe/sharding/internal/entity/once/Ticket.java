@@ -76,7 +76,7 @@ final class Ticket {
     /** Whether Pekko has said that it has dropped this envelope. */
     volatile boolean isLost;
 
-    /** What an interceptor has passed on. Only the entity's actor uses it. */
+    /** The command that an interceptor has passed on. Only the entity's actor uses it. */
     private @Nullable Object replacement;
 
     Envelope(Ticket ticket) {
@@ -113,7 +113,7 @@ final class Ticket {
   /** The last attempt of a send or a timer, until it is told why the command is not handled. */
   private @Nullable ToHost attempt;
 
-  /** When the entity got the {@link #envelope}. */
+  /** The time at which the entity got the {@link #envelope}. */
   long deliveredNanos;
 
   boolean needsLookUp;
