@@ -43,7 +43,7 @@ public final class NodeViews {
     this.reads = new ViewReads(system, access);
     this.recoveries = new ConcurrencyLimit(settings.recoveriesAtOnce(), steps.executor());
     ViewBuilder.Setup setup =
-        new ViewBuilder.Setup(steps, types, settings.dropAfter(), lastStartNanos::get);
+        new ViewBuilder.Setup(steps, reads, types, settings.dropAfter(), lastStartNanos::get);
     this.work = access.leaderWork();
     work.add(lead -> new ViewBuilder(lead, setup));
   }

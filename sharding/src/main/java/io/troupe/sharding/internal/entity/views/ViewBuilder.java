@@ -65,6 +65,7 @@ final class ViewBuilder implements LeaderWork.Duty {
    */
   record Setup(
       Steps steps,
+      ViewReads reads,
       Map<String, RecoveredRows> types,
       Duration dropAfter,
       LongSupplier lastStartNanos) {
@@ -92,6 +93,10 @@ final class ViewBuilder implements LeaderWork.Duty {
   private final Setup setup;
   private final LeaderWork.Lead lead;
   private final Map<Integer, Pass> passes = new HashMap<>();
+
+  /** The last time that another shard named the type of a withdrawn view, by its number. */
+  private final Map<Integer, Long> lastReadNanos = new HashMap<>();
+
   private int knownTypes;
   private int turn;
   private int failedSteps;
@@ -187,14 +192,10 @@ final class ViewBuilder implements LeaderWork.Duty {
       RecoveredRows type = setup.types().get(view.getType());
       long waitNanos = Long.MAX_VALUE;
       if (view.getIsDropped() || type == null || !type.views().names().contains(view.getName())) {
-        waitNanos = view.getIsDropped() ? 0 : lead.sinceNanos() + setup.dropAfter().toNanos() - now;
+        boolean withdraws = goesOnWithoutType(view);
+        waitNanos = (withdraws ? setup.allStartedNanos() : dropNanos(view, now)) - now;
         if (waitNanos <= 0) {
-          work.add(() -> drop(view));
-        } else if (goesOnWithoutType(view)) {
-          waitNanos = Math.min(waitNanos, setup.allStartedNanos() - now);
-          if (waitNanos <= 0) {
-            work.add(() -> withdraw(view));
-          }
+          work.add(() -> withdraws ? withdraw(view) : dropUnlessRead(view));
         }
       } else if (view.getOutdated() > 0 && !view.hasNextId()) {
         Pass pass = passes.computeIfAbsent(view.getNumber(), number -> new Pass(now));
@@ -232,6 +233,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   /** Returns whether readers are told of a type, although this node has the view without it. */
   private boolean goesOnWithoutType(KeptView view) {
     return shard.namesTypesOfViews()
+        && !view.getIsDropped()
         && !view.getIsWithdrawn()
         && setup.types().values().stream()
             .anyMatch(other -> other.views().names().contains(view.getName()));
@@ -251,7 +253,35 @@ final class ViewBuilder implements LeaderWork.Duty {
     }
   }
 
+  private long dropNanos(KeptView view, long nowNanos) {
+    return view.getIsDropped()
+        ? nowNanos
+        : lastReadNanos.getOrDefault(view.getNumber(), lead.sinceNanos())
+            + setup.dropAfter().toNanos();
+  }
+
+  /** While any shard names a type to readers, they need the type's rows from all shards. */
+  private CompletionStage<?> dropUnlessRead(KeptView view) {
+    if (view.getIsDropped() || !view.getIsWithdrawn()) {
+      return drop(view);
+    }
+    return setup
+        .reads()
+        .kept()
+        .thenApply(ViewState::typesByView)
+        .thenComposeAsync(
+            named -> {
+              if (!named.getOrDefault(view.getName(), Set.of()).contains(view.getType())) {
+                return drop(view).thenApply(dropped -> Done.getInstance());
+              }
+              lastReadNanos.put(view.getNumber(), setup.steps().nowNanos());
+              return CompletableFuture.completedStage(Done.getInstance());
+            },
+            lead);
+  }
+
   private CompletionStage<?> drop(KeptView view) {
+    lastReadNanos.remove(view.getNumber());
     if (!view.getIsDropped()) {
       LOG.info(
           "shard {} drops the view {} of type {}, as this node has not started the type with it",
