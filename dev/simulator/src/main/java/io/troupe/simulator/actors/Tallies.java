@@ -26,6 +26,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  *   <li>{@code send ID COMMAND} and {@code timer MILLIS COMMAND} make a send and a timer, and may
  *       be repeated;
  *   <li>{@code slow} makes the entity busy for a while, and is stashed while it is busy;
+ *   <li>{@code slower} does the same for much longer;
  *   <li>{@code gated} is stashed until the entity has stored {@code open};
  *   <li>{@code unhandled} is never handled.
  * </ul>
@@ -116,7 +117,8 @@ final class Tallies {
       stored.put(id, events);
       if (command.startsWith("slow")) {
         isBusy = true;
-        context.scheduleOnce(BUSY, context.getSelf(), "rested");
+        Duration busy = command.startsWith("slower") ? BUSY.multipliedBy(30) : BUSY;
+        context.scheduleOnce(busy, context.getSelf(), "rested");
       }
     }
 

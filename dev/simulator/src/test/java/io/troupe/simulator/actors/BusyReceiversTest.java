@@ -200,6 +200,54 @@ class BusyReceiversTest {
     }
   }
 
+  @Test
+  @Tag("ci")
+  void many_receivers_that_stash_leave_room_for_the_commands_of_others() {
+    run(
+        "troupe.sharding { shards = 2, entities.max-held-messages = 300 }",
+        () -> {
+          for (int i = 0; i < 400; i++) {
+            tell("sender" + i, "send gate" + i + " gated");
+            world.pass(ofMillis(20));
+          }
+          world.pass(ofSeconds(10));
+
+          tell("a", "send gate0 open");
+          world.pass(ofSeconds(1));
+
+          assertThat(tallies.eventsOf("gate0")).containsExactly("open", "gated");
+          IntStream.range(1, 400).forEach(i -> tell("gate" + i, "open"));
+          IntStream.range(1, 400).forEach(i -> timeUntil("gate" + i, 2));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void the_timer_that_ends_the_wait_passes_any_number_of_stashed_timers() {
+    run(
+        "",
+        () -> {
+          IntStream.range(0, 200).forEach(i -> tell("a", "timer 1000 gated " + i));
+          tell("a", "timer 3000 open");
+
+          assertThat(timeUntil("a", 402)).isLessThan(ofSeconds(15));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void timers_keep_their_order_while_a_slow_entity_works_through_its_stash() {
+    run(
+        "",
+        () -> {
+          List<String> timers = IntStream.range(0, 100).mapToObj(i -> "slower " + i).toList();
+          timers.forEach(timer -> tell("a", "timer 1000 " + timer));
+
+          timeUntil("a", 200);
+          assertThat(tallies.eventsOf("a")).containsSubsequence(timers);
+        });
+  }
+
   private void restartWithAnotherType() {
     world.all().get(0).crash(Loss.NOTHING);
     world.all().get(0).restart();

@@ -23,6 +23,8 @@ final class ReceiverQueue {
 
     boolean isPaused;
 
+    private long handledBeforeAttempt;
+
     private Item(Delivery delivery, boolean isUntried) {
       this.delivery = delivery;
       this.isUntried = isUntried;
@@ -47,6 +49,9 @@ final class ReceiverQueue {
   private DuePlace backlog = DuePlace.AFTER_ALL;
 
   private DuePlace last = DuePlace.BEFORE_ALL;
+
+  private long handled;
+  private boolean isStalled;
 
   ReceiverQueue(Name name) {
     this.name = name;
@@ -125,7 +130,23 @@ final class ReceiverQueue {
     return first.isPaused ? Optional.empty() : Optional.of(first);
   }
 
+  /** Notes how an attempt has ended, also if its delivery has gone meanwhile. */
+  void ended(Item item, Attempts.End end) {
+    if (end == Attempts.End.HANDLED) {
+      handled++;
+      isStalled = false;
+    } else if (end == Attempts.End.STASHED && item.isStashed) {
+      isStalled |= item.handledBeforeAttempt == handled;
+    }
+  }
+
+  /** Returns whether the receiver has handled nothing for a whole wait of a stashed delivery. */
+  boolean isStalled() {
+    return isStalled;
+  }
+
   void begin(Item item) {
+    item.handledBeforeAttempt = handled;
     waiting.remove(item.place());
     begun.put(item.place(), item);
   }

@@ -298,7 +298,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   }
 
   private boolean holdsOthersUp(ReceiverQueue queue, Turns.Turn turn) {
-    return turn.hasOthersBehind() || queuesOf(queue.name().kind()).isCrowded();
+    boolean fillsWindow = queue.hasBacklog() || queue.size() >= Turns.WINDOW_OF_RECEIVER;
+    return fillsWindow || turn.hasOthersBehind() || queuesOf(queue.name().kind()).isCrowded();
   }
 
   private CompletionStage<Delivery> withCommand(Delivery delivery) {
@@ -316,6 +317,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   /** The turn ends also if the term is over, or the delivery has gone meanwhile. */
   private void onResult(ReceiverQueue queue, Item item, Turns.Turn turn, Attempts.Result result) {
     readClock();
+    queue.ended(item, result.end());
     if (queue.has(item)) {
       conclude(queue, item, result, holdsOthersUp(queue, turn));
       lead.wake();
@@ -343,7 +345,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     DueQueues timers = queuesOf(DueKind.TIMERS);
     boolean leavesOrder =
         end == Attempts.End.FAILED
-            || (isStashed && (!isBusy || timers.isCrowded() || (item.isStashed && holdsOthersUp)));
+            || (isStashed
+                && (!isBusy || timers.isCrowded() || (queue.isStalled() && holdsOthersUp)));
     if (queue.name().kind() != DueKind.TIMERS || leavesOrder) {
       ended.failed(id, nowMillis + pause, result.why());
       return;

@@ -12,11 +12,13 @@ import io.troupe.sharding.internal.proto.rows.TimerChange;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -70,6 +72,9 @@ public final class Tickets {
   private final Map<String, OfEntity> entities = new HashMap<>();
   private final FirstAttempts firstAttempts;
   private int commands;
+
+  /** The open sends and timers that have been in a stash, where they may wait for ever. */
+  private final Set<Ticket> stashedDeliveries = new HashSet<>();
 
   /**
    * Makes the tickets of a host that has just started.
@@ -395,6 +400,12 @@ public final class Tickets {
     } else if (ticket.keyed.isDelivery() && !arrivalsOf(ticket).stash(ticket)) {
       answerAll(ticket, STASHED);
       return false;
+    } else if (ticket.keyed.isDelivery() && !takeRoomOfHost(ticket)) {
+      fail(
+          envelope,
+          "the entity wants to stash it, but the stashes of its shard have used their part of"
+              + " troupe.sharding.entities.max-held-messages");
+      return false;
     }
     ticket.moveTo(Stage.STASHED);
     if (ticket.keyed.isDelivery()) {
@@ -404,6 +415,13 @@ public final class Tickets {
       admitSoon(ticket);
     }
     return true;
+  }
+
+  /** With one attempt each, stashed sends and timers leave half of the room to other commands. */
+  private boolean takeRoomOfHost(Ticket ticket) {
+    int room = Math.max(Arrivals.MAX_ADMITTED, maxCommands / 4);
+    return stashedDeliveries.contains(ticket)
+        || (stashedDeliveries.size() < room && stashedDeliveries.add(ticket));
   }
 
   /**
@@ -572,6 +590,7 @@ public final class Tickets {
 
   private void close(Ticket ticket) {
     if (ticket.keyed.isDelivery()) {
+      stashedDeliveries.remove(ticket);
       arrivalsOf(ticket).remove(ticket, ticket.stage().isWriting());
       admitSoon(ticket);
     }
