@@ -25,6 +25,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -203,6 +205,34 @@ class OnceDataTest {
       assertThat(rowsOf(again)).containsOnly(0L);
       assertThat(again.warnings()).singleElement().asString().startsWith("3 sends and timers");
       requireToGoOn(restarted);
+    }
+  }
+
+  /** The timers take several pages, and their names have the opposite order. */
+  @Test
+  @Tag("ci")
+  void overdue_timers_fire_in_the_order_of_their_times_after_an_import() throws IOException {
+    Path file = directory.resolve("timers.jsonl");
+    List<String> texts = IntStream.range(0, 40).mapToObj(i -> "ring " + i).toList();
+    try (TestCluster cluster = newCluster("")) {
+      ActorSystem<?> node = cluster.system("node-1");
+      for (int i = 0; i < texts.size(); i++) {
+        String name = "timer " + (99 - i);
+        Instant due = Instant.ofEpochMilli(9_000_000_000_000L + i);
+        byte[] padding = new byte[20_000];
+        Command ring = Command.of(texts.get(i), out -> assertThat(padding).isNotEmpty());
+        ask(node, "set " + i, Command.of("set", out -> out.scheduleAt(name, due, ring)));
+      }
+      done(ShardingAdmin.get(node).export(file, UNSEEN));
+    }
+    Files.writeString(file, Files.readString(file).replace("\"due\":9", "\"due\":1"));
+
+    try (TestCluster cluster = newCluster("")) {
+      ActorSystem<?> node = cluster.system("node-1");
+      assertThat(done(ShardingAdmin.get(node).importFrom(file, UNSEEN)).timers()).isEqualTo(40);
+
+      untilAsserted(() -> assertThat(waiting(node, "Purse|anna")).isEmpty());
+      assertThat(eventsOf(node, Purse.TYPE, "anna")).containsSequence(texts);
     }
   }
 

@@ -82,6 +82,15 @@ public final class DiskSorter implements Closeable {
 
   /** Visits all entries in order, and removes them. */
   public void drain(Visitor visitor) throws IOException {
+    if (runs.isEmpty()) {
+      unsorted.sort(Comparator.comparingLong(Entry::key));
+      for (Entry entry : unsorted) {
+        visitor.visit(entry.key(), entry.value());
+      }
+      unsorted.clear();
+      unsortedBytes = 0;
+      return;
+    }
     spill();
     merge(runs, visitor);
     close();

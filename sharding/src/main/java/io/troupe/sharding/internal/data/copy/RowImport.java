@@ -14,11 +14,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +56,13 @@ final class RowImport implements Closeable {
     }
   }
 
+  /** So many bytes of one id's sends and timers are sorted in memory. */
+  private static final int SORTED_BYTES_OF_ID = 256 << 10;
+
+  /** A shard writes each released command again, and a command may be large. */
+  private static final int RELEASES_IN_WRITE = 32;
+
+  private final Path directory;
   private final StoreRows store;
   private final StoreRecords destination;
   private final Refusals refusals;
@@ -83,6 +90,7 @@ final class RowImport implements Closeable {
   private @Nullable BackupRecord data;
 
   RowImport(StoreRows store, StoreRecords destination, Refusals refusals, Path directory) {
+    this.directory = directory;
     this.store = store;
     this.destination = destination;
     this.refusals = refusals;
@@ -253,30 +261,60 @@ final class RowImport implements Closeable {
 
   private void confirm(String id) {
     forHeld(
-        id, any -> true, held -> store.write(id, ImportRows.newBuilder().addAllToConfirm(held)));
-  }
-
-  private void release(String id) {
-    forHeld(
         id,
-        delivery -> delivery.getConfirmed() != 0,
-        held -> {
-          store.write(id, ImportRows.newBuilder().addAllToRelease(held));
-          held.forEach(released -> (released.hasTimer() ? timers : sends).increment());
-        });
+        held ->
+            store.write(
+                id,
+                ImportRows.newBuilder()
+                    .addAllToConfirm(held.stream().map(Delivery::getId).toList())));
   }
 
-  /** Visits some of the sends and timers that are held back for an id, a page at a time. */
-  private void forHeld(String id, Predicate<Delivery> which, Consumer<List<DeliveryId>> visitor) {
+  /** The store has timers by name. An overdue one fires at once, so the earliest must go first. */
+  private void release(String id) {
+    try (DiskSorter byTime = new DiskSorter(directory, SORTED_BYTES_OF_ID)) {
+      forHeld(id, held -> addConfirmed(held, byTime));
+      List<DeliveryId> batch = new ArrayList<>();
+      byTime.drain(
+          (time, value) -> {
+            batch.add(DeliveryId.parseFrom(value));
+            if (batch.size() == RELEASES_IN_WRITE) {
+              releaseBatch(id, batch);
+            }
+          });
+      releaseBatch(id, batch);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Sends come first, and keep their order. */
+  private static void addConfirmed(List<Delivery> held, DiskSorter byTime) {
+    try {
+      for (Delivery delivery : held) {
+        if (delivery.getConfirmed() != 0) {
+          DeliveryId name = delivery.getId();
+          byTime.add(name.hasTimer() ? delivery.getDue() : Long.MIN_VALUE, name.toByteArray());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void releaseBatch(String id, List<DeliveryId> batch) {
+    if (!batch.isEmpty()) {
+      store.write(id, ImportRows.newBuilder().addAllToRelease(batch));
+      batch.forEach(released -> (released.hasTimer() ? timers : sends).increment());
+      batch.clear();
+    }
+  }
+
+  /** Visits the sends and timers that are held back for an id, a page at a time. */
+  private void forHeld(String id, Consumer<List<Delivery>> visitor) {
     store.read(
         id,
         page -> {
-          List<DeliveryId> held =
-              page.stream()
-                  .filter(it -> it.getHeld() != 0)
-                  .filter(which)
-                  .map(Delivery::getId)
-                  .toList();
+          List<Delivery> held = page.stream().filter(it -> it.getHeld() != 0).toList();
           if (!held.isEmpty()) {
             visitor.accept(held);
           }
