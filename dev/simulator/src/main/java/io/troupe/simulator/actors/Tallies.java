@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -33,6 +34,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  */
 final class Tallies {
   static final Duration BUSY = Duration.ofMillis(20);
+  static final String WITH_SMALL_STASH = "small";
 
   private final EntityTypeKey<String> type;
   private final Map<String, List<String>> stored = new HashMap<>();
@@ -83,6 +85,11 @@ final class Tallies {
       this.context = context;
       this.id = id;
       starts.merge(id, 1, Integer::sum);
+    }
+
+    @Override
+    public Optional<Integer> stashCapacity() {
+      return id.equals(WITH_SMALL_STASH) ? Optional.of(50) : Optional.empty();
     }
 
     @Override

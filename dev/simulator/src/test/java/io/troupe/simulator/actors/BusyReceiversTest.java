@@ -225,7 +225,7 @@ class BusyReceiversTest {
   @Tag("ci")
   void the_timer_that_ends_the_wait_passes_any_number_of_stashed_timers() {
     run(
-        "",
+        "pekko.persistence.typed.stash-capacity = 256",
         () -> {
           IntStream.range(0, 200).forEach(i -> tell("a", "timer 1000 gated " + i));
           tell("a", "timer 3000 open");
@@ -245,6 +245,40 @@ class BusyReceiversTest {
 
           timeUntil("a", 200);
           assertThat(tallies.eventsOf("a")).containsSubsequence(timers);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void timers_keep_their_order_through_a_long_wait_in_a_stash() {
+    run(
+        "",
+        () -> {
+          List<String> timers = IntStream.range(0, 200).mapToObj(i -> "gated " + i).toList();
+          timers.forEach(timer -> tell("a", "timer 1000 " + timer));
+          tell("a", "timer 20000 open");
+
+          timeUntil("a", 402);
+          assertThat(tallies.eventsOf("a")).containsSubsequence(timers);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void timers_leave_room_in_a_stash_whose_capacity_the_entity_sets() {
+    run(
+        "",
+        () -> {
+          String id = Tallies.WITH_SMALL_STASH;
+          for (int i = 0; i < 80; i++) {
+            tell(id, "timer 1000 gated " + i);
+            timeUntil(id, i + 1);
+          }
+          world.pass(ofSeconds(20));
+          tell(id, "gated plain");
+          tell(id, "open");
+
+          timeUntil(id, 162);
         });
   }
 

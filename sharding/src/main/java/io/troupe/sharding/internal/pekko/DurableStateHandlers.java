@@ -46,7 +46,8 @@ final class DurableStateHandlers implements CommandEffect.Classes {
                 false,
                 behavior.persistenceId().id(),
                 behavior.durableStateStorePluginId().getOrElse(() -> ""),
-                false));
+                false,
+                WrappedHandlers.stashCapacityOf(found)));
     Handler handler = new Handler(behavior, wrapper);
     return ((DurableStateBehaviorImpl) WrappedHandlers.copy(behavior, handler))
         .snapshotAdapter(handler);

@@ -46,7 +46,8 @@ final class EventSourcedHandlers implements CommandEffect.Classes {
                 true,
                 behavior.persistenceId().id(),
                 behavior.journalPluginId().getOrElse(() -> ""),
-                behavior.replication().isDefined()));
+                behavior.replication().isDefined(),
+                WrappedHandlers.stashCapacityOf(found)));
     Function2<Object, Object, Object> eventHandler = behavior.eventHandler();
     Function2<Object, Object, Object> events =
         (state, event) ->

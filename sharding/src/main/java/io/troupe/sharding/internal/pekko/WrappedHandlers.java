@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.pekko;
 import java.lang.reflect.Constructor;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -10,6 +11,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 import scala.Function2;
+import scala.Option;
 import scala.Product;
 
 /**
@@ -24,9 +26,14 @@ public final class WrappedHandlers {
    * A behavior as the application has made it.
    *
    * @param plugin the id of its journal or state store; empty for the default one
+   * @param stashCapacity empty if the configuration decides
    */
   public record Found(
-      boolean isEventSourced, String persistenceId, String plugin, boolean isReplicated) {}
+      boolean isEventSourced,
+      String persistenceId,
+      String plugin,
+      boolean isReplicated,
+      OptionalInt stashCapacity) {}
 
   /** Takes part in each command of one behavior, on the actor's thread. */
   public interface Wrapper {
@@ -125,6 +132,19 @@ public final class WrappedHandlers {
       wrapper.threw(thrown);
       throw thrown;
     }
+  }
+
+  /** Returns a behavior's own capacity. Not every version of Pekko has that field. */
+  static OptionalInt stashCapacityOf(Object persistent) {
+    Product fields = (Product) persistent;
+    for (int i = 0; i < fields.productArity(); i++) {
+      if (fields.productElementName(i).equals("customStashCapacity")
+          && fields.productElement(i) instanceof Option<?> capacity
+          && capacity.isDefined()) {
+        return OptionalInt.of((Integer) capacity.get());
+      }
+    }
+    return OptionalInt.empty();
   }
 
   /** Copies a case class, with other handlers from {@link #COMMAND_HANDLER} on. */

@@ -8,7 +8,8 @@ import java.util.Set;
 /**
  * Lets only a few sends, or a few timers, into one entity's mailbox at a time, and only a few into
  * its stash. So an entity to which thousands send still answers other commands soon, and its stash
- * does not overflow. Guarded by its {@link Tickets}.
+ * does not overflow. {@link StashedTimers} has further room for timers. Guarded by its {@link
+ * Tickets}.
  */
 final class Arrivals {
   static final int MAX_ADMITTED = 32;

@@ -18,6 +18,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   private final String entityId;
   private final SequenceNumbers numbers;
   private final CommandTraces traces;
+  private final StashedTimers stashedTimers;
 
   // Of the present command. Every message clears them.
   private @Nullable Envelope envelope;
@@ -25,11 +26,17 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   private int eventsToApply;
   private boolean isAttached;
 
-  CommandWrapper(OnceHost host, String entityId, CommandTraces traces, SequenceNumbers numbers) {
+  CommandWrapper(
+      OnceHost host,
+      String entityId,
+      CommandTraces traces,
+      SequenceNumbers numbers,
+      StashedTimers stashedTimers) {
     this.numbers = numbers;
     this.host = host;
     this.entityId = entityId;
     this.traces = traces;
+    this.stashedTimers = stashedTimers;
   }
 
   @Override
@@ -41,7 +48,9 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
     isAttached = false;
     if (!(message instanceof Envelope sealed)) {
       return Optional.of(message);
-    } else if (!host.tickets().take(sealed)) {
+    }
+    stashedTimers.remove(sealed);
+    if (!host.tickets().take(sealed)) {
       return Optional.empty();
     }
     envelope = sealed;
@@ -65,7 +74,8 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       write = new CommandWrite(host, entityId, keyed, effect, numbers);
       eventsToApply = Math.max(1, effect.persisted().size());
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.STASH) {
-      if (!host.tickets().stash(keyed)) {
+      if (!host.tickets().stash(keyed, stashedTimers.add(keyed))) {
+        stashedTimers.remove(keyed);
         effect.leaveUnstashed();
       }
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.UNHANDLED) {

@@ -111,7 +111,12 @@ public final class OnceBehaviors {
         host.tickets().restarted(entityId);
       }
       host.tickets().wake(entityId);
-      return new CommandWrapper(host, entityId, traces, Objects.requireNonNull(numbers));
+      return new CommandWrapper(
+          host,
+          entityId,
+          traces,
+          Objects.requireNonNull(numbers),
+          new StashedTimers(host.type().stashCapacityOf(found)));
     }
 
     private IllegalStateException refuse(String why) {

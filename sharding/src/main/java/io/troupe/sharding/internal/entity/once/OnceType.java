@@ -151,6 +151,12 @@ public final class OnceType {
     return Optional.empty();
   }
 
+  int stashCapacityOf(Found found) {
+    return found
+        .stashCapacity()
+        .orElseGet(() -> config.getInt("pekko.persistence.typed.stash-capacity"));
+  }
+
   private String classOf(String plugin) {
     return !plugin.isEmpty() && config.hasPath(plugin + ".class")
         ? config.getString(plugin + ".class")

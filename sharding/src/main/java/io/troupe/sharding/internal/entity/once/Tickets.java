@@ -392,12 +392,16 @@ public final class Tickets {
    * The handler wants to stash a command. Returns whether it may: only a few sends and timers wait
    * in a stash, which would drop them in silence if it overflowed. The next attempts of the others
    * wait for room.
+   *
+   * @param hasFurtherRoom whether {@link StashedTimers} has room for it, beyond those few
    */
-  synchronized boolean stash(Envelope envelope) {
+  synchronized boolean stash(Envelope envelope, boolean hasFurtherRoom) {
     Ticket ticket = envelope.ticket;
     if (!isHandled(envelope)) {
       return false;
-    } else if (ticket.keyed.isDelivery() && !arrivalsOf(ticket).stash(ticket)) {
+    } else if (ticket.keyed.isDelivery()
+        && !arrivalsOf(ticket).stash(ticket)
+        && !(hasFurtherRoom && canSpareRoomOfHost(ticket))) {
       answerAll(ticket, STASHED);
       return false;
     } else if (ticket.keyed.isDelivery() && !takeRoomOfHost(ticket)) {
@@ -418,10 +422,18 @@ public final class Tickets {
   }
 
   /** With one attempt each, stashed sends and timers leave half of the room to other commands. */
+  private int roomOfHost() {
+    return Math.max(Arrivals.MAX_ADMITTED, maxCommands / 4);
+  }
+
+  /** Entities with many stashed timers leave room for the first few of other entities. */
+  private boolean canSpareRoomOfHost(Ticket ticket) {
+    return stashedDeliveries.contains(ticket) || stashedDeliveries.size() < roomOfHost() / 2;
+  }
+
   private boolean takeRoomOfHost(Ticket ticket) {
-    int room = Math.max(Arrivals.MAX_ADMITTED, maxCommands / 4);
     return stashedDeliveries.contains(ticket)
-        || (stashedDeliveries.size() < room && stashedDeliveries.add(ticket));
+        || (stashedDeliveries.size() < roomOfHost() && stashedDeliveries.add(ticket));
   }
 
   /**

@@ -221,7 +221,7 @@ class TicketsTest {
       for (ToHost timer : next) {
         Envelope envelope = (Envelope) tickets.deliver(timer).orElseThrow();
         tickets.take(envelope);
-        tickets.stash(envelope);
+        tickets.stash(envelope, false);
       }
       clock.addAndGet(Duration.ofSeconds(2).toNanos());
       tickets.stopped("a");
@@ -239,7 +239,7 @@ class TicketsTest {
   void a_stashed_command_outlives_its_ask() {
     Envelope envelope = deliver(command("1"));
     tickets.take(envelope);
-    tickets.stash(envelope);
+    tickets.stash(envelope, false);
 
     clock.set(Duration.ofMinutes(30).toNanos());
     tickets.expire();
@@ -248,8 +248,15 @@ class TicketsTest {
   }
 
   @Test
-  void only_a_few_timers_wait_in_a_stash() {
-    Tickets roomy = new Tickets(clock::get, 1_000, resends::add);
+  void timers_take_only_a_part_of_a_stash_and_of_their_host() {
+    assertThat(stashedOf100Timers(50, 1_000)).isEqualTo(Arrivals.MAX_ADMITTED);
+    assertThat(stashedOf100Timers(240, 1_000)).isEqualTo(60);
+    assertThat(stashedOf100Timers(4_096, 400)).isEqualTo(50);
+  }
+
+  private int stashedOf100Timers(int stashCapacity, int maxCommands) {
+    Tickets roomy = new Tickets(clock::get, maxCommands, resends::add);
+    StashedTimers timers = new StashedTimers(stashCapacity);
     int stashed = 0;
     for (int i = 0; i < 100; i++) {
       ToHost timer =
@@ -257,10 +264,9 @@ class TicketsTest {
       assertThat(roomy.admit(timer)).isTrue();
       Envelope envelope = (Envelope) roomy.deliver(timer).orElseThrow();
       roomy.take(envelope);
-      stashed += roomy.stash(envelope) ? 1 : 0;
+      stashed += roomy.stash(envelope, timers.add(envelope)) ? 1 : 0;
     }
-
-    assertThat(stashed).isEqualTo(Arrivals.MAX_ADMITTED);
+    return stashed;
   }
 
   @Test
