@@ -1,5 +1,6 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.pekko.RepliedErrors;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -52,14 +53,15 @@ public record AskFailure(Effect effect, Repeat repeat) {
     if (cause != null
         && (failure instanceof CompletionException || failure instanceof ExecutionException)) {
       return of(cause);
+    } else if (failure instanceof KeyReusedException
+        || failure instanceof StatusReply.ErrorMessage
+        || RepliedErrors.includes(failure)) {
+      return new AskFailure(Effect.UNKNOWN, Repeat.NEVER);
     } else if (failure instanceof AskRefusedException
         || failure instanceof CommandFailedException) {
       return new AskFailure(Effect.NO, Repeat.SAFE);
     } else if (failure instanceof AlreadyHandledException handled) {
       return new AskFailure(handled.hasPersisted() ? Effect.YES : Effect.NO, Repeat.NEVER);
-    } else if (failure instanceof KeyReusedException
-        || failure instanceof StatusReply.ErrorMessage) {
-      return new AskFailure(Effect.UNKNOWN, Repeat.NEVER);
     }
     return new AskFailure(Effect.UNKNOWN, Repeat.ONLY_WITH_SAME_KEY);
   }

@@ -55,7 +55,7 @@ class RepeatsTest {
   private static TestCluster cluster;
   private static ReplicatedSharding sharding;
 
-  /** Is answered with the entity's sequence number, unless the content is {@link Unreadable}. */
+  /** Is answered with the entity's sequence number, unless the content is a reply itself. */
   private record Ask(Object content, ActorRef<Object> replyTo) implements Serializable {}
 
   private record Unreadable() implements Serializable {
@@ -172,6 +172,21 @@ class RepeatsTest {
   }
 
   @Test
+  void a_failure_that_an_entity_passes_on_does_not_say_that_its_own_command_may_be_repeated() {
+    Object ofInnerAsk = StatusReply.error(new AskRefusedException("overloaded"));
+
+    Throwable failure =
+        failureOf(
+            sharding
+                .entityRefFor(STATE, "forwarding")
+                .askWithStatus(replyTo -> new Ask(ofInnerAsk, replyTo.unsafeUpcast()), PATIENCE));
+
+    assertThat(failure).isInstanceOf(AskRefusedException.class);
+    assertThat(AskFailure.of(failure))
+        .isEqualTo(new AskFailure(AskFailure.Effect.UNKNOWN, AskFailure.Repeat.NEVER));
+  }
+
+  @Test
   void each_failure_says_whether_its_command_took_effect_and_may_be_repeated() {
     Map<Throwable, String> meanings =
         Map.of(
@@ -249,7 +264,7 @@ class RepeatsTest {
               .thenReply(
                   ask.replyTo(),
                   now ->
-                      ask.content() instanceof Unreadable
+                      (ask.content() instanceof Unreadable || ask.content() instanceof StatusReply)
                           ? ask.content()
                           : lastSequenceNumber(context));
     }

@@ -208,7 +208,9 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
   @Override
   public <R> Future<R> askWithStatus(
       Function1<ActorRef<StatusReply<R>>, M> message, Timeout timeout) {
-    return StatusReply$.MODULE$.flattenStatusFuture(ask(message, timeout));
+    Future<StatusReply<R>> reply = ask(message, timeout);
+    return StatusReply$.MODULE$.flattenStatusFuture(
+        reply.map(RepliedErrors::marked, ExecutionContext.parasitic$.MODULE$));
   }
 
   @Override

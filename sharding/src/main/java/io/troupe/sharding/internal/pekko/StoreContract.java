@@ -21,7 +21,7 @@ public enum StoreContract {
       Artifact.SHARDING,
       "AskReplies ClassicSettings EntityLimit ForwardingRef GatedMailbox JavaAndScala LargeMessages"
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
-          + " RecoveryTrace RegionStatus StopSignal StoreMessages UnreachableMembers",
+          + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers",
       system -> {
         PekkoRegions.check();
         StoreMessages.check(Artifact.PERSISTENCE_TYPED.isPresent);
