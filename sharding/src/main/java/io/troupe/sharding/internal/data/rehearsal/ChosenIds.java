@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.data.rehearsal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.ScratchSpace;
-import io.troupe.sharding.internal.data.copy.DiskSorter;
+import io.troupe.sharding.internal.data.copy.sort.DiskSorter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

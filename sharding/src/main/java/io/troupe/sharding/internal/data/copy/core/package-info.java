@@ -1,0 +1,5 @@
+/** What all copies share: records are staged in temporary files, checked, and written in order. */
+@NullMarked
+package io.troupe.sharding.internal.data.copy.core;
+
+import org.jspecify.annotations.NullMarked;

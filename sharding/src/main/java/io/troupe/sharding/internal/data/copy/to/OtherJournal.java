@@ -1,0 +1,153 @@
+package io.troupe.sharding.internal.data.copy.to;
+
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.data.copy.core.Entity;
+import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.data.copy.core.StoredObjects;
+import io.troupe.sharding.internal.data.source.OtherPlugins;
+import io.troupe.sharding.internal.pekko.JournalClient;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.Tagged;
+
+/**
+ * The journal of another plugin. Stored events have been through their adapters already, so the
+ * journal's own must not get them: they look at the class of a payload, and {@link Tagged} hides
+ * it.
+ */
+final class OtherJournal {
+  private static final String PLACEHOLDER = "deleted";
+
+  private final JournalClient journal;
+  private final StoredObjects objects;
+
+  OtherJournal(ActorSystem system, String pluginId, StoredObjects objects) {
+    this.journal = new JournalClient(system, pluginId, OtherPlugins.TIMEOUT);
+    this.objects = objects;
+    if (journal.adaptsWrites(Tagged.class)) {
+      throw new IllegalArgumentException(
+          "an event adapter would change all events a second time: for the copy, remove the"
+              + " binding to a class as general as Object or Serializable from "
+              + pluginId
+              + ".event-adapter-bindings");
+    }
+  }
+
+  /** Returns what a recovery makes of an event. */
+  private List<Object> replayOf(String id, EventRecord record) {
+    PersistentRepr event = objects.event(id, record);
+    return StoredObjects.orRefuse(
+        "event " + event.sequenceNr(), () -> journal.adaptForReading(event));
+  }
+
+  long highest(String id) {
+    return Blocking.await(journal.highest(id));
+  }
+
+  /**
+   * Checks that the journal has nothing but earlier events of an id.
+   *
+   * @param stored its highest number here
+   * @return for how many of the id's events a recovery gets anything
+   */
+  long check(Entity entity, long stored) {
+    String id = entity.id();
+    History history = entity.history();
+    if (stored > history.getHighest()) {
+      requireHighest(history, stored);
+    } else if (stored > history.getDeletedTo()
+        && entity.event(stored).filter(event -> has(id, event)).isEmpty()) {
+      throw new RefusedIdException(
+          "the destination has other events: its event " + stored + " differs, or is deleted");
+    }
+    return entity.events(0).filter(event -> !replayOf(id, event).isEmpty()).count();
+  }
+
+  private boolean has(String id, EventRecord record) {
+    long number = record.getEvent().getSequenceNr();
+    List<Object> wanted = replayOf(id, record);
+    List<Object> found = new ArrayList<>();
+    Blocking.await(journal.replay(id, number, number, event -> found.add(event.payload())));
+    return found.size() == wanted.size()
+        && IntStream.range(0, found.size())
+            .allMatch(at -> objects.areSame(wanted.get(at), found.get(at)));
+  }
+
+  void append(String id, List<EventRecord> records) {
+    List<PersistentRepr> events = new ArrayList<>();
+    for (EventRecord record : records) {
+      events.add(withTags(objects.event(id, record), Set.copyOf(record.getEvent().getTagsList())));
+    }
+    write(events);
+  }
+
+  /** A journal learns a sequence number only from an event, which {@link #finish} then deletes. */
+  private void appendPlaceholder(String id, long number) {
+    String writer = UUID.randomUUID().toString();
+    write(
+        List.of(
+            withTags(
+                PersistentRepr.apply(
+                    PLACEHOLDER, number, id, "", false, ActorRef.noSender(), writer),
+                Set.of())));
+  }
+
+  private PersistentRepr withTags(PersistentRepr event, Set<String> tags) {
+    return tags.isEmpty() && !journal.adaptsWrites(event.payload().getClass())
+        ? event
+        : event.withPayload(new Tagged(event.payload(), tags));
+  }
+
+  private void write(List<PersistentRepr> events) {
+    Blocking.await(journal.write(events))
+        .ifPresent(
+            why -> {
+              throw new RefusedIdException(
+                  "the journal rejects its event " + events.get(0).sequenceNr() + ": " + why);
+            });
+  }
+
+  /** Deletes what is deleted here, and counts what a recovery gets. */
+  void finish(History history, long replayed) {
+    String id = history.getPersistenceId();
+    if (history.getDeletedTo() == history.getHighest() && highest(id) < history.getHighest()) {
+      appendPlaceholder(id, history.getHighest());
+    }
+    if (history.getDeletedTo() > 0) {
+      requireHighest(history, highest(id));
+      Blocking.await(journal.deleteTo(id, history.getDeletedTo()));
+    }
+    long[] last = {0};
+    long[] count = {0};
+    long stored =
+        Blocking.await(
+            journal.replay(
+                id,
+                1,
+                Long.MAX_VALUE,
+                event -> {
+                  count[0] += event.sequenceNr() == last[0] ? 0 : 1; // an adapter may split it
+                  last[0] = event.sequenceNr();
+                }));
+    requireHighest(history, stored);
+    if (count[0] != replayed) {
+      throw new RefusedIdException(
+          "the journal replays " + count[0] + " events instead of " + replayed);
+    }
+  }
+
+  private static void requireHighest(History history, long stored) {
+    if (stored != history.getHighest()) {
+      throw new RefusedIdException(
+          "its highest number in the journal is " + stored + " instead of " + history.getHighest());
+    }
+  }
+}
