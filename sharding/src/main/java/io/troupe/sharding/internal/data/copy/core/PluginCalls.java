@@ -22,6 +22,8 @@ public final class PluginCalls {
   private final ReadWriteLock turns = new ReentrantReadWriteLock();
 
   /**
+   * Makes a call for one id.
+   *
    * @param call gets whether it is the repetition
    * @param probe throws if the plugin has failed as a whole
    */

@@ -19,6 +19,8 @@ public final class Spool implements Closeable {
   }
 
   /**
+   * Adds a record.
+   *
    * @param number of the record's last event, or of its snapshot
    */
   public StagedPlace add(BackupRecord.Builder record, long number) {

@@ -28,6 +28,8 @@ public final class StoredObjects {
   }
 
   /**
+   * Deserializes a snapshot, a state or their metadata.
+   *
    * @param what names it in the refusal, such as "state"
    */
   public Object payload(String what, Serialized serialized) {
