@@ -85,8 +85,14 @@ public record Health(
       problems.add("the group ring has no majority: no node can join, be drained or be replaced");
     }
     report.findings().stream()
-        .filter(PlacementReport.TooFewRacks.class::isInstance)
+        .filter(Health::risksMajority)
         .forEach(finding -> problems.add(finding.toString()));
     return problems;
+  }
+
+  /** Five replicas in three racks share racks, and still survive the loss of any rack. */
+  private static boolean risksMajority(PlacementReport.Finding finding) {
+    return finding instanceof PlacementReport.TooFewRacks few
+        && 2 * few.replicasPerRack() >= few.replicas();
   }
 }

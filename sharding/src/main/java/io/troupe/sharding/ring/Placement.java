@@ -1,5 +1,6 @@
 package io.troupe.sharding.ring;
 
+import java.util.stream.Stream;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardTable;
@@ -22,6 +23,8 @@ import java.util.stream.IntStream;
  *     comes from the node's own disk and may be old
  * @param refilled the nodes whose state was damaged and is being copied from others, in the order
  *     in which they reported it
+ * @param replicas how many replicas a shard shall have. The table differs while that number
+ *     changes, and while there are fewer members
  */
 public record Placement(
     ShardTable table,
@@ -31,7 +34,8 @@ public record Placement(
     List<NodeId> drained,
     Set<Integer> moved,
     boolean isCurrent,
-    List<NodeId> refilled) {
+    List<NodeId> refilled,
+    int replicas) {
   public Placement {
     refilled = List.copyOf(refilled);
     moves = Map.copyOf(moves);
@@ -39,6 +43,20 @@ public record Placement(
     keepers = List.copyOf(keepers);
     drained = List.copyOf(drained);
     moved = Set.copyOf(moved);
+  }
+
+  /** Creates a placement whose shards shall have as many replicas as the largest row has. */
+  public Placement(
+      ShardTable table,
+      Map<Integer, List<NodeId>> moves,
+      List<RingMember> members,
+      List<NodeId> keepers,
+      List<NodeId> drained,
+      Set<Integer> moved,
+      boolean isCurrent,
+      List<NodeId> refilled) {
+    this(table, moves, members, keepers, drained, moved, isCurrent, refilled,
+        Stream.concat(table.replicas().stream(), moves.values().stream()).mapToInt(List::size).max().orElseThrow());
   }
 
   /** Creates a placement in which no node is being refilled. */

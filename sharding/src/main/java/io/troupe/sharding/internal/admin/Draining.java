@@ -33,7 +33,7 @@ final class Draining {
   private static void requireRoom(NodeId node, RingState state, Predicate<NodeId> isReachable) {
     List<NodeId> members = RingRecords.nodes(state.getMembersList());
     List<NodeId> away = members.stream().filter(isReachable.negate()).toList();
-    int replicas = state.getFounding().getReplicas();
+    int replicas = RingRecords.replicas(state);
     boolean runs = members.contains(node) && !away.contains(node);
     if (runs && members.size() > replicas && members.size() - away.size() <= replicas) {
       throw new MembersChangeException.Refused(
@@ -47,7 +47,7 @@ final class Draining {
     return members.contains(node)
         ? "node %s cannot be drained: all %d nodes are needed for the replicas of a shard. Add"
                 .formatted(node, members.size())
-            + " another one first"
+            + " another one first, or keep fewer replicas with `troupe replicas N`"
         : "there is no node " + node + " that takes shards, only " + members;
   }
 

@@ -236,6 +236,7 @@ public final class StoreNode implements Extension {
                 groups.replicas(),
                 first,
                 health::of,
+                health.surveyor(),
                 types)),
         "troupe-placement",
         ShardingDispatcher.SELECTOR);

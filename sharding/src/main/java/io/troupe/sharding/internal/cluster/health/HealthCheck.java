@@ -51,8 +51,9 @@ public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<Nod
     List<NodeId> nodes = placement.nodes();
     Map<NodeId, List<GroupView>> held = groupsByNode();
     Stream<NodeId> reported = placement.refilled().stream().filter(nodes::contains);
+    List<NodeId> away = nodes.stream().filter(isReachable.negate()).toList();
     return new Health(
-        nodes.stream().filter(isReachable.negate()).toList(),
+        away,
         unavailable,
         degraded,
         isServed(now.group(Survey.RING).orElseThrow()),
@@ -68,7 +69,8 @@ public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<Nod
                             problemsOf(node, held.getOrDefault(node, List.of()), problemsHere)
                                 .stream()),
                 remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())),
-                remedies.isEmpty() ? remedyOfRing().stream() : Stream.<String>of())
+                remedies.isEmpty() ? remedyOfRing().stream() : Stream.<String>of(),
+ ReplicaCountCheck.problems(placement, !away.isEmpty() || !degraded.isEmpty()).stream())
             .flatMap(lines -> lines)
             .toList());
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
+import java.util.stream.Stream;
 import io.troupe.actors.Group;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
@@ -373,6 +374,12 @@ public final class HealthMonitor {
   /** Returns the nodes of the store, by the last reports; none before they are known. */
   public List<NodeHealth> nodes() {
     return setup.placement().get().map(now -> check(now).nodes()).orElse(List.of());
+  }
+
+  /** Returns the size of the shards' database on this node. Blocks. */
+  public long storedBytes() {
+    File[] files = host.directory("shards").resolve("db").toFile().listFiles();
+    return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
   }
 
   /** Asks a node for the random id of its run; empty if it does not answer. */

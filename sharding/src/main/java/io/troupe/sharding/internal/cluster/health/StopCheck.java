@@ -27,13 +27,7 @@ final class StopCheck {
     this.node = node;
     this.now = now;
     this.atCall = atCall;
-    int replicas =
-        now.groups().stream()
-            .filter(group -> !group.id().equals(Survey.RING))
-            .mapToInt(group -> group.target().size())
-            .max()
-            .orElseThrow();
-    this.planned = now.planned(now.placement().members(), replicas);
+    this.planned = now.planned(now.placement().members(), now.placement().replicas());
     this.quorum =
         new Quorum(
             now, it -> now.report(it).isPresent(), Optional.of(node), this::troubleOfReplica);

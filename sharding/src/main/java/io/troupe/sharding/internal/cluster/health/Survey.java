@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 public final class Survey {
   public static final GroupId RING = new GroupId("ring");
 
+  /** A received replica needs room for itself, and as much again while LevelDB compacts it. */
+  private static final int ROOM_FOR_REPLICA = 2;
+
   private final Placement placement;
   private final boolean asksOthers;
   private final Map<NodeId, NodeReport> reports;
@@ -160,6 +163,25 @@ public final class Survey {
       planned.put(shard(shard), next.get(shard));
     }
     return planned;
+  }
+
+  /**
+   * Returns the nodes whose disks have no room for the replicas that a plan gives them.
+   *
+   * @param replicaBytes the mean size of a replica on disk
+   */
+  public List<NodeId> withoutRoom(Map<GroupId, List<NodeId>> planned, long replicaBytes) {
+    Map<NodeId, Long> neededBytes = new HashMap<>();
+    for (GroupView group : shards) {
+      planned.getOrDefault(group.id(), List.of()).stream()
+          .filter(node -> !group.holders().contains(node))
+          .forEach(node -> neededBytes.merge(node, ROOM_FOR_REPLICA * replicaBytes, Long::sum));
+    }
+    return reports().stream()
+        .filter(report -> report.disk().totalBytes() > 0)
+        .filter(report -> neededBytes.getOrDefault(report.node(), 0L) > report.disk().freeBytes())
+        .map(NodeReport::node)
+        .toList();
   }
 
   /** Returns the same reports with a newer placement. */

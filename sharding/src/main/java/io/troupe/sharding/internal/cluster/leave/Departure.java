@@ -144,7 +144,6 @@ public final class Departure {
   private CompletionStage<Boolean> awaitSafety(Survey first, long storedBytes) {
     Leaving leaving =
         new Leaving(
-            ringClient.get().newestState().getFounding().getReplicas(),
             storedBytes / Math.max(1, first.placement().heldBy(self)),
             settings.waitsForAbsentNodes());
     Supplier<CompletionStage<Boolean>> again =
@@ -159,13 +158,8 @@ public final class Departure {
 
   /** A disk that hangs must not hold up the decision, so its size then counts as 0. */
   private CompletionStage<Long> storedBytes() {
-    CompletableFuture<Long> size = steps.blocking(this::sizeOfFiles).toCompletableFuture();
+    CompletableFuture<Long> size = steps.blocking(health::storedBytes).toCompletableFuture();
     return steps.atMost(Surveyor.TIMEOUT, size).thenApply(ended -> size.getNow(0L));
-  }
-
-  private long sizeOfFiles() {
-    File[] files = ReplicaHost.get(system).directory("shards").resolve("db").toFile().listFiles();
-    return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
   }
 
   /** Completes with whether another survey is to follow. */

@@ -26,9 +26,6 @@ import java.util.stream.Stream;
  */
 record Evacuation(boolean joins, List<NodeId> removed, Map<GroupId, List<NodeId>> voters) {
 
-  /** A received replica needs room for itself, and as much again while LevelDB compacts it. */
-  private static final int ROOM_FOR_REPLICA = 2;
-
   /**
    * Returns the plan. At least {@code replicas} members remain, even if some of them stop. Members
    * that are away are removed first, as no shard can move to them.
@@ -79,27 +76,5 @@ record Evacuation(boolean joins, List<NodeId> removed, Map<GroupId, List<NodeId>
     return members.stream().filter(health::stays).anyMatch(ring::isVoter)
         ? Optional.empty()
         : stopping.stream().filter(ring::isVoter).min(Comparator.naturalOrder());
-  }
-
-  /** Returns the nodes whose disks have no room for the replicas that this plan gives them. */
-  List<NodeId> withoutRoom(Survey now, long replicaBytes) {
-    Map<NodeId, Long> newShards = newShards(now);
-    return now.reports().stream()
-        .filter(report -> report.disk().totalBytes() > 0)
-        .filter(
-            report ->
-                ROOM_FOR_REPLICA * replicaBytes * newShards.getOrDefault(report.node(), 0L)
-                    > report.disk().freeBytes())
-        .map(NodeReport::node)
-        .toList();
-  }
-
-  private Map<NodeId, Long> newShards(Survey now) {
-    return now.shards().stream()
-        .flatMap(
-            group ->
-                voters.getOrDefault(group.id(), List.of()).stream()
-                    .filter(node -> !group.holders().contains(node)))
-        .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
   }
 }

@@ -62,7 +62,6 @@ final class Leaving {
     }
   }
 
-  private final int replicas;
   private final long replicaBytes;
   private final boolean waitsForAbsentNodes;
 
@@ -79,11 +78,9 @@ final class Leaving {
   private Duration toRemoveFrom = Duration.ZERO;
 
   /**
-   * @param replicas how many a shard shall have
    * @param replicaBytes the mean size of a replica on disk
    */
-  Leaving(int replicas, long replicaBytes, boolean waitsForAbsentNodes) {
-    this.replicas = replicas;
+  Leaving(long replicaBytes, boolean waitsForAbsentNodes) {
     this.replicaBytes = replicaBytes;
     this.waitsForAbsentNodes = waitsForAbsentNodes;
   }
@@ -91,6 +88,7 @@ final class Leaving {
   /** Returns what follows from a survey, {@code elapsed} after the shutdown began. */
   Step next(HealthCheck health, Duration elapsed) {
     noteWhoStays(health);
+    int replicas = health.now().placement().replicas();
     LeaveCheck check =
         new LeaveCheck(health, replicas, elapsed.compareTo(EARLY) < 0, waitsForAbsentNodes);
     List<GroupView> endangered = check.endangered();
@@ -102,7 +100,7 @@ final class Leaving {
     List<GroupId> groups = endangered.stream().map(GroupView::id).toList();
     Evacuation plan = Evacuation.of(health, replicas);
     if (helps(plan, health.now(), check, endangered)) {
-      List<NodeId> full = plan.withoutRoom(health.now(), replicaBytes);
+      List<NodeId> full = health.now().withoutRoom(plan.voters(), replicaBytes);
       if (full.isEmpty() || plan.removed().isEmpty()) {
         hasPlannedMoves = true;
         return new Step(
@@ -150,8 +148,8 @@ final class Leaving {
         .count();
   }
 
-  private boolean hasSpareNodes(HealthCheck health) {
-    return health.now().placement().nodes().size() > replicas;
+  private static boolean hasSpareNodes(HealthCheck health) {
+    return health.now().placement().nodes().size() > health.now().placement().replicas();
   }
 
   /** Returns whether the plan saves a group that waiting alone would not save. */

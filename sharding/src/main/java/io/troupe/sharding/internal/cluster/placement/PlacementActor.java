@@ -1,5 +1,11 @@
 package io.troupe.sharding.internal.cluster.placement;
 
+import io.troupe.sharding.internal.cluster.health.ReplicaCountCheck;
+import io.troupe.sharding.internal.cluster.health.Survey;
+import io.troupe.sharding.internal.cluster.health.Surveyor;
+import java.util.Set;
+import java.util.HashSet;
+import io.troupe.protocols.raft.Members;
 import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
@@ -43,6 +49,9 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
 
   private record ShardStatus(int shard, Optional<GroupStatus> status) implements Event {}
 
+  /** The evidence for giving a shard fewer voters. */
+  private record Surveyed(int shard, GroupStatus status, Optional<Survey> survey) implements Event {}
+
   private record RingStatus(Optional<GroupStatus> status) implements Event {}
 
   /**
@@ -59,11 +68,16 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       List<LocalReplica<?, ?, ?>> replicas,
       Placement placement,
       Function<Placement, Health> health,
+      Surveyor surveyor,
       TypeWatch types) {}
 
   private final Setup setup;
   private final TimerScheduler<Event> timers;
   private final HealthLog healthLog;
+
+  /** The shards for which a survey is under way. */
+  private final Set<Integer> surveyed = new HashSet<>();
+
   private Placement placement;
   private volatile List<String> problems = List.of();
 
@@ -89,6 +103,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(CheckMove.class, check -> onCheckMove(check.shard()))
         .onMessage(ShardStatus.class, this::onShardStatus)
+        .onMessage(Surveyed.class, this::onSurveyed)
         .onMessage(RingStatus.class, this::onRingStatus)
         .build();
   }
@@ -137,11 +152,12 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
 
   private Behavior<Event> onShardStatus(ShardStatus found) {
     int shard = found.shard();
-    List<NodeId> target = placement.moves().getOrDefault(shard, placement.nodesOf(shard));
-    boolean hasArrived =
-        found.status().isPresent()
-            && (target.contains(setup.self()) || mayLeave(shard, target))
-            && setup.replicas().get(shard).moveTo(target, found.status().get());
+    List<NodeId> target = targetOf(shard);
+    GroupStatus status = found.status().filter(it -> mayMove(shard, target)).orElse(null);
+    if (status != null && target.size() < status.members().voters().size()) {
+      return shrink(shard, target, status);
+    }
+    boolean hasArrived = status != null && setup.replicas().get(shard).moveTo(target, status);
     if (hasArrived && placement.moves().containsKey(shard)) {
       setup.ring().finished(shard, target);
     } else if (placement.moves().containsKey(shard)) {
@@ -150,7 +166,49 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     return this;
   }
 
-  private boolean mayLeave(int shard, List<NodeId> target) {
+  private List<NodeId> targetOf(int shard) {
+    return placement.moves().getOrDefault(shard, placement.nodesOf(shard));
+  }
+
+  /**
+   * A shard gives up replicas only after a survey. If a node that it keeps goes away while a new
+   * member still learns, the change is taken back.
+   */
+  private Behavior<Event> shrink(int shard, List<NodeId> target, GroupStatus status) {
+    Members members = status.members();
+    boolean areAllThere = target.stream().allMatch(setup.isReachable());
+    if (Set.copyOf(members.next()).equals(Set.copyOf(target))) {
+      if (members.stage() == Members.Stage.LEARNING && !areAllThere) {
+        setup.replicas().get(shard).moveTo(members.voters(), status);
+      }
+      timers.startSingleTimer(new CheckMove(shard), WHILE_MOVING);
+    } else if (areAllThere && surveyed.add(shard)) {
+      getContext()
+          .pipeToSelf(
+              setup.surveyor().survey(placement, Surveyor.TIMEOUT),
+              (survey, failure) -> new Surveyed(shard, status, Optional.ofNullable(survey)));
+    }
+    return this;
+  }
+
+  /** Without the evidence, the next tick asks again. */
+  private Behavior<Event> onSurveyed(Surveyed found) {
+    int shard = found.shard();
+    List<NodeId> target = targetOf(shard);
+    surveyed.remove(shard);
+    if (found.survey().filter(now -> ReplicaCountCheck.mayShrink(now, shard, target)).isPresent()
+        && target.stream().allMatch(setup.isReachable())
+        && mayMove(shard, target)) {
+      setup.replicas().get(shard).moveTo(target, found.status());
+      timers.startSingleTimer(new CheckMove(shard), WHILE_MOVING);
+    }
+    return this;
+  }
+
+  private boolean mayMove(int shard, List<NodeId> target) {
+    if (target.contains(setup.self())) {
+      return true;
+    }
     LeaderChoice choice = setup.types().choice();
     return choice.mayMove(shard, target) && !waitsForAskedType(shard, choice);
   }

@@ -35,6 +35,7 @@ final class Founder {
   private final Founding wanted;
 
   private int attempts;
+  private boolean hasCompared;
   private String reported = "";
 
   Founder(ActorSystem<?> system, NodeId self, RingSettings settings) {
@@ -103,16 +104,39 @@ final class Founder {
     }
   }
 
-  /** Called once, when this node learns how the cluster was founded. */
-  void founded(Founding founding) {
+  /** Called once, when this node learns that the cluster is founded. */
+  void founded() {
     OtherStores.mark(system);
+  }
+
+  /**
+   * Logs, at the first call, how the configuration differs from the store.
+   *
+   * @param state confirmed by the ring group: an older state may lack a change of the replicas
+   */
+  void compareWith(RingState state) {
+    if (hasCompared) {
+      return;
+    }
+    hasCompared = true;
     Founding here = RingRecords.lasting(wanted);
-    Founding stored = RingRecords.lasting(founding);
+    Founding stored = RingRecords.lasting(state.getFounding());
+    if (state.getReplicas() != 0) {
+      stored = stored.toBuilder().setReplicas(here.getReplicas()).build();
+      if (here.getReplicas() != state.getReplicas()) {
+        LOG.info(
+            "The store keeps {} replicas of each shard. troupe.sharding.replicas = {} counts only"
+                + " for a new store, such as one that a backup is restored into",
+            state.getReplicas(),
+            here.getReplicas());
+      }
+    }
     if (RingRecords.nodes(stored).contains(self) && !stored.equals(here)) {
       LOG.error(
           "The configuration of this node differs from what the cluster was founded with: {}. The"
-              + " cluster keeps its stored settings; correct the configuration",
-          FoundingDifference.between(here, stored));
+              + " cluster keeps its stored settings; correct the configuration{}",
+          FoundingDifference.between(here, stored),
+          here.getReplicas() == stored.getReplicas() ? "" : ", or run `troupe replicas %d`".formatted(here.getReplicas()));
     }
   }
 

@@ -192,10 +192,12 @@ public final class LocalNode {
     if (settings.nodes().contains(self)) {
       return Role.HOLDER;
     }
+    // A spare may still hold shards after the number of replicas was lowered.
+    Path own = Path.of(config.getString("troupe.data-dir")).resolve(self.value());
     boolean hasTooFewSeeds =
         RingSettings.namedFounders(config).isEmpty()
             && settings.nodes().size() > 1
-            && settings.nodes().size() < settings.replicas();
+            && (settings.nodes().size() < settings.replicas() || RingFile.in(own).exists());
     return hasTooFewSeeds && !TestNode.hasRandomPort(config) ? Role.SPARE : Role.GUEST;
   }
 

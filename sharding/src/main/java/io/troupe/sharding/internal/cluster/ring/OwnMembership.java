@@ -29,7 +29,7 @@ final class OwnMembership {
   private boolean takesShards(RingState state) {
     return switch (role) {
       case HOLDER -> true;
-      case SPARE -> state.getMembersCount() < state.getFounding().getReplicas();
+      case SPARE -> state.getMembersCount() < RingRecords.replicas(state);
       case GUEST -> false;
     };
   }

@@ -61,7 +61,7 @@ final class Planning {
   }
 
   private ShardPlanner planner() {
-    return new ShardPlanner(RingRecords.keys(founding), founding.getReplicas());
+    return new ShardPlanner(RingRecords.keys(founding), RingRecords.replicas(state));
   }
 
   private RingCommand firstTable() {
@@ -167,9 +167,15 @@ final class Planning {
         : Optional.of(RingCommand.newBuilder().setBegin(next).build());
   }
 
-  /** Returns whether a shard cannot get these nodes, because a new one among them is away. */
+  /**
+   * Returns whether a shard cannot get these nodes, because a new one among them is away. A shard
+   * that loses replicas waits for all members, as the plan may keep those that are away.
+   */
   private boolean waitsForNode(int shard, List<NodeId> wanted) {
     List<NodeId> nodes = RingRecords.nodes(state.getTable().getRows(shard));
+    if (wanted.size() < nodes.size()) {
+      return !members.stream().map(RingMember::node).allMatch(isReachable);
+    }
     return !wanted.stream().allMatch(isReachable.or(nodes::contains));
   }
 

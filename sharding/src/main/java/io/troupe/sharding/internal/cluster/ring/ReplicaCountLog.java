@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns while the store has fewer nodes than a shard should have replicas, once for each number.
+ * Logs each change of the number of replicas. Warns while the store has fewer nodes than a shard should have replicas, once for each number.
  */
 final class ReplicaCountLog {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaCountLog.class);
@@ -16,8 +16,11 @@ final class ReplicaCountLog {
    * @param before empty at the start of this node
    */
   static void changed(RingState before, RingState now) {
-    int wanted = now.getFounding().getReplicas();
+    int wanted = RingRecords.replicas(now);
     int nodes = now.getMembersCount();
+    if (before.hasTable() && RingRecords.replicas(before) != wanted) {
+      LOG.info("The number of replicas changes from {} to {}", RingRecords.replicas(before), wanted);
+    }
     if (!now.hasTable() || nodes == before.getMembersCount()) {
       return;
     }

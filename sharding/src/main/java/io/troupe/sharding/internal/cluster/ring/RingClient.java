@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
@@ -201,6 +202,12 @@ public final class RingClient {
   /** Lets a drained node join again; returns as {@link #drain} does. */
   public CompletionStage<Placement> admit(NodeId node) {
     return write(RingCommand.newBuilder().setAdmit(node.value()).build());
+  }
+
+  /** Changes the number of replicas, if it is still {@code from}; see {@link #writeState}. */
+  public CompletionStage<RingState> setReplicas(int from, int to) {
+    SetReplicas change = SetReplicas.newBuilder().setFrom(from).setTo(to).build();
+    return writeState(RingCommand.newBuilder().setSetReplicas(change).build());
   }
 
   private CompletionStage<Placement> write(RingCommand command) {

@@ -169,7 +169,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     membership.changed(before, next);
     ReplicaCountLog.changed(before, next);
     if (next.hasFounding() && !before.hasFounding()) {
-      founder.founded(next.getFounding());
+      founder.founded();
     }
     publish();
     if (next.hasTable() && !before.hasTable()) {
@@ -241,6 +241,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private void publish() {
     if (state.hasTable()) {
+      if (isCurrent) {
+        founder.compareWith(state);
+      }
       setup.onState().accept(state, isCurrent);
     }
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.sharding.internal.proto.ring.Founding;
@@ -58,6 +59,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
                   .addAllKeepers(command.getKeepers().getNodesList())
                   .build();
           case REFILL -> refill(command.getRefill());
+          case SET_REPLICAS -> setReplicas(command.getSetReplicas());
           case ERASED -> ErasureRecords.erased(state, command.getErased());
           case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
           case BEGIN_BACKUP -> BackupTurns.begin(state, command.getBeginBackup());
@@ -136,6 +138,16 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
       nodes.remove(refill.getNode());
     }
     return state.toBuilder().clearRefilled().addAllRefilled(nodes).build();
+  }
+
+  /** With fewer members than replicas, no member could be drained or replaced. */
+  private RingState setReplicas(SetReplicas change) {
+    int now = RingRecords.replicas(state);
+    boolean isPossible =
+        change.getTo() >= 1 && change.getTo() <= Math.max(now, state.getMembersCount());
+    return state.hasTable() && change.getFrom() == now && isPossible
+        ? state.toBuilder().setReplicas(change.getTo()).build()
+        : state;
   }
 
   /** A member stays one if its shards would have fewer replicas without it. */

@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
 
 /** Converts between the ring group's protobuf records and the values that the planner uses. */
 public final class RingRecords {
+  public static final int MAX_REPLICAS = 7;
+
   private RingRecords() {}
 
   /** Returns what a node with these settings proposes to found. */
@@ -73,7 +75,7 @@ public final class RingRecords {
     return Row.newBuilder().addAllNodes(nodes.stream().map(NodeId::value).toList()).build();
   }
 
-  /** Returns what cannot be changed later: all but weights and racks. */
+  /** Returns a founding without weights and racks, which each node may change. */
   static Founding lasting(Founding founding) {
     return founding(
         nodes(founding).stream().map(RingMember::of).toList(),
@@ -81,9 +83,14 @@ public final class RingRecords {
         founding.getReplicas());
   }
 
+  /** Returns how many replicas a shard shall have. */
+  public static int replicas(RingState state) {
+    return state.getReplicas() == 0 ? state.getFounding().getReplicas() : state.getReplicas();
+  }
+
   /** Returns whether there are more members than a shard has replicas. */
   static boolean canSpareOne(RingState state) {
-    return state.getMembersCount() > state.getFounding().getReplicas();
+    return state.getMembersCount() > replicas(state);
   }
 
   static KeySpace keys(Founding founding) {
@@ -91,7 +98,7 @@ public final class RingRecords {
   }
 
   /** Returns what a state that has a table says. */
-  static Placement placement(RingState state, boolean isCurrent) {
+  public static Placement placement(RingState state, boolean isCurrent) {
     return new Placement(
         table(state.getFounding(), state.getTable()),
         state.getMovesList().stream()
@@ -104,7 +111,7 @@ public final class RingRecords {
             .boxed()
             .collect(Collectors.toSet()),
         isCurrent,
-        state.getRefilledList().stream().map(NodeId::new).toList());
+        state.getRefilledList().stream().map(NodeId::new).toList(), replicas(state));
   }
 
   /** Returns a table as a record. */

@@ -108,7 +108,7 @@ record RingSettings(
           members,
           mayFoundUntil(store),
           keys,
-          isTemporary ? 1 : store.number("replicas", 1, 7),
+          isTemporary ? 1 : store.number("replicas", 1, RingRecords.MAX_REPLICAS),
           store.number("weight", 1),
           rack(store),
           store.number("moves-at-once", 1),

@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import io.troupe.sharding.internal.proto.ring.SetReplicas;
+import java.util.HexFormat;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
@@ -146,6 +149,79 @@ class PlanningTest {
         .flatMap(List::stream)
         .map(NodeId::value)
         .collect(Collectors.toSet());
+  }
+
+  private static RingCommand.Builder setReplicas(int from, int to) {
+    return RingCommand.newBuilder().setSetReplicas(SetReplicas.newBuilder().setFrom(from).setTo(to));
+  }
+
+  private List<List<NodeId>> rows() {
+    return RingRecords.placement(state(), true).table().replicas();
+  }
+
+  @Test
+  void a_rise_copies_only_the_new_replicas_and_a_lowering_copies_none() {
+    found("a", "b", "c", "d", "e");
+
+    write(setReplicas(3, 5));
+    assertThat(settle(new Random(1))).isEqualTo(2 * SHARDS);
+    assertThat(rows()).allMatch(row -> row.size() == 5);
+    drain("e");
+    assertThat(state().getDrainedList()).isEmpty();
+
+    write(setReplicas(5, 3));
+    assertThat(settle(new Random(1))).isZero();
+    assertThat(rows()).allMatch(row -> row.size() == 3);
+  }
+
+  @Test
+  void no_shard_begins_to_lose_replicas_until_an_absent_member_is_replaced() {
+    found("a", "b", "c", "d", "e");
+    write(setReplicas(3, 5));
+    settle(new Random(1));
+
+    write(setReplicas(5, 3));
+    away.add("a");
+    plan();
+    assertThat(state().getMovesList()).isEmpty();
+    assertThat(health().problems().toString()).contains("the lowering to 3 replicas waits");
+
+    lose("a");
+    settle(new Random(1));
+    assertThat(rows()).allMatch(row -> row.size() == 3);
+    assertThat(holders()).doesNotContain("a");
+  }
+
+  @Test
+  void a_change_of_replicas_is_ignored_if_it_is_outdated_or_members_are_missing() {
+    found("a", "b", "c", "d");
+    RingState before = state();
+
+    assertThat(write(setReplicas(3, 5))).isEqualTo(before);
+    assertThat(write(setReplicas(5, 4))).isEqualTo(before);
+    assertThat(write(setReplicas(3, 0))).isEqualTo(before);
+  }
+
+  @Test
+  void health_says_if_racks_leave_the_ring_group_weaker_than_five_replicas() {
+    found(inRacks("a1", "a2", "a3", "b1", "c1"));
+    write(setReplicas(3, 5));
+    settle(new Random(1));
+    assertThat(health().problems().toString()).contains("ring has only the voters [a1, b1, c1]");
+
+    write(RingCommand.newBuilder().setJoin(RingRecords.record(inRacks("b2").get(0))));
+    settle(new Random(1));
+    assertThat(health().problems()).isEmpty();
+  }
+
+  @Test
+  void the_number_of_replicas_has_the_bytes_of_level_4() {
+    HexFormat hex = HexFormat.of();
+
+    assertThat(Path.of("src/test/resources/golden/ring-level-4.txt"))
+        .hasContent(
+            "command " + hex.formatHex(setReplicas(3, 5).build().toByteArray())
+                + "\nstate " + hex.formatHex(RingState.newBuilder().setReplicas(5).build().toByteArray()));
   }
 
   @Test
