@@ -229,7 +229,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** A new ext4 volume has a {@code lost+found}, which mostly only root may read. */
-  private static boolean mayBeData(Path entry) {
+  static boolean mayBeData(Path entry) {
     if (entry.endsWith("lost+found")) {
       String[] recovered = entry.toFile().list();
       return recovered != null && recovered.length > 0;

@@ -1,5 +1,6 @@
 package io.troupe.persistence;
 
+import java.util.function.Function;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -23,14 +24,23 @@ public final class Directories {
 
   /** Creates the directory and its missing parents. All of them are durable when this returns. */
   public static void create(Path directory) throws IOException {
+    create(directory, FileAccess::inheritedBy);
+  }
+
+  /** Does the same, with a given access in the place of the inherited one. */
+  public static void create(Path directory, FileAccess access) throws IOException {
+    create(directory, missing -> access);
+  }
+
+  private static void create(Path directory, Function<Path, FileAccess> access) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
     }
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null) {
-      create(parent);
+      create(parent, access);
     }
-    Files.createDirectories(directory);
+    access.apply(directory).createDirectory(directory);
     if (parent != null) {
       sync(parent);
     }

@@ -44,9 +44,8 @@ final class DirectoryLock implements AutoCloseable {
   }
 
   private static FileChannel lock(Path directory) throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            directory.resolve(FILE),
+    Path file = directory.resolve(FILE);
+    FileChannel channel = FileAccess.inheritedBy(file).open(file,
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE);

@@ -48,8 +48,7 @@ public final class DurableFileWriter implements AutoCloseable {
     String name = file.getFileName() + "." + WRITERS.incrementAndGet() + TEMPORARY_SUFFIX;
     Path temporary = DurableFile.parentOf(file).resolve(name);
     FileChannel channel =
-        FileChannel.open(
-            temporary,
+        FileAccess.inheritedBy(temporary).open(temporary,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE);

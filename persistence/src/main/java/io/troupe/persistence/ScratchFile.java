@@ -38,8 +38,7 @@ public final class ScratchFile implements AutoCloseable {
     String name = "scratch." + FILES.incrementAndGet() + DurableFileWriter.TEMPORARY_SUFFIX;
     Path path = directory.resolve(name);
     FileChannel channel =
-        FileChannel.open(
-            path,
+        FileAccess.OWNER.open(path,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.READ,

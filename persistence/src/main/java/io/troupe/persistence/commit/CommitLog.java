@@ -1,5 +1,6 @@
 package io.troupe.persistence.commit;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.JournalDamage;
@@ -166,10 +167,8 @@ final class CommitLog implements AutoCloseable {
   }
 
   private static FileChannel newFile(Path directory, long number) throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            fileOf(directory, number),
-            StandardOpenOption.CREATE,
+    Path file = fileOf(directory, number);
+    FileChannel channel = FileAccess.inheritedBy(file).open(file, StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE);
     Directories.sync(directory);

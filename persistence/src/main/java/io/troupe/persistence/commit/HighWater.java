@@ -1,5 +1,6 @@
 package io.troupe.persistence.commit;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.database.JournalDamage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,9 +70,7 @@ final class HighWater implements AutoCloseable {
   /** Creates the file. It is durable after the next sync of the directory. */
   static HighWater create(Path file, Mark mark) throws IOException {
     FileChannel channel =
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
+        FileAccess.inheritedBy(file).open(file, StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE);
     HighWater created = new HighWater(channel, 0, mark);

@@ -1,5 +1,6 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
 import java.io.IOException;
@@ -111,7 +112,7 @@ public final class FoundDatabase {
   /** Makes an empty database, after deleting what an interrupted attempt has left. */
   public static Database create(Path database, DatabaseOptions options) throws IOException {
     Directories.deleteAll(database);
-    Files.createDirectories(database);
+    FileAccess.inheritedBy(database).createDirectory(database);
     return open(database, Engine.choose(options.useNative(), database), options);
   }
 

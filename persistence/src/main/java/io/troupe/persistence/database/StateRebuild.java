@@ -1,5 +1,6 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
@@ -29,7 +30,8 @@ final class StateRebuild {
   static void run(Path files, Path aside, List<byte[]> prefixes, DatabaseOptions options)
       throws IOException {
     Path rebuilt = files.resolveSibling(NEW_FILES);
-    Files.createDirectories(files); // without it, unfinished files would count as finished
+    // Without this directory, unfinished files would count as finished.
+    FileAccess.inheritedBy(files).createDirectory(files);
     Directories.sync(files.resolve(".."));
     try {
       try (Database target = FoundDatabase.create(rebuilt, options)) {

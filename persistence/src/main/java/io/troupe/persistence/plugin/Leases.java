@@ -1,5 +1,7 @@
 package io.troupe.persistence.plugin;
 
+import io.troupe.persistence.FileAccess;
+import com.typesafe.config.Config;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
@@ -43,6 +45,21 @@ public final class Leases<S, V extends Leases.Shared> {
   @FunctionalInterface
   public interface Opener<S, V> {
     V open(S settings) throws IOException;
+  }
+
+  /**
+   * Prepares the directory of a plugin, and returns an opener that also warns of wrong permissions.
+   *
+   * @param config of the actor system
+   */
+  public static <S, V> Opener<S, V> withFileAccess(Config config, Path directory, Opener<S, V> opener) {
+    FileAccess access = FileAccess.read(config);
+    access.prepare(directory);
+    return settings -> {
+      V opened = opener.open(settings);
+      access.problem(directory).ifPresent(LOG::warn);
+      return opened;
+    };
   }
 
   /** A use of the shared value. */

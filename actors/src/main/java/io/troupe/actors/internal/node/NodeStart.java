@@ -82,7 +82,9 @@ final class NodeStart {
       Duration electionTimeout = Duration.ofNanos(settings.replica().raft().electionTimeoutNanos());
       ArteryReconnection.problem(system.settings().config(), electionTimeout).ifPresent(LOG::warn);
     }
+    settings.fileAccess().prepare(dataDir);
     DataDirectory directory = openDataDirectory(self, dataDir);
+    settings.fileAccess().problem(directory.path()).ifPresent(LOG::warn);
     // Before the system counts as terminated: whoever waits for that may start the node again.
     onEnd(system, directory::close);
     // A node that ran before may have older clients, which greet it only after some seek intervals.

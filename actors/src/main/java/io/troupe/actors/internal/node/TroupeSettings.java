@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.node;
 
+import io.troupe.persistence.FileAccess;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
@@ -36,6 +37,7 @@ record TroupeSettings(
     Config config,
     Optional<NodeId> nodeId,
     DataDirSetting dataDir,
+    FileAccess fileAccess,
     int maxLevel,
     Optional<String> journalPluginId,
     GatewaySettings gateway,
@@ -77,6 +79,7 @@ record TroupeSettings(
             ? Optional.empty()
             : Optional.of(troupe.checked("node-id", () -> new NodeId(nodeId))),
         DataDirSetting.read(system),
+        FileAccess.read(system),
         maxLevel(system),
         JournalChoice.read(system),
         new GatewaySettings(

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.data.export;
 
+import io.troupe.persistence.FileAccess;
+import java.util.UUID;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.FreeNames;
 import java.io.BufferedOutputStream;
@@ -16,7 +18,7 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A file that gets its name when it is complete, and replaces none. Only its owner can read it. */
+/** A file that gets its name when it is complete, and replaces none. */
 final class ExportFile implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(ExportFile.class);
 
@@ -28,7 +30,7 @@ final class ExportFile implements Closeable {
   /**
    * @param file an absolute path
    */
-  ExportFile(Path file) throws IOException {
+  ExportFile(Path file, FileAccess access) throws IOException {
     Path parent = file.getParent();
     if (parent == null || Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw taken(file);
@@ -37,8 +39,8 @@ final class ExportFile implements Closeable {
     }
     this.file = file;
     this.directory = parent;
-    this.partial = Files.createTempFile(parent, "troupe-export-", ".partial");
-    this.channel = FileChannel.open(partial, StandardOpenOption.WRITE);
+    this.partial = parent.resolve("troupe-export-" + UUID.randomUUID() + ".partial");
+    this.channel = access.open(partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
   }
 
   /** Returns a stream that the caller flushes, and does not close. */

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.export;
 
+import io.troupe.persistence.FileAccess;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.troupe.sharding.EventCopy.Copied;
@@ -44,10 +45,12 @@ public final class StoreReader {
 
   private final ShardAccess access;
   private final NodeBackups backups;
+  private final FileAccess fileAccess;
 
   public StoreReader(ActorSystem<?> system) {
     this.access = StoreNode.get(system).shards();
     this.backups = BackupModule.backupsOf(system);
+    this.fileAccess = FileAccess.read(system.settings().config());
   }
 
   /** Writes a part of the store to a new file. */
@@ -56,7 +59,7 @@ public final class StoreReader {
   }
 
   private Copied write(Path path, Scope scope, Job job) throws IOException {
-    try (ExportFile file = new ExportFile(path)) {
+    try (ExportFile file = new ExportFile(path, fileAccess)) {
       job.onStop(file::abandon);
       ExportWriter writer = new ExportWriter(file.content());
       read(scope, record -> add(record, scope, writer), job::report);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.backup.format;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.FreeNames;
 import io.troupe.sharding.spi.BackupTarget;
@@ -39,8 +40,14 @@ final class DirectoryTarget implements BackupTarget {
   private static final int BYTES_IN_WRITE = 256 << 10;
 
   private final Path root;
+  private final FileAccess access;
 
   DirectoryTarget(Path root) {
+    this(root, FileAccess.OWNER);
+  }
+
+  DirectoryTarget(Path root, FileAccess access) {
+    this.access = access;
     this.root = root;
   }
 
@@ -55,7 +62,7 @@ final class DirectoryTarget implements BackupTarget {
     Path directory = Objects.requireNonNull(file.getParent());
     Path temporary = fileOf(name + "." + UUID.randomUUID() + ".tmp");
     try {
-      Directories.create(directory);
+      Directories.create(directory, access);
       boolean isNew;
       try {
         write(temporary, content, length);
@@ -70,9 +77,9 @@ final class DirectoryTarget implements BackupTarget {
     }
   }
 
-  private static void write(Path file, byte[] content, int length) throws IOException {
+  private void write(Path file, byte[] content, int length) throws IOException {
     try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        access.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       int at = 0;
       while (at < length) {
         at += channel.write(ByteBuffer.wrap(content, at, Math.min(BYTES_IN_WRITE, length - at)));
