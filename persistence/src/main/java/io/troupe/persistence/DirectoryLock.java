@@ -45,10 +45,10 @@ final class DirectoryLock implements AutoCloseable {
 
   private static FileChannel lock(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
-    FileChannel channel = FileAccess.inheritedBy(file).open(file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE);
+    FileChannel channel =
+        FileAccess.inheritedBy(file)
+            .open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
       if (channel.tryLock() == null) {
         throw inUse(directory, "another process, pid " + holderOf(channel));

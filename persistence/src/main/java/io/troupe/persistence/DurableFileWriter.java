@@ -48,10 +48,12 @@ public final class DurableFileWriter implements AutoCloseable {
     String name = file.getFileName() + "." + WRITERS.incrementAndGet() + TEMPORARY_SUFFIX;
     Path temporary = DurableFile.parentOf(file).resolve(name);
     FileChannel channel =
-        FileAccess.inheritedBy(temporary).open(temporary,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE);
+        FileAccess.inheritedBy(temporary)
+            .open(
+                temporary,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE);
     return new DurableFileWriter(file, temporary, channel);
   }
 

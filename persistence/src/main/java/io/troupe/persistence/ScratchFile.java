@@ -38,7 +38,8 @@ public final class ScratchFile implements AutoCloseable {
     String name = "scratch." + FILES.incrementAndGet() + DurableFileWriter.TEMPORARY_SUFFIX;
     Path path = directory.resolve(name);
     FileChannel channel =
-        FileAccess.OWNER.open(path,
+        FileAccess.OWNER.open(
+            path,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.READ,

@@ -1,17 +1,18 @@
 package io.troupe.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The modes of new files, in the directories that operators and Kubernetes provide. */
 @DisabledOnOs(OS.WINDOWS)
@@ -46,7 +47,10 @@ class FileAccessTest {
 
     assertThat(mode(directory)).isEqualTo("755");
     assertThat(mode(directory.resolve("file"))).isEqualTo("600");
-    assertThat(FileAccess.OWNER.problem(directory)).get().asString().contains("755", "chmod -R go= " + directory);
+    assertThat(FileAccess.OWNER.problem(directory))
+        .get()
+        .asString()
+        .contains("755", "chmod -R go= " + directory);
   }
 
   @Test
@@ -61,7 +65,8 @@ class FileAccessTest {
 
   @Test
   void a_file_system_without_modes_works_without_a_warning() throws IOException {
-    try (FileSystem zip = FileSystems.newFileSystem(directory.resolve("a.zip"), Map.of("create", "true"))) {
+    try (FileSystem zip =
+        FileSystems.newFileSystem(directory.resolve("a.zip"), Map.of("create", "true"))) {
       for (FileAccess access : FileAccess.values()) {
         Path data = zip.getPath("/" + access);
         Path file = data.resolve("file");

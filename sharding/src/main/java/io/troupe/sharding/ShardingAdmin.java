@@ -145,6 +145,26 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Changes how many replicas each shard has, while the store serves. The store keeps that number,
+   * whatever {@code troupe.sharding.replicas} says.
+   *
+   * <p>A rise is refused without as many running nodes, with room on their disks. A lowering is
+   * refused while a node is away or has replicas that do not count, and pauses if that happens
+   * later. Both need compatibility level 4.
+   *
+   * <p>The shards go on moving if this node stops. The result is also unknown if the number is
+   * changed again, or if no shard arrives for an hour, or for a minute in which a node is away.
+   * Another call with the same number only waits.
+   *
+   * @param replicas from 1 to 7
+   * @return the placement in which all shards have their replicas
+   */
+  public CompletionStage<AdminResult<Placement>> setReplicas(
+      int replicas, Consumer<Progress> progress) {
+    return members.setReplicas(replicas, Objects.requireNonNull(progress));
+  }
+
+  /**
    * Restores the newest backup of a target into this cluster, which must be empty, and whose nodes
    * must all have {@code troupe.sharding.await-restore = on}. Its nodes and its number of shards
    * may differ from those of the old cluster. The backup is verified before anything is written,

@@ -1,7 +1,7 @@
 package io.troupe.persistence.commit;
 
-import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.LogFile;
@@ -168,9 +168,13 @@ final class CommitLog implements AutoCloseable {
 
   private static FileChannel newFile(Path directory, long number) throws IOException {
     Path file = fileOf(directory, number);
-    FileChannel channel = FileAccess.inheritedBy(file).open(file, StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE);
+    FileChannel channel =
+        FileAccess.inheritedBy(file)
+            .open(
+                file,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE);
     Directories.sync(directory);
     return channel;
   }

@@ -70,9 +70,12 @@ final class HighWater implements AutoCloseable {
   /** Creates the file. It is durable after the next sync of the directory. */
   static HighWater create(Path file, Mark mark) throws IOException {
     FileChannel channel =
-        FileAccess.inheritedBy(file).open(file, StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE);
+        FileAccess.inheritedBy(file)
+            .open(
+                file,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE);
     HighWater created = new HighWater(channel, 0, mark);
     created.write();
     channel.force(true);

@@ -1,8 +1,8 @@
 package io.troupe.persistence.database;
 
-import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileAccess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.troupe.persistence.database;
 
-import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -87,7 +87,12 @@ public final class LeveldbJournal extends AsyncWriteJournal {
         callTimeout.isZero()
             || Stream.of("circuit-breaker.max-failures", "write-response-global-order")
                 .anyMatch(key -> PluginSections.isChanged(config, key, PATH));
-    this.lease = OPEN.acquirePatiently(settings.directory(), settings, Leases.withFileAccess(context().system().settings().config(), settings.directory(), EventStore::open));
+    this.lease =
+        OPEN.acquirePatiently(
+            settings.directory(),
+            settings,
+            Leases.withFileAccess(
+                context().system().settings().config(), settings.directory(), EventStore::open));
     Interception.install(this, this::onMessage);
   }
 
@@ -153,7 +158,10 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   static Leases.Lease<JournalSettings, EventStore> acquire(Config config, String path)
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
-    return OPEN.acquire(settings.directory(), settings, Leases.withFileAccess(config, settings.directory(), EventStore::open));
+    return OPEN.acquire(
+        settings.directory(),
+        settings,
+        Leases.withFileAccess(config, settings.directory(), EventStore::open));
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.troupe.persistence.plugin;
 
-import io.troupe.persistence.FileAccess;
 import com.typesafe.config.Config;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +52,8 @@ public final class Leases<S, V extends Leases.Shared> {
    *
    * @param config of the actor system
    */
-  public static <S, V> Opener<S, V> withFileAccess(Config config, Path directory, Opener<S, V> opener) {
+  public static <S, V> Opener<S, V> withFileAccess(
+      Config config, Path directory, Opener<S, V> opener) {
     FileAccess access = FileAccess.read(config);
     access.prepare(directory);
     return settings -> {

@@ -47,7 +47,12 @@ public final class DurableSnapshotStore extends SnapshotStore {
             .directory("dir");
     this.codec = new SnapshotCodec(context().system());
     this.io = context().system().dispatchers().lookup(config.getString("io-dispatcher"));
-    this.lease = OPEN.acquire(directory, directory, Leases.withFileAccess(context().system().settings().config(), directory, SnapshotDirectory::open));
+    this.lease =
+        OPEN.acquire(
+            directory,
+            directory,
+            Leases.withFileAccess(
+                context().system().settings().config(), directory, SnapshotDirectory::open));
     this.files = lease.value();
     Interception.installInSnapshotStore(this, (message, pekko) -> pekko.accept(message));
   }

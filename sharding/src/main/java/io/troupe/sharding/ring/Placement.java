@@ -1,6 +1,5 @@
 package io.troupe.sharding.ring;
 
-import java.util.stream.Stream;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardTable;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The nodes that hold each shard, as the ring group has decided. Shards are numbered from 0.
@@ -55,8 +55,19 @@ public record Placement(
       Set<Integer> moved,
       boolean isCurrent,
       List<NodeId> refilled) {
-    this(table, moves, members, keepers, drained, moved, isCurrent, refilled,
-        Stream.concat(table.replicas().stream(), moves.values().stream()).mapToInt(List::size).max().orElseThrow());
+    this(
+        table,
+        moves,
+        members,
+        keepers,
+        drained,
+        moved,
+        isCurrent,
+        refilled,
+        Stream.concat(table.replicas().stream(), moves.values().stream())
+            .mapToInt(List::size)
+            .max()
+            .orElseThrow());
   }
 
   /** Creates a placement in which no node is being refilled. */

@@ -1,6 +1,5 @@
 package io.troupe.actors.internal.node;
 
-import io.troupe.persistence.FileAccess;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
@@ -14,6 +13,7 @@ import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.NodeModule;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;

@@ -22,9 +22,14 @@ public final class EntityScenario {
    * nodes are drained and admitted all the time if it moves.
    */
   public static ActorScenario draw(Recipe recipe) {
+    return draw(recipe, 3);
+  }
+
+  /** Returns such a scenario with at least so many nodes. */
+  static ActorScenario draw(Recipe recipe, int leastNodes) {
     Seed root = new Seed(recipe.seed());
     RandomGenerator shape = root.stream("shape");
-    int nodes = List.of(3, 3, 4, 5).get(shape.nextInt(4));
+    int nodes = Math.max(leastNodes, List.of(3, 3, 4, 5).get(shape.nextInt(4)));
     boolean moves = shape.nextBoolean();
     long interval = Duration.ofMillis(10 + shape.nextInt(60)).toNanos();
     long horizon = Duration.ofMillis(recipe.horizonMillis()).toNanos();

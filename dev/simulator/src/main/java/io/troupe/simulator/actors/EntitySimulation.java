@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
  * nowhere else (L2), and the leaders must come to rest (L13).
  */
 public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
+  /** The names under which the coverage counts the changes of the number of replicas. */
+  static final String RAISED = "REPLICAS_RAISED";
+
+  static final String LOWERED = "REPLICAS_LOWERED";
+
   private static final String CLIENTS = "clients";
   private static final Duration FOUNDING = Duration.ofSeconds(4);
 
@@ -77,6 +82,10 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   private final LateRequests lateRequests = new LateRequests(this::fail);
   private @Nullable ApplicationFaults application;
   private long lastHost;
+  private boolean changesReplicas;
+
+  /** The placement with the newest table that any node has had. */
+  private @Nullable Placement latest;
 
   private EntitySimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
     super(
@@ -141,6 +150,13 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     world.application =
         new ApplicationFaults(world, new Seed(scenario.recipe().seed()).stream("application"));
     return world.run();
+  }
+
+  /** Runs {@code scenario} while operators change the number of replicas. */
+  static SimulationResult runWithReplicaChanges(ActorScenario scenario, boolean takesBackups) {
+    EntitySimulation world = new EntitySimulation(scenario, Optional.empty());
+    world.changesReplicas = true;
+    return takesBackups ? world.runWithBackups() : world.run();
   }
 
   /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
@@ -255,6 +271,16 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   void committed(GroupId group, NodeId node, List<Frame> frames) {
     frames.forEach(frame -> checks.committed(node, group, frame));
     placementAt(node(node)).ifPresent(placement -> checks.uses(node, placement.table()));
+    placementAt(node(node)).ifPresent(this::countChangeOfReplicas);
+  }
+
+  private void countChangeOfReplicas(Placement now) {
+    if (latest == null || now.table().epoch() > latest.table().epoch()) {
+      if (latest != null && now.replicas() != latest.replicas()) {
+        coverage().count(now.replicas() > latest.replicas() ? RAISED : LOWERED, 1);
+      }
+      latest = now;
+    }
   }
 
   @Override
@@ -262,6 +288,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     clients.keepBusy(scenario.operationIntervalNanos(), scenario.horizonNanos());
     if (new Seed(scenario.recipe().seed()).stream("hand-overs").nextBoolean()) {
       clients.keepMeetingHandOvers(scenario.horizonNanos());
+    }
+    if (changesReplicas) {
+      operator.keepChangingReplicas(scenario.horizonNanos());
     }
     if (scenario.moves()) {
       operator.keepDraining(scenario.horizonNanos());
@@ -353,7 +382,10 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
       return "the nodes do not know the same table: " + placements;
     }
     Placement placement = placements.get(0);
-    if (!placement.moves().isEmpty() || placement.members().size() < all().size()) {
+    if (!placement.moves().isEmpty()
+        || placement.members().size() < all().size()
+        || placement.table().replicas().stream()
+            .anyMatch(row -> row.size() != placement.replicas())) {
       return "the shards do not come to rest: " + placement;
     }
     long keepers = all().stream().filter(EntitySimulation::keepsRing).count();

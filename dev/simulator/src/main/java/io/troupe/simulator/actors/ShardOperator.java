@@ -52,6 +52,22 @@ final class ShardOperator {
     }
   }
 
+  /** Asks for another number of replicas every now and then, also in the middle of a change. */
+  void keepChangingReplicas(long endNanos) {
+    if (world.time().nowNanos() < endNanos) {
+      int replicas = random.nextInt(3, world.nodes().size() + 1);
+      anybody()
+          .map(life -> ShardingAdmin.get(life.system()).setReplicas(replicas, progress -> {}))
+          .ifPresent(
+              change ->
+                  change.thenAccept(
+                      result -> world.trace().record("operator", "replicas " + replicas, result)));
+      world
+          .time()
+          .after(random.nextLong(BETWEEN_DRAINS_NANOS), () -> keepChangingReplicas(endNanos));
+    }
+  }
+
   void admitAll() {
     world.nodes().forEach(node -> change(node, false));
   }

@@ -88,6 +88,34 @@ class EntitySimulationTest {
     }
   }
 
+  /** Takes the same properties, too. Every fourth seed also takes backups, and restores one. */
+  @Test
+  @Tag("ci")
+  void entities_keep_their_promises_while_the_number_of_replicas_changes() {
+    if (!GIVEN.isEmpty()) {
+      runWithReplicaChanges(Recipe.parse(GIVEN));
+      return;
+    }
+    List<String> expected = List.of(EntitySimulation.RAISED, EntitySimulation.LOWERED);
+    Coverage coverage = new Coverage();
+    int from = Integer.getInteger("simulation.from", 1);
+    int end = from + Integer.getInteger("simulation.seeds", 2);
+    for (int seed = from;
+        seed < end
+            || (seed < from + MAX_SEEDS && !coverage.others().keySet().containsAll(expected));
+        seed++) {
+      coverage.add(runWithReplicaChanges(Recipe.of(seed, EntityScenario.HORIZON_MILLIS)));
+      System.out.println("up to seed " + seed + ": " + coverage.others());
+    }
+    assertThat(coverage.others().keySet()).containsAll(expected);
+  }
+
+  private static Coverage runWithReplicaChanges(Recipe recipe) {
+    return EntitySimulation.runWithReplicaChanges(
+            EntityScenario.draw(recipe, 5), recipe.seed() % 4 == 0)
+        .coverage();
+  }
+
   private static Coverage run(int from, int count) {
     Coverage coverage = new Coverage();
     if (!GIVEN.isEmpty()) {

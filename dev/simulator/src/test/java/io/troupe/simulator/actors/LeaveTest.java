@@ -1,10 +1,14 @@
 package io.troupe.simulator.actors;
 
+import static io.troupe.simulator.actors.StoreSteps.admin;
+import static io.troupe.simulator.actors.StoreSteps.awaitEnd;
+import static io.troupe.simulator.actors.StoreSteps.awaitHolders;
+import static io.troupe.simulator.actors.StoreSteps.placement;
+import static io.troupe.simulator.actors.StoreSteps.requireWrites;
+import static io.troupe.simulator.actors.StoreSteps.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.SimulatedNetwork;
@@ -13,16 +17,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -291,16 +291,7 @@ class LeaveTest {
   }
 
   private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
-    new StoreWorld(
-            nodes,
-            "ring",
-            "troupe.sharding { shards = " + SHARDS + "\n" + settings + "\n}",
-            entity -> Behaviors.empty(),
-            world -> {
-              awaitHolders(world, nodes);
-              test.accept(world);
-            })
-        .run();
+    StoreSteps.run(nodes, "troupe.sharding { shards = " + SHARDS + "\n" + settings + "\n}", test);
   }
 
   /** Begins a node's shutdown, at whose end the process is gone. */
@@ -315,68 +306,5 @@ class LeaveTest {
         });
     shutdown.runAll(CoordinatedShutdown.jvmExitReason());
     world.runAll();
-  }
-
-  private static void awaitEnd(StoreWorld world, int node) {
-    world.await(
-        () -> world.all().get(node).life() == null,
-        () ->
-            "a node does not stop: "
-                + admin(world, node).health().orElseThrow().problems()
-                + placement(world));
-  }
-
-  /** Waits until so many nodes are members and hold all replicas, and nothing is wrong. */
-  private static void awaitHolders(StoreWorld world, int count) {
-    for (int second = 0, calm = 0; calm < 2; second++) {
-      world.pass(Duration.ofSeconds(1));
-      Placement now = placement(world);
-      assertThat(second).as("seconds until %d nodes hold %s", count, now).isLessThan(90);
-      boolean isCalm =
-          now.moves().isEmpty()
-              && now.members().size() == count
-              && now.nodes().size() == count
-              && running(world).stream()
-                  .map(node -> admin(world, node))
-                  .allMatch(
-                      it ->
-                          it.readiness().isYes() && it.health().orElseThrow().problems().isEmpty());
-      calm = isCalm ? calm + 1 : 0;
-    }
-  }
-
-  /** L12: the ring group and each shard take a write. */
-  private static void requireWrites(StoreWorld world) {
-    NodeProcess client = NodeProcess.of(world.all().get(running(world).get(0)));
-    StoreNode store = StoreNode.get(client.system());
-    Set<String> waiting = new TreeSet<>(Set.of("ring"));
-    store.ring().client().admit(new NodeId("nobody")).thenRun(() -> waiting.remove("ring"));
-    for (long id = world.time().nowNanos(); waiting.size() <= SHARDS; id++) {
-      String shard = "shard-" + store.shards().placedNow().orElseThrow().numberOf("id-" + id);
-      if (waiting.add(shard)) {
-        StateWriter.storeAt(client)
-            .upsertObject("id-" + id, 1, "", "")
-            .thenRun(() -> waiting.remove(shard));
-      }
-    }
-    world.runAll();
-    world.await(
-        waiting::isEmpty, () -> "L12: " + waiting + " take no write in " + placement(world));
-  }
-
-  private static List<Integer> running(StoreWorld world) {
-    return IntStream.range(0, world.all().size())
-        .filter(node -> world.all().get(node).life() != null)
-        .boxed()
-        .toList();
-  }
-
-  private static Placement placement(StoreWorld world) {
-    ActorSystem<?> system = world.life(running(world).get(0)).system();
-    return StoreNode.get(system).ring().placement().orElseThrow();
-  }
-
-  private static ShardingAdmin admin(StoreWorld world, int node) {
-    return ShardingAdmin.get(world.life(node).system());
   }
 }

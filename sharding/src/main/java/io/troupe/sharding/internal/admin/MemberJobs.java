@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.admin.job.JobRunner;
@@ -13,6 +14,7 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -21,13 +23,15 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class MemberJobs {
   private final StoreNode store;
   private final JobRunner runner;
+  private final ReplicaHost host;
   private final Predicate<NodeId> isReachable;
   private final Attempts attempts;
 
   public MemberJobs(ActorSystem<?> system, JobRunner runner) {
     this.store = StoreNode.get(system);
     this.runner = runner;
-    this.isReachable = ReplicaHost.get(system)::isReachable;
+    this.host = ReplicaHost.get(system);
+    this.isReachable = host::isReachable;
     this.attempts = new Attempts(Steps.of(system));
   }
 
@@ -60,6 +64,16 @@ public final class MemberJobs {
     return run(
         "recover",
         shards -> new MajorityRecovery(store, shards, attempts, survivors).run(isReachable));
+  }
+
+  public CompletionStage<AdminResult<Placement>> setReplicas(
+      int replicas, Consumer<Progress> progress) {
+    return runner.run(
+        JobKind.MEMBERS,
+        "change the number of replicas to " + replicas,
+        progress,
+        (job, shards) ->
+            new ReplicaCountChange(store, host, attempts.steps(), job, replicas).run());
   }
 
   /** These procedures report no progress, and return their refusals as results. */

@@ -70,7 +70,8 @@ public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<Nod
                                 .stream()),
                 remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())),
                 remedies.isEmpty() ? remedyOfRing().stream() : Stream.<String>of(),
- ReplicaCountCheck.problems(placement, !away.isEmpty() || !degraded.isEmpty()).stream())
+                ReplicaCountCheck.problems(placement, !away.isEmpty() || !degraded.isEmpty())
+                    .stream())
             .flatMap(lines -> lines)
             .toList());
   }

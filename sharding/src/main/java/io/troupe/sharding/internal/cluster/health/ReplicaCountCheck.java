@@ -36,11 +36,16 @@ public final class ReplicaCountCheck {
               .formatted(replicas, running, replicas - running.size()));
     }
     return now.withoutRoom(now.planned(members, replicas), replicaBytes).stream()
-        .map(node -> "node %s has no room for further replicas of %d MiB each: enlarge its volume, or add a node".formatted(node, replicaBytes >> 20))
+        .map(
+            node ->
+                "node %s has no room for further replicas of %d MiB each: enlarge its volume, or add a node"
+                    .formatted(node, replicaBytes >> 20))
         .toList();
   }
 
-  /** Returns why the shards must keep all their replicas, and what to do; nothing if all is well. */
+  /**
+   * Returns why the shards must keep all their replicas, and what to do; nothing if all is well.
+   */
   public static List<String> obstaclesToLowering(HealthCheck health) {
     Survey now = health.now();
     Quorum quorum = new Quorum(now, hasAnswered(now), Optional.empty(), health::trouble);
@@ -94,7 +99,8 @@ public final class ReplicaCountCheck {
     if (Math.min(placement.replicas(), placement.members().size()) >= SURVIVES_TWO
         && placement.ringVoters().size() < SURVIVES_TWO) {
       problems.add(
-          ("the group ring has only the voters %s, and does not survive the loss of two nodes, as %d replicas do: run five nodes of which at most two share a rack")
+          ("the group ring has only the voters %s, and does not survive the loss of two nodes, as"
+               + " %d replicas do: run five nodes of which at most two share a rack")
               .formatted(placement.ringVoters(), placement.replicas()));
     }
     return problems;

@@ -5,7 +5,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.internal.cluster.health.GroupView;
 import io.troupe.sharding.internal.cluster.health.HealthCheck;
-import io.troupe.sharding.internal.cluster.health.NodeReport;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

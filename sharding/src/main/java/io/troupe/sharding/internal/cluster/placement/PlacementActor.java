@@ -1,13 +1,11 @@
 package io.troupe.sharding.internal.cluster.placement;
 
+import io.troupe.actors.GroupStatus;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
 import io.troupe.sharding.internal.cluster.health.ReplicaCountCheck;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.health.Surveyor;
-import java.util.Set;
-import java.util.HashSet;
-import io.troupe.protocols.raft.Members;
-import io.troupe.actors.GroupStatus;
-import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.Majority;
@@ -15,8 +13,10 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
@@ -50,7 +50,8 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   private record ShardStatus(int shard, Optional<GroupStatus> status) implements Event {}
 
   /** The evidence for giving a shard fewer voters. */
-  private record Surveyed(int shard, GroupStatus status, Optional<Survey> survey) implements Event {}
+  private record Surveyed(int shard, GroupStatus status, Optional<Survey> survey)
+      implements Event {}
 
   private record RingStatus(Optional<GroupStatus> status) implements Event {}
 

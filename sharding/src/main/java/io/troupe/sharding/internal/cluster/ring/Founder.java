@@ -136,7 +136,9 @@ final class Founder {
           "The configuration of this node differs from what the cluster was founded with: {}. The"
               + " cluster keeps its stored settings; correct the configuration{}",
           FoundingDifference.between(here, stored),
-          here.getReplicas() == stored.getReplicas() ? "" : ", or run `troupe replicas %d`".formatted(here.getReplicas()));
+          here.getReplicas() == stored.getReplicas()
+              ? ""
+              : ", or run `troupe replicas %d`".formatted(here.getReplicas()));
     }
   }
 

@@ -5,7 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each change of the number of replicas. Warns while the store has fewer nodes than a shard should have replicas, once for each number.
+ * Logs each change of the number of replicas. Warns while the store has fewer nodes than a shard
+ * should have replicas, once for each number.
  */
 final class ReplicaCountLog {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaCountLog.class);
@@ -19,7 +20,8 @@ final class ReplicaCountLog {
     int wanted = RingRecords.replicas(now);
     int nodes = now.getMembersCount();
     if (before.hasTable() && RingRecords.replicas(before) != wanted) {
-      LOG.info("The number of replicas changes from {} to {}", RingRecords.replicas(before), wanted);
+      LOG.info(
+          "The number of replicas changes from {} to {}", RingRecords.replicas(before), wanted);
     }
     if (!now.hasTable() || nodes == before.getMembersCount()) {
       return;

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.ring;
 
-import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
@@ -20,6 +19,7 @@ import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Scrubbed;
+import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.sharding.ring.Placement;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.ring;
 
-import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.sharding.internal.proto.ring.Founding;
@@ -12,6 +11,7 @@ import io.troupe.sharding.internal.proto.ring.Refill;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.sharding.internal.proto.ring.Table;
 import java.io.IOException;
 import java.io.InputStream;

@@ -111,7 +111,8 @@ public final class RingRecords {
             .boxed()
             .collect(Collectors.toSet()),
         isCurrent,
-        state.getRefilledList().stream().map(NodeId::new).toList(), replicas(state));
+        state.getRefilledList().stream().map(NodeId::new).toList(),
+        replicas(state));
   }
 
   /** Returns a table as a record. */

@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.data.export;
 
-import io.troupe.persistence.FileAccess;
-import java.util.UUID;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.FreeNames;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.data.export;
 
-import io.troupe.persistence.FileAccess;
 import static java.util.stream.Collectors.groupingBy;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;

@@ -1,8 +1,5 @@
 package io.troupe.sharding.internal.cluster.ring;
 
-import io.troupe.sharding.internal.proto.ring.SetReplicas;
-import java.util.HexFormat;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
@@ -18,9 +15,12 @@ import io.troupe.sharding.internal.proto.ring.Proposal;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
+import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +152,8 @@ class PlanningTest {
   }
 
   private static RingCommand.Builder setReplicas(int from, int to) {
-    return RingCommand.newBuilder().setSetReplicas(SetReplicas.newBuilder().setFrom(from).setTo(to));
+    return RingCommand.newBuilder()
+        .setSetReplicas(SetReplicas.newBuilder().setFrom(from).setTo(to));
   }
 
   private List<List<NodeId>> rows() {
@@ -220,8 +221,10 @@ class PlanningTest {
 
     assertThat(Path.of("src/test/resources/golden/ring-level-4.txt"))
         .hasContent(
-            "command " + hex.formatHex(setReplicas(3, 5).build().toByteArray())
-                + "\nstate " + hex.formatHex(RingState.newBuilder().setReplicas(5).build().toByteArray()));
+            "command "
+                + hex.formatHex(setReplicas(3, 5).build().toByteArray())
+                + "\nstate "
+                + hex.formatHex(RingState.newBuilder().setReplicas(5).build().toByteArray()));
   }
 
   @Test

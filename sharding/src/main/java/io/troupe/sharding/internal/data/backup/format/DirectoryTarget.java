@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.data.backup.format;
 
-import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.FreeNames;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;

@@ -1,0 +1,267 @@
+package io.troupe.simulator.actors;
+
+import static io.troupe.simulator.actors.StoreSteps.admin;
+import static io.troupe.simulator.actors.StoreSteps.awaitEnd;
+import static io.troupe.simulator.actors.StoreSteps.awaitHolders;
+import static io.troupe.simulator.actors.StoreSteps.placement;
+import static io.troupe.simulator.actors.StoreSteps.requireWrites;
+import static io.troupe.simulator.actors.StoreSteps.running;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.GroupStatus;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ring.Placement;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.SimulatedNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Changes of the number of replicas, and faults in the middle of them (L15). */
+class ReplicaCountTest {
+  private static final int SHARDS = 5;
+
+  private enum Fault {
+    TWO_DIE,
+    TWO_ARE_CUT_OFF,
+    TWO_LOSE_THEIR_DISKS,
+    RING_LEADER_DIES,
+    TWO_SHUT_DOWN,
+    REVERSED
+  }
+
+  @Test
+  void five_replicas_survive_two_failures_and_are_not_lowered_meanwhile() {
+    run(
+        5,
+        "",
+        world -> {
+          assertRefused(world, 8, "from 1 to 7");
+          assertRefused(world, 6, "start or admit 1 more");
+          change(world, 5);
+          world.all().subList(0, 2).forEach(node -> node.crash(Loss.EVERYTHING));
+
+          assertRefused(world, 3, "node n1 is away");
+          requireWrites(world);
+
+          world.all().forEach(ActorNode::restart);
+          awaitHolders(world, 5);
+          change(world, 3);
+          requireWrites(world);
+        });
+  }
+
+  @Test
+  void the_number_stays_while_a_node_may_be_of_an_earlier_release() {
+    run(3, "troupe.compatibility.max-level = 3", world -> assertRefused(world, 1, "level 4"));
+  }
+
+  @Test
+  @Tag("ci")
+  void two_survivors_recover_a_store_that_was_being_lowered() {
+    run(
+        5,
+        "",
+        world -> {
+          change(world, 5);
+          CompletionStage<AdminResult<Placement>> job = begin(world, 3);
+          world.all().subList(2, 5).forEach(node -> node.crash(Loss.EVERYTHING));
+          assertThat(result(world, job))
+              .isInstanceOf(AdminResult.Unknown.class)
+              .asString()
+              .contains("[n3, n4, n5] are away");
+
+          List<NodeId> survivors = world.nodes().subList(0, 2);
+          running(world).stream()
+              .map(node -> admin(world, node).recover(survivors))
+              .toList()
+              .forEach(it -> assertThat(result(world, it)).isInstanceOf(AdminResult.Done.class));
+          requireWrites(world);
+
+          for (ActorNode<?> lost : world.all().subList(2, 5)) {
+            lost.wipe();
+            lost.restart();
+          }
+          awaitHolders(world, 5);
+          change(world, 3);
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void one_replica_becomes_three_and_three_become_one() {
+    run(
+        3,
+        "troupe.sharding.replicas = 1",
+        world -> {
+          for (int replicas : List.of(3, 1)) {
+            change(world, replicas);
+            requireWrites(world);
+          }
+        });
+  }
+
+  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
+  @Test
+  @Tag("ci")
+  void no_step_costs_a_shard_its_majority() {
+    int from = Integer.getInteger("simulation.from", 0);
+    int faults = Fault.values().length;
+    for (int seed = from; seed < from + Integer.getInteger("simulation.seeds", faults); seed++) {
+      Fault fault = List.of(Fault.values()).get(seed % faults);
+      Random random = new Random(new SplittableRandom(seed).nextLong());
+      System.out.println("seed " + seed + ": " + fault);
+      run(
+          5 + seed / faults % 3,
+          "",
+          world -> {
+            for (int replicas : List.of(5, 3)) {
+              interrupt(world, replicas, fault, random);
+              awaitHolders(world, world.all().size());
+              change(world, replicas);
+              awaitHolders(world, world.all().size());
+              requireWrites(world);
+            }
+          });
+    }
+  }
+
+  /** Strikes in the middle of a change, checks the shards, and mends the fault. */
+  private static void interrupt(StoreWorld world, int replicas, Fault fault, Random random) {
+    int before = placement(world).replicas();
+    List<Integer> nodes = new ArrayList<>(running(world));
+    Collections.shuffle(nodes, random);
+    List<NodeId> two = nodes.stream().limit(2).map(world.nodes()::get).toList();
+    begin(world, replicas);
+    if (fault != Fault.TWO_LOSE_THEIR_DISKS) {
+      world.pass(Duration.ofMillis(random.nextInt(200)));
+    }
+    switch (fault) {
+      case TWO_DIE -> {
+        two.forEach(node -> world.node(node).crash(Loss.EVERYTHING));
+        requireNoShardIsWeakened(world, two);
+      }
+      case TWO_ARE_CUT_OFF -> {
+        SimulatedNetwork.Block block =
+            new SimulatedNetwork.Block((from, to) -> two.contains(from) != two.contains(to));
+        world.network().cut(block);
+        requireNoShardIsWeakened(world, two);
+        world.network().mend(block);
+      }
+      // A shard that still has three replicas could not do without two disks.
+      case TWO_LOSE_THEIR_DISKS -> loseDisks(world, two.subList(0, before / 2));
+      case RING_LEADER_DIES -> {
+        ActorNode<?> leader = world.all().get(world.leader().orElseThrow());
+        leader.crash(Loss.EVERYTHING);
+        requireNoShardIsWeakened(world, List.of(leader.id()));
+        requireWrites(world);
+      }
+      case TWO_SHUT_DOWN -> {
+        nodes.subList(0, 2).forEach(world::shutDown);
+        nodes.subList(0, 2).forEach(node -> awaitEnd(world, node));
+        requireNoShardIsWeakened(world, two);
+        requireWrites(world);
+      }
+      case REVERSED -> change(world, before);
+    }
+    world.all().forEach(ActorNode::restart);
+  }
+
+  /** The nodes are soon reachable again, but their replicas do not count. */
+  private static void loseDisks(StoreWorld world, List<NodeId> lost) {
+    lost.forEach(node -> world.node(node).crash(Loss.EVERYTHING));
+    world.pass(Duration.ofMillis(100));
+    for (NodeId node : lost) {
+      world.node(node).wipe();
+      world.node(node).restart();
+    }
+    requireNoShardIsWeakened(world, lost);
+    for (NodeId node : lost) {
+      assertThat(result(world, admin(world, 0).replace(node))).isInstanceOf(AdminResult.Done.class);
+    }
+  }
+
+  /**
+   * L15: a shard gives up no sound voter while it keeps a failed one. Steps that were under way at
+   * the moment of the fault have some time to arrive.
+   */
+  private static void requireNoShardIsWeakened(StoreWorld world, List<NodeId> failed) {
+    world.pass(Duration.ofMillis(20));
+    List<Long> before = soundVoters(world, failed);
+    for (int second = 0; second < 8; second++) {
+      world.pass(Duration.ofSeconds(1));
+      List<Long> now = soundVoters(world, failed);
+      for (int shard = 0; shard < SHARDS; shard++) {
+        assertThat(now.get(shard))
+            .as("L15: voters of shard %d beside %s, in %s", shard, failed, placement(world))
+            .isGreaterThanOrEqualTo(Math.min(3, before.get(shard)));
+      }
+    }
+  }
+
+  /** Counts for each shard, by the longest log on a sound node. */
+  private static List<Long> soundVoters(StoreWorld world, List<NodeId> failed) {
+    List<Long> counts = new ArrayList<>();
+    for (int shard = 0; shard < SHARDS; shard++) {
+      List<GroupStatus> replicas = new ArrayList<>();
+      for (int node : running(world)) {
+        if (!failed.contains(world.nodes().get(node))) {
+          world.shardsAt(node).get(shard).group().status().thenAccept(replicas::add);
+        }
+      }
+      world.runAll();
+      Members members =
+          Collections.max(replicas, Comparator.comparingLong(GroupStatus::lastIndex)).members();
+      long voters = members.voters().stream().filter(node -> !failed.contains(node)).count();
+      long next = members.next().stream().filter(node -> !failed.contains(node)).count();
+      counts.add(members.stage() == Members.Stage.JOINT ? Math.min(voters, next) : voters);
+    }
+    return counts;
+  }
+
+  private static CompletionStage<AdminResult<Placement>> ask(StoreWorld world, int replicas) {
+    return admin(world, running(world).get(0)).setReplicas(replicas, progress -> {});
+  }
+
+  /** Returns when the ring group has decided. */
+  private static CompletionStage<AdminResult<Placement>> begin(StoreWorld world, int replicas) {
+    CompletableFuture<AdminResult<Placement>> job = ask(world, replicas).toCompletableFuture();
+    world.await(
+        () -> placement(world).replicas() == replicas, () -> "no change: " + job.getNow(null));
+    return job;
+  }
+
+  private static void change(StoreWorld world, int replicas) {
+    assertThat(result(world, ask(world, replicas))).isInstanceOf(AdminResult.Done.class);
+    assertThat(placement(world).table().replicas()).allMatch(row -> row.size() == replicas);
+  }
+
+  private static void assertRefused(StoreWorld world, int replicas, String reason) {
+    assertThat(result(world, ask(world, replicas)))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains(reason);
+  }
+
+  private static <T> T result(StoreWorld world, CompletionStage<T> job) {
+    CompletableFuture<T> result = job.toCompletableFuture();
+    world.await(result::isDone, () -> "a job does not end: " + placement(world));
+    return result.join();
+  }
+
+  private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
+    StoreSteps.run(
+        nodes, "troupe.sharding { moves-at-once = 2, shards = " + SHARDS + " }\n" + settings, test);
+  }
+}
