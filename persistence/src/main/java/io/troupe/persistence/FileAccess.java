@@ -1,7 +1,7 @@
 package io.troupe.persistence;
 
 import com.typesafe.config.Config;
-import io.troupe.persistence.internal.settings.Section;
+import com.typesafe.config.ConfigException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -46,11 +46,12 @@ public enum FileAccess {
 
   /** Reads the setting from the whole configuration. */
   public static FileAccess read(Config config) {
-    Section root = Section.of(config, "");
-    return switch (root.text(KEY)) {
+    return switch (config.getString(KEY)) {
       case "owner" -> OWNER;
       case "group" -> GROUP;
-      default -> throw root.invalid(KEY, "use owner or group");
+      default ->
+          throw new ConfigException.BadValue(
+              config.getValue(KEY).origin(), KEY, "use owner or group");
     };
   }
 
