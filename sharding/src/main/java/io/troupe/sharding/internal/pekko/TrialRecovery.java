@@ -16,6 +16,7 @@ import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -45,7 +46,7 @@ public final class TrialRecovery {
   private static final AtomicLong ACTORS = new AtomicLong();
 
   /** Pekko's own timeouts end a silent replay much sooner. */
-  private static final Duration MAX_TIME = Duration.ofMinutes(10);
+  public static final Duration MAX_TIME = Duration.ofMinutes(10);
 
   /**
    * A journal or snapshot store.
@@ -63,6 +64,11 @@ public final class TrialRecovery {
     Plugin snapshotStore(Plugin own);
 
     CompletionStage<GetObjectResult<Object>> state(String id);
+
+    /** Returns whether Pekko logs a failed recovery. The result has the failure in any case. */
+    default boolean logsFailures() {
+      return true;
+    }
   }
 
   /**
@@ -152,6 +158,10 @@ public final class TrialRecovery {
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
     return (Behavior<Object>)
         ((EventSourcedBehaviorImpl<Object, Object, Object>) WrappedHandlers.copy(own, noCommands))
+            // The actor is stopped long before it would restart.
+            .onPersistFailure(
+                SupervisorStrategy.restartWithBackoff(MAX_TIME, MAX_TIME, 0)
+                    .withLoggingEnabled(stores.logsFailures()))
             .withRetention(RetentionCriteria$.MODULE$.disabled())
             .withJournalPluginId(journal.id())
             .withJournalPluginConfig(OptionConverters.toScala(journal.config()))

@@ -8,10 +8,7 @@ import io.troupe.sharding.internal.plugins.journal.ReadOnlyJournal;
 import io.troupe.sharding.internal.plugins.journal.ReadOnlySnapshotStore;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 
@@ -32,12 +29,12 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
   private final Snapshots snapshots;
   private final StateStorage states;
 
-  /** By class and id, for the behaviors that have no configuration of their own. */
-  private final Map<String, Plugin> known = new ConcurrentHashMap<>();
+  private final DerivedPlugins derived;
 
   private ReadOnlyStores(ActorSystem system, Snapshots snapshots) {
     this.snapshots = snapshots;
     this.system = system;
+    this.derived = new DerivedPlugins(system.settings().config());
     this.states =
         new StateStorage(
             system, ConfigFactory.parseMap(Map.of("shares-data", true)), "troupe-read-only");
@@ -58,17 +55,11 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
         system, hasSnapshots ? Snapshots.COPIED : Snapshots.PERHAPS_LEFT_BEHIND);
   }
 
-  private static boolean isReplicated(Config config, String id) {
-    return !id.isEmpty()
-        && config.hasPath(id + ".class")
-        && config.getString(id + ".class").startsWith("io.troupe.sharding.plugin.");
-  }
-
   @Override
   public Plugin journal(Plugin own, Plugin ownSnapshots) {
     boolean mayLackSnapshots =
         snapshots == Snapshots.PERHAPS_LEFT_BEHIND || readsOtherPlugin(ownSnapshots);
-    return readOnly(
+    return derived.of(
         own, "journal", mayLackSnapshots ? ReadOnlyJournal.Strict.class : ReadOnlyJournal.class);
   }
 
@@ -76,7 +67,7 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
   public Plugin snapshotStore(Plugin own) {
     return readsOtherPlugin(own)
         ? own
-        : readOnly(own, "snapshot-store", ReadOnlySnapshotStore.class);
+        : derived.of(own, "snapshot-store", ReadOnlySnapshotStore.class);
   }
 
   private boolean readsOtherPlugin(Plugin ownSnapshots) {
@@ -87,30 +78,8 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
             : ownSnapshots.id();
     return snapshots == Snapshots.IN_PLUGIN_OF_BEHAVIOR
         && !id.isEmpty()
-        && !isReplicated(ownSnapshots.config().map(it -> it.withFallback(node)).orElse(node), id);
-  }
-
-  private Plugin readOnly(Plugin own, String kind, Class<?> plugin) {
-    return own.config().isPresent()
-        ? derive(own, kind, plugin)
-        : known.computeIfAbsent(plugin + " " + own.id(), key -> derive(own, kind, plugin));
-  }
-
-  private Plugin derive(Plugin own, String kind, Class<?> plugin) {
-    Config node = system.settings().config();
-    Config all = own.config().map(it -> it.withFallback(node)).orElse(node);
-    String model =
-        Stream.of(own.id(), node.getString("pekko.persistence." + kind + ".plugin"))
-            .filter(id -> isReplicated(all, id))
-            .findFirst()
-            .orElse("troupe.sharding." + kind);
-    // The replicated journal has no replay filter either.
-    Map<String, Object> changes =
-        Map.of("class", plugin.getName(), "shares-data", true, "replay-filter.mode", "off");
-    String id = "troupe-read-only." + plugin.getSimpleName() + "." + model;
-    return new Plugin(
-        id,
-        Optional.of(ConfigFactory.parseMap(changes).withFallback(all.getConfig(model)).atPath(id)));
+        && !DerivedPlugins.isReplicated(
+            ownSnapshots.config().map(it -> it.withFallback(node)).orElse(node), id);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.data.copy.sort.DiskSorter;
+import io.troupe.sharding.internal.data.saved.SampleOrder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -52,12 +52,8 @@ final class ChosenIds implements Closeable {
 
   /** Takes an id, which may have been added before. */
   void add(String id) {
-    long hash = plan.seed();
-    for (int at = 0; at < id.length(); at++) {
-      hash = new SplittableRandom(hash).nextLong() + id.charAt(at);
-    }
     try {
-      listed.add(new SplittableRandom(hash).nextLong(), id.getBytes(UTF_8));
+      listed.add(new SampleOrder(plan.seed()).keyOf(id), id.getBytes(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

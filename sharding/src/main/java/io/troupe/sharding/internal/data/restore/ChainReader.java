@@ -23,12 +23,12 @@ import troupe.shaded.protobuf.ByteString;
  * <p>An interrupted restore goes on by counting records, so their order must depend on nothing but
  * the chain.
  */
-final class ChainReader {
+public final class ChainReader {
   /** Histories are split, because a larger command would be sent in pieces, which is slow. */
   private static final int MAX_HISTORY_BYTES = 32 << 10;
 
   /** Takes the records. */
-  interface Sink {
+  public interface Sink {
     /**
      * Takes the next record.
      *
@@ -61,15 +61,33 @@ final class ChainReader {
     return reader;
   }
 
+  /** Reads only the erasures of a chain. Damage in another piece shows in {@link #readInto}. */
+  public static ChainReader of(Catalog catalog, Manifest last, Consumer<Progress> progress)
+      throws IOException {
+    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), progress);
+    for (Manifest manifest : reader.chain) {
+      for (int index = 0; index < manifest.getPiecesCount(); index++) {
+        if (manifest.getPieces(index).getHasErasures()) {
+          catalog.records(manifest, index).forEach(it -> reader.noteErasure(it, manifest));
+        }
+      }
+    }
+    return reader;
+  }
+
+  private void noteErasure(BackupRecord record, Manifest backup) {
+    if (record.hasErased()) {
+      erasedIn.put(record.getErased().getHash(), backup.getNumber());
+    }
+  }
+
   private void verify() throws IOException {
     long total = chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
     long done = 0;
     for (Manifest manifest : chain) {
       for (int index = 0; index < manifest.getPiecesCount(); index++) {
         for (BackupRecord record : catalog.records(manifest, index)) {
-          if (record.hasErased()) {
-            erasedIn.put(record.getErased().getHash(), manifest.getNumber());
-          }
+          noteErasure(record, manifest);
           for (BackupRecord part : split(record)) {
             largestBytes = Math.max(largestBytes, part.getSerializedSize());
           }
@@ -80,12 +98,12 @@ final class ChainReader {
     }
   }
 
-  /** Returns the size of the largest record that a sink can get. */
+  /** Returns the size of the largest record that a sink can get, if the chain is verified. */
   int largestBytes() {
     return largestBytes;
   }
 
-  void readInto(Sink sink) throws IOException, InterruptedException {
+  public void readInto(Sink sink) throws IOException, InterruptedException {
     long total = chain.stream().mapToLong(it -> Manifests.describe(it).records()).sum();
     long done = 0;
     for (Manifest manifest : chain) {
@@ -116,8 +134,11 @@ final class ChainReader {
         : IdHashes.of(keyOf(record));
   }
 
-  /** An entity is remembered in the shard that runs it, whatever its persistence id is. */
-  private static String keyOf(BackupRecord record) {
+  /**
+   * Returns the id that decides a record's shard. An entity is remembered in the shard that runs
+   * it, whatever its persistence id is.
+   */
+  public static String keyOf(BackupRecord record) {
     return switch (record.getBodyCase()) {
       case HISTORY -> record.getHistory().getPersistenceId();
       case SNAPSHOT -> record.getSnapshot().getPersistenceId();

@@ -45,7 +45,11 @@ public final class EventCodec {
    * @param record an EventRecord
    */
   public PersistentRepr decode(String persistenceId, ByteString record) {
-    EventRecord stored = parse(record);
+    return decode(persistenceId, parse(record));
+  }
+
+  /** Reads an event back. */
+  public PersistentRepr decode(String persistenceId, EventRecord stored) {
     Event event = stored.getEvent();
     PersistentRepr decoded =
         PersistentRepr.apply(

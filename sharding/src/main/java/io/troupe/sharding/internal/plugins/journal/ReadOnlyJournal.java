@@ -61,7 +61,8 @@ public sealed class ReadOnlyJournal extends AsyncWriteJournal {
     return refused();
   }
 
-  static <T> Future<T> refused() {
+  /** Returns the answer to a change. */
+  public static <T> Future<T> refused() {
     return Results.toScala(
         CompletableFuture.failedStage(new UnsupportedOperationException("this plugin only reads")));
   }

@@ -98,6 +98,12 @@ public final class SnapshotStorage {
     } catch (InvalidProtocolBufferException e) {
       throw new JournalException.Damaged("a snapshot is not readable", e);
     }
+    return decode(payloads, persistenceId, snapshot);
+  }
+
+  /** Reads a snapshot back; throws whatever its serializer throws. */
+  public static SelectedSnapshot decode(
+      PayloadCodec payloads, String persistenceId, Snapshot snapshot) {
     SnapshotMetadata metadata =
         new SnapshotMetadata(persistenceId, snapshot.getSequenceNr(), snapshot.getTimestamp());
     return SelectedSnapshot.create(

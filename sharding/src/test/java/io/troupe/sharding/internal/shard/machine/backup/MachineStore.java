@@ -13,11 +13,16 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.data.restore.ChainReader;
 import io.troupe.sharding.internal.data.restore.Destination;
 import io.troupe.sharding.internal.data.restore.Restore;
+import io.troupe.sharding.internal.data.saved.SampleOrder;
+import io.troupe.sharding.internal.data.saved.SavedEntities;
+import io.troupe.sharding.internal.data.saved.SavedEntity;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
@@ -71,6 +76,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -246,6 +252,21 @@ final class MachineStore implements Destination, AutoCloseable {
       writer.add(record);
     }
     return writer.complete(moment.setPosition(position.build().toByteString()).build());
+  }
+
+  /** Returns the entities of a backup as a rehearsal reads them, each mapped to a value. */
+  static <T> Map<String, T> saved(
+      BackupTarget target, Manifest backup, Path scratch, Function<SavedEntity, T> value)
+      throws IOException {
+    Map<String, T> all = new TreeMap<>();
+    try (SavedEntities saved = new SavedEntities(new ScratchSpace(scratch), new SampleOrder(0))) {
+      ChainReader.of(new Catalog(target), backup, step -> {})
+          .readInto((id, record, isOfFullBackup) -> saved.add(record));
+      saved.drain(entity -> assertThat(all.put(entity.id(), value.apply(entity))).isNull());
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+    return all;
   }
 
   /** Removes all deleted events from the disk. */

@@ -17,30 +17,37 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.data.saved.SavedEntity;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Random histories are backed up and restored. The model is the old store itself: at each backup,
@@ -95,6 +102,7 @@ class RoundTripTest {
         restoreWithInterruptions(store, target, chosen);
 
         requireEqual(store.view(), Objects.requireNonNull(views.get(chosen)));
+        requireSameWithoutRestore(store.view(), target, chosen);
         requireOffsetsToResume(store);
         requireNewOffsetsBeyond(store, passed);
       }
@@ -104,6 +112,46 @@ class RoundTripTest {
     } finally {
       store.close();
     }
+  }
+
+  /** A rehearsal and a mend read the chain by themselves. */
+  private void requireSameWithoutRestore(
+      Map<String, Object> view, BackupTarget target, Manifest backup) throws IOException {
+    Map<String, List<ByteString>> stored = new TreeMap<>();
+    view.forEach(
+        (key, items) -> {
+          if (key.matches("(events|snapshots|state) of .*")) {
+            stored.put(key, ((List<?>) items).stream().map(it -> ((Item) it).getBytes()).toList());
+          }
+        });
+    Map<String, List<ByteString>> saved = new TreeMap<>();
+    MachineStore.saved(target, backup, directory, RoundTripTest::viewOf)
+        .values()
+        .forEach(saved::putAll);
+    saved.values().removeIf(List::isEmpty);
+    assertThat(saved).isEqualTo(stored);
+  }
+
+  private static Map<String, List<ByteString>> viewOf(SavedEntity entity) {
+    List<ByteString> events = new ArrayList<>();
+    List<EventRecord> page = entity.eventsAfter(0);
+    while (!page.isEmpty()) {
+      page.forEach(event -> events.add(event.toByteString()));
+      page = entity.eventsAfter(page.get(page.size() - 1).getEvent().getSequenceNr());
+    }
+    List<ByteString> snapshots = new ArrayList<>();
+    Optional<Snapshot> next = entity.snapshot(SnapshotSelectionCriteria.latest());
+    while (next.isPresent()) {
+      snapshots.add(next.get().toByteString());
+      next =
+          entity.snapshot(
+              SnapshotSelectionCriteria.create(next.get().getSequenceNr() - 1, Long.MAX_VALUE));
+    }
+    return Map.of(
+        "events of " + entity.id(), events,
+        "snapshots of " + entity.id(), snapshots,
+        "state of " + entity.id(),
+            entity.state().getRevision() > 0 ? List.of(entity.state().toByteString()) : List.of());
   }
 
   private MachineStore newStore(boolean useNative) throws IOException {

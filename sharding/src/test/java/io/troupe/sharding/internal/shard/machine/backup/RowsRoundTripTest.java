@@ -21,6 +21,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.data.saved.SavedEntity;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
@@ -102,7 +103,16 @@ class RowsRoundTripTest {
     BackupChoice choice = BackupChoice.withId(Manifests.describe(backup).id());
     assertThat(store.restore(target, choice, TIME, progress -> {}))
         .isInstanceOf(AdminResult.Done.class);
+    MachineStore.saved(target, backup, directory, RowsRoundTripTest::deliveriesOf)
+        .forEach(
+            (id, saved) -> assertThat(saved).as("seed %d", seed).isEqualTo(waiting(store, id)));
     return store;
+  }
+
+  private static List<Delivery> deliveriesOf(SavedEntity entity) {
+    List<Delivery> all = new ArrayList<>();
+    entity.forEachDelivery(all::add);
+    return all;
   }
 
   private void store(MachineStore store, String id, Rows.Builder rows) {
