@@ -37,12 +37,9 @@ public final class Node {
   /** Starts the entities and the projection. Serves the API once the store has answered. */
   static Http start(ActorSystem<?> system) throws IOException {
     Config settings = system.settings().config().getConfig("shop");
-    Duration reservationTime = settings.getDuration("reservation-time");
-
     ReplicatedSharding sharding = ReplicatedSharding.get(system);
-    sharding.init(Entity.of(Item.TYPE, it -> new Item(it.getEntityId())), Item.effects());
-    sharding.init(
-        Entity.of(Cart.TYPE, it -> new Cart(it.getEntityId(), reservationTime)), Cart.effects());
+    sharding.init(items(), Item.effects());
+    sharding.init(carts(system.settings().config()), Cart.effects());
     OrderHook.start(system, URI.create(settings.getString("web-hook")));
 
     Product.ALL.stream()
@@ -50,6 +47,15 @@ public final class Node {
         .toList()
         .forEach(opened -> opened.join());
     return new Http(settings.getInt("http-port"), new Api(system));
+  }
+
+  static Entity<Item.Command, ?> items() {
+    return Entity.of(Item.TYPE, it -> new Item(it.getEntityId()));
+  }
+
+  static Entity<Cart.Command, ?> carts(Config config) {
+    Duration reservationTime = config.getDuration("shop.reservation-time");
+    return Entity.of(Cart.TYPE, it -> new Cart(it.getEntityId(), reservationTime));
   }
 
   private static CompletionStage<Item.Stock> open(ActorSystem<?> system, Product product) {

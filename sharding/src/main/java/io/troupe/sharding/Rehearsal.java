@@ -109,13 +109,21 @@ public final class Rehearsal {
    * @param idsOfEachType at least 1
    */
   public Rehearsal withSample(int idsOfEachType, long seed) {
-    if (idsOfEachType < 1) {
-      throw new IllegalArgumentException(
-          "a sample of %d ids proves nothing: take at least 1".formatted(idsOfEachType));
-    }
     return new Rehearsal(
         new RehearsalPlan(
-            plan.source(), plan.behaviors(), plan.comparisons(), idsOfEachType, seed));
+            plan.source(),
+            plan.behaviors(),
+            plan.comparisons(),
+            requireSample(idsOfEachType),
+            seed));
+  }
+
+  static int requireSample(int ids) {
+    if (ids < 1) {
+      throw new IllegalArgumentException(
+          "a sample of %d ids proves nothing: take at least 1".formatted(ids));
+    }
+    return ids;
   }
 
   /**

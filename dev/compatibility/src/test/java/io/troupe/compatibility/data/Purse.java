@@ -40,7 +40,7 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Add, Long> {
 
   private final boolean takesDeliveries;
 
-  private Purse(String id, boolean takesDeliveries) {
+  Purse(String id, boolean takesDeliveries) {
     super(PersistenceId.of(TYPE.name(), id));
     this.takesDeliveries = takesDeliveries;
   }

@@ -33,6 +33,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +53,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.ExtensionSetup;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
@@ -466,6 +468,23 @@ public final class Regions implements Extension {
         "entities of type "
             + Printable.of(type)
             + " are not started on this node: call init first, or start or startProxy");
+  }
+
+  /**
+   * Returns the setup of an ActorSystem that has references to the entities of some types, and
+   * drops their messages. Nothing starts until the application asks for sharding.
+   */
+  public static ExtensionSetup<Regions> withoutEntities(List<String> types) {
+    return new ExtensionSetup<>(Id.INSTANCE, system -> new Regions(system).dropping(types)) {};
+  }
+
+  private Regions dropping(List<String> types) {
+    ActorRef nobody = system.classicSystem().deadLetters();
+    for (String type : types) {
+      regions.put(type, new Region(nobody, new Asks(type, false, run, access)));
+      proxies.put(type, nobody);
+    }
+    return this;
   }
 
   private static final class Id extends ExtensionId<Regions> {

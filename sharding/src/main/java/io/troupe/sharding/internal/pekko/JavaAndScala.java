@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import org.apache.pekko.cluster.sharding.typed.internal.EntityTypeKeyImpl;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -37,6 +38,11 @@ public final class JavaAndScala {
     public ShardedDaemonProcess asJava() {
       return forJava;
     }
+  }
+
+  /** Returns the name of the class of a type's messages, which neither API shows. */
+  public static String messageClassOf(EntityTypeKey<?> key) {
+    return ((EntityTypeKeyImpl<?>) key).messageClassName();
   }
 
   public static <M> EntityTypeKey<M> asJava(

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
@@ -30,9 +31,12 @@ public record RehearsalPlan(
   }
 
   Optional<String> prefixOf(String id) {
-    return behaviors.keySet().stream()
-        .filter(id::startsWith)
-        .max(Comparator.comparingInt(String::length));
+    return longestPrefix(behaviors.keySet(), id);
+  }
+
+  /** Returns the prefix to which an id belongs. */
+  public static Optional<String> longestPrefix(Set<String> prefixes, String id) {
+    return prefixes.stream().filter(id::startsWith).max(Comparator.comparingInt(String::length));
   }
 
   /** Runs the user's code that makes the behavior of an id, which must have a prefix. */

@@ -151,7 +151,7 @@ final class SavedStores implements TrialRecovery.Stores {
       if (last > after && entity.hasHistory()) {
         throw new IllegalStateException(
             ("its events %s to %s are deleted, and it has read no snapshot for them from the"
-                 + " backup: keep its snapshots readable, in troupe.sharding.snapshot-store")
+                    + " backup: keep its snapshots readable, in troupe.sharding.snapshot-store")
                 .formatted(after + 1, last));
       }
       for (EventRecord event : page) {

@@ -68,7 +68,8 @@ public record TypeViews(
         .build();
   }
 
-  private RowsOfView encode(View<?> view, @Nullable Object state) {
+  /** Returns the rows of a state in a view. Throws what the function throws. */
+  public RowsOfView encode(View<?> view, @Nullable Object state) {
     RowsOfView.Builder rows = RowsOfView.newBuilder().setView(ViewNames.of(view));
     if (state == null) {
       return rows.build();

@@ -1,0 +1,236 @@
+package io.troupe.sharding;
+
+import com.typesafe.config.Config;
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.admin.job.GuardedProgress;
+import io.troupe.sharding.internal.data.rehearsal.release.BackupPart;
+import io.troupe.sharding.internal.data.rehearsal.release.Release;
+import io.troupe.sharding.internal.data.rehearsal.release.ReleaseRun;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+
+/**
+ * Tries a release against a backup, before it is deployed. The release recovers the entities, reads
+ * each waiting send, timer and stored reply, and runs the functions of its views. Immutable.
+ *
+ * <pre>{@code
+ * ReleaseRehearsal.Result result =
+ *     ReleaseRehearsal.of(URI.create("file:///var/backups"), ConfigFactory.load())
+ *         .withEntity(Entity.of(Cart.TYPE, Cart::create), Cart.effects())
+ *         .run(System.out::println);
+ * assertTrue(result.passes(), result::toString);
+ * }</pre>
+ *
+ * <p>It runs in an ActorSystem of its own, which has no network and opens no data directory,
+ * whatever the configuration says. Behaviors run as in a {@link Rehearsal}: <b>their constructor,
+ * their event handler and the code in {@code setup} do run</b>; their command handler and signal
+ * handler do not.
+ */
+public final class ReleaseRehearsal {
+
+  /** The things that can fail. */
+  public enum Kind {
+    /** The backup has entities for which the release has no behavior. */
+    TYPE,
+    /** An entity does not recover. */
+    RECOVERY,
+    /** An event before an entity's snapshot cannot be read, so a projection would fail at it. */
+    OLD_EVENT,
+    /** A waiting send cannot be delivered. */
+    SEND,
+    /** A waiting timer cannot be delivered. */
+    TIMER,
+    /** A stored reply cannot be read, so a repeat of its command would not get it. */
+    REPLY,
+    /** An entity's rows in a view cannot be made, stored or read. */
+    VIEW
+  }
+
+  /**
+   * The failures of one kind and type that have the same cause.
+   *
+   * @param type the part of the ids before "|"; empty if they have none, or several types
+   * @param cause as the first id shows it. It may contain stored values
+   * @param count of the entities, events, sends, timers or replies that fail
+   * @param ids up to ten of their persistence ids; for a send, that of its sender
+   */
+  public record Finding(Kind kind, String type, String cause, long count, List<String> ids) {
+    public Finding {
+      ids = List.copyOf(ids);
+    }
+
+    @Override
+    public String toString() {
+      return Printable.of(
+          "%s %s (%s): %s. Ids: %s".formatted(kind, type, count, cause, String.join(", ", ids)));
+    }
+  }
+
+  /**
+   * The result of a rehearsal. The counts say how many were tried, with those that have failed.
+   *
+   * @param findings by kind, and the most frequent first. A kind has at most 100, and one more that
+   *     counts the failures with other causes
+   * @param warnings sentences that say what was not tried
+   */
+  public record Result(
+      Backup backup,
+      long entities,
+      long sends,
+      long timers,
+      long replies,
+      List<Finding> findings,
+      List<String> warnings) {
+
+    public Result {
+      findings = List.copyOf(findings);
+      warnings = List.copyOf(warnings);
+    }
+
+    /** Returns whether at least one entity was tried, and nothing has failed. */
+    public boolean passes() {
+      return entities > 0 && findings.isEmpty();
+    }
+
+    /** Returns a report, with a line for each finding and warning. */
+    @Override
+    public String toString() {
+      StringJoiner lines = new StringJoiner("\n");
+      lines.add(
+          "The release %s with backup %s of %s. Entities: %s, sends: %s, timers: %s, replies: %s"
+              .formatted(
+                  passes() ? "passes" : "fails",
+                  backup.id(),
+                  backup.time(),
+                  entities,
+                  sends,
+                  timers,
+                  replies));
+      findings.forEach(finding -> lines.add(finding.toString()));
+      warnings.forEach(lines::add);
+      return lines.toString();
+    }
+  }
+
+  private final Release release;
+  private final BackupPart part;
+
+  private ReleaseRehearsal(Release release, BackupPart part) {
+    this.release = release;
+    this.part = part;
+  }
+
+  /**
+   * Returns a rehearsal with the newest complete backup in a target, which is only read.
+   *
+   * @param config the release's configuration, for its serializers, event adapters and the keys of
+   *     its backups. It may be that of production
+   */
+  public static ReleaseRehearsal of(URI target, Config config) {
+    return new ReleaseRehearsal(
+        Release.of(Objects.requireNonNull(config, "config")),
+        BackupPart.allOfNewest(Objects.requireNonNull(target, "target")));
+  }
+
+  /**
+   * Adds a type as {@link ReplicatedSharding#init(Entity)} does. Its persistence ids are {@code
+   * type|entityId}.
+   *
+   * @throws IllegalArgumentException if the type was added or left out before
+   */
+  public <M> ReleaseRehearsal withEntity(Entity<M, ?> entity) {
+    return new ReleaseRehearsal(release.withEntity(entity, Optional.empty()), part);
+  }
+
+  /**
+   * Adds a type that takes sends and timers, and may have views.
+   *
+   * @throws IllegalArgumentException also if the effects are of another type
+   */
+  public <M> ReleaseRehearsal withEntity(Entity<M, ?> entity, DurableEffects<M, ?, ?> effects) {
+    return new ReleaseRehearsal(release.withEntity(entity, Optional.of(effects.declared())), part);
+  }
+
+  /** Does the same as {@link #withEntity(Entity)}, for Pekko's Scala API. */
+  public <M, E> ReleaseRehearsal withEntity(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity) {
+    return withEntity(ScalaReplicatedSharding.asJava(entity));
+  }
+
+  /** Does the same as {@link #withEntity(Entity, DurableEffects)}, for Pekko's Scala API. */
+  public <M, E> ReleaseRehearsal withEntity(
+      org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
+      DurableEffects<M, ?, ?> effects) {
+    return withEntity(ScalaReplicatedSharding.asJava(entity), effects);
+  }
+
+  /** Adds the persistence ids that begin with a text, as {@link Rehearsal#withPrefix} does. */
+  public ReleaseRehearsal withPrefix(
+      String prefix, Function<String, ? extends Behavior<?>> behavior) {
+    return new ReleaseRehearsal(release.withPrefix(prefix, behavior), part);
+  }
+
+  /**
+   * Leaves out a type that the release has removed, or that cannot be rehearsed. Sends and timers
+   * that wait for its entities are still findings.
+   */
+  public ReleaseRehearsal withoutType(String type) {
+    return withoutPrefix(Objects.requireNonNull(type, "type") + "|");
+  }
+
+  /** Does the same for the ids that begin with a text, unless a longer prefix has a behavior. */
+  public ReleaseRehearsal withoutPrefix(String prefix) {
+    return new ReleaseRehearsal(release.withoutPrefix(prefix), part);
+  }
+
+  /**
+   * Gives the ActorSystem what the release sets up in code, such as a {@code SerializationSetup}.
+   * Of a {@code BootstrapSetup}, only the class loader counts.
+   */
+  public ReleaseRehearsal withSetup(ActorSystemSetup setup) {
+    return new ReleaseRehearsal(release.withSetup(Objects.requireNonNull(setup, "setup")), part);
+  }
+
+  /** Takes the backup with this {@link Backup#id}, in place of the newest. */
+  public ReleaseRehearsal withBackup(String id) {
+    return new ReleaseRehearsal(release, part.withBackup(id));
+  }
+
+  /**
+   * Recovers only a sample of each type or prefix. The same seed chooses the same sample from the
+   * same ids. All sends, timers and replies are still read.
+   *
+   * @param idsOfEachType at least 1
+   */
+  public ReleaseRehearsal withSample(int idsOfEachType, long seed) {
+    return new ReleaseRehearsal(
+        release, part.withSample(Rehearsal.requireSample(idsOfEachType), seed));
+  }
+
+  /** Reads only the events that a recovery needs, so there is no {@link Kind#OLD_EVENT}. */
+  public ReleaseRehearsal withoutOldEvents() {
+    return new ReleaseRehearsal(release, part.withoutOldEvents());
+  }
+
+  /**
+   * Runs the rehearsal, and blocks until its ActorSystem has ended and its temporary files are
+   * gone.
+   *
+   * @param progress is called on this thread
+   * @throws IOException if the backup cannot be read, or temporary files cannot be written; an
+   *     {@link java.io.InterruptedIOException} if this thread is interrupted
+   * @throws IllegalArgumentException if no behavior was added
+   */
+  public Result run(Consumer<Progress> progress) throws IOException {
+    return ReleaseRun.run(release, part, new GuardedProgress(progress));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.troupe.sharding.rehearsal;
+
+import org.jspecify.annotations.NullMarked;
