@@ -6,7 +6,14 @@
     </encoder>
   </appender>
 
+  <appender name="KEPT" class="io.troupe.management.Logged"/>
+
+  <logger name="io.troupe.audit" level="INFO" additivity="false">
+    <appender-ref ref="KEPT"/>
+  </logger>
+
   <root level="WARN">
+    <appender-ref ref="KEPT"/>
     <appender-ref ref="OUT"/>
   </root>
 </configuration>

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.Requester;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -42,6 +44,9 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
  * import or copy. A further call of these is refused; all other changes run side by side. When the
  * ActorSystem has terminated, changes without a result are unknown, and later calls are refused.
  * {@link Progress} says how its consumers are called.
+ *
+ * <p>Each call that changes something or reads users' data is in the audit trail: the logger {@code
+ * io.troupe.audit}, at INFO.
  */
 public final class ShardingAdmin implements Extension {
   private static final ExtensionId<ShardingAdmin> ID =
@@ -70,6 +75,17 @@ public final class ShardingAdmin implements Extension {
    */
   public static ShardingAdmin get(ActorSystem<?> system) {
     return ID.apply(system);
+  }
+
+  /**
+   * Names, for the audit trail, the person or service for whom the application makes calls of this
+   * class. Troupe does not check the name, and the name gives no rights.
+   *
+   * @param name stays in the log in clear text, so do not give the name of a person who is erased
+   * @param calls runs at once. Only the calls that it makes on this thread get the name
+   */
+  public <T> T onBehalfOf(String name, Supplier<T> calls) {
+    return Requester.ofApplication(Objects.requireNonNull(name)).run(calls);
   }
 
   /** Returns this node's id. */
@@ -121,7 +137,7 @@ public final class ShardingAdmin implements Extension {
    *     not certain, as in a cluster that still has nodes of an older release
    */
   public CompletionStage<HealthAnswer> canStop(NodeId node) {
-    return store.health().canStop(Objects.requireNonNull(node), () -> store.ring().client().read());
+    return members.canStop(Objects.requireNonNull(node));
   }
 
   /**

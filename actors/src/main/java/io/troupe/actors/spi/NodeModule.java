@@ -19,6 +19,15 @@ public interface NodeModule {
    */
   List<String> check(Config config);
 
+  /**
+   * Returns what the settings leave unprotected, each with its fix, for the one notice at start.
+   *
+   * @param isOnNetwork whether other machines can reach this node. If not, it may be a developer's
+   */
+  default List<String> unprotected(Config config, boolean isOnNetwork) {
+    return List.of();
+  }
+
   /** Returns the options of the module's groups, so that the sections they name are checked. */
   default List<GroupOptions> groupOptions() {
     return List.of();

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -23,8 +24,9 @@ class TlsTest {
   private static final String PASSWORD = "of-a-test";
 
   @Test
-  void only_a_trusted_certificate_with_a_listed_name_opens_the_closed_routes(
-      @TempDir Path directory) throws Exception {
+  void
+      only_a_trusted_certificate_with_a_listed_name_opens_the_closed_routes_and_both_stores_are_renewed(
+          @TempDir Path directory) throws Exception {
     Path nodeFile = directory.resolve("node.p12");
     KeyStore own = generate(nodeFile, "node");
     KeyStore operator = generate(directory.resolve("operator.p12"), "operator");
@@ -56,6 +58,16 @@ class TlsTest {
       assertThat(status(trusted, trusted, at + "/troupe/groups")).isEqualTo(200);
       assertThatThrownBy(() -> status(forged, trusted, at + "/troupe/jobs"))
           .isInstanceOf(CompletionException.class)
+          .hasCauseInstanceOf(IOException.class);
+
+      Files.writeString(nodeFile, "half written");
+      assertThat(status(operator, trusted, at + "/troupe/jobs")).isEqualTo(200);
+
+      // From here on, both sides have and trust only the third key.
+      Files.copy(directory.resolve("forged.p12"), nodeFile, StandardCopyOption.REPLACE_EXISTING);
+      Files.copy(nodeFile, directory.resolve("trusted.p12"), StandardCopyOption.REPLACE_EXISTING);
+      assertThat(status(forged, forged, at + "/troupe/jobs")).isEqualTo(200);
+      assertThatThrownBy(() -> status(operator, forged, at + "/troupe/jobs"))
           .hasCauseInstanceOf(IOException.class);
     }
     String wrong = settings + "troupe.management.tls.key-store-password = another";

@@ -149,7 +149,12 @@ public final class StoreMetrics implements Extension {
 
   /** Returns this node's latest five jobs, the oldest first. A scheduled backup is none of them. */
   public List<JobSummary> jobs() {
-    return run.jobs().all();
+    return run.jobs().summaries();
+  }
+
+  /** Returns the list of this node's jobs. */
+  public JobList jobList() {
+    return run.jobs();
   }
 
   /** Reads the views that this node's types declare, counting only the shards that it leads. */

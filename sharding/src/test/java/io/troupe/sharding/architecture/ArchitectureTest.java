@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.admin.job.JobRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +80,35 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(isInternal)
         .check(SHARDING);
+  }
+
+  /** The runner of jobs writes the audit lines. */
+  @Test
+  void each_call_of_the_admin_api_is_audited_unless_it_neither_changes_nor_shows_data() {
+    assertThat(
+            SHARDING.get(ShardingAdmin.class).getMethods().stream()
+                .filter(method -> !method.getModifiers().contains(JavaModifier.PRIVATE))
+                .filter(method -> !reachesJobRunner(method, 4))
+                .map(JavaMethod::getName))
+        .containsOnly(
+            "get",
+            "self",
+            "status",
+            "health",
+            "readiness",
+            "liveness",
+            "offsetsOfCopy",
+            "onBehalfOf");
+  }
+
+  private static boolean reachesJobRunner(JavaMethod method, int depth) {
+    if (method.getOwner().isEquivalentTo(JobRunner.class)) {
+      return !method.getModifiers().contains(JavaModifier.STATIC);
+    }
+    return depth > 0
+        && method.getMethodCallsFromSelf().stream()
+            .flatMap(call -> call.getTarget().resolveMember().stream())
+            .anyMatch(called -> reachesJobRunner(called, depth - 1));
   }
 
   /** Goes by the sources, as bytecode has no trace of a constant's class. */

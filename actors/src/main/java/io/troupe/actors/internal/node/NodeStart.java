@@ -76,6 +76,8 @@ final class NodeStart {
       Consumer<Callers<?, ?>> careFor) {
     SerializationCheck.exemptTroupe(system);
     settings.warnings().forEach(LOG::warn);
+    SecurityNotice.of(system.settings().config(), system.address().getHost(), settings.modules())
+        .ifPresent(LOG::warn);
     settings.dataDir().doubt().ifPresent(LOG::warn);
     if (surroundings.address().hasGlobalScope()) {
       TlsCheck.run(system);

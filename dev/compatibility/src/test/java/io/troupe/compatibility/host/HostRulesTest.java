@@ -178,6 +178,7 @@ class HostRulesTest {
             "NodeModules",
             "OpenTelemetryAgent",
             "PayloadView",
+            "Requester",
             "StateComparison",
             "Tls");
   }

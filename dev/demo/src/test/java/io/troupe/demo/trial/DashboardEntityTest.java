@@ -15,6 +15,7 @@ import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -30,6 +31,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterEach;
@@ -46,11 +48,16 @@ class DashboardEntityTest {
 
   private Browser browser;
   private URI page;
+  private Path tokens;
   private ActorSystem<Void> system;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     browser = new Browser(directory);
+    tokens =
+        Files.writeString(
+            directory.resolve("tokens"),
+            "wanda watch w-%1$s\nrita read r-%1$s\ncarl change c-%1$s\n".formatted(TOKEN));
     page = startNodeWithMarkup();
   }
 
@@ -98,16 +105,12 @@ class DashboardEntityTest {
     browser.emulate(1280, 900, "dark");
     browser.open(page);
     browser.await("#types", Pattern.quote(MARKUP));
+    browser.await("#role", "need a token");
+    browser.type("#token", "not-" + TOKEN);
+    browser.await("#role", "does not accept this token");
+    enterToken();
     browser.type("#entity-type", MARKUP);
     browser.type("#entity-id", MARKUP);
-    assertThat(browser.text("#token-field")).isEmpty();
-
-    browser.click("#look button");
-    browser.await("#token-field", "token");
-    browser.type("#token", "not-" + TOKEN);
-    browser.click("#look button");
-    browser.await("#found", "does not accept this token");
-    browser.type("#token", TOKEN);
     browser.click("#look button");
     browser.await("#found", "Present state, after event 12.*Event 12.*Event 3.*Older events");
     browser.click("#found button");
@@ -142,9 +145,7 @@ class DashboardEntityTest {
 
     browser.await("#deliveries", "12sends waiting1timers waiting1failing[1-9]\\d* soldest");
     browser.await("#problems", "has been due for over 1 s");
-    browser.click("#stuck");
-    browser.await("#token-field", "token");
-    browser.type("#token", TOKEN);
+    enterToken();
     browser.click("#stuck");
     browser.await("#found", "Send to .*number \\d+ of Sender.*Failed \\d+ time.*is not started");
 
@@ -184,9 +185,7 @@ class DashboardEntityTest {
     browser.open(page);
     browser.await("#types", "Viewed");
 
-    browser.click("#views");
-    browser.await("#token-field", "token");
-    browser.type("#token", TOKEN);
+    enterToken();
     browser.click("#views");
     browser.await("#found", "marked-up.*Viewed.*12 rows");
     browser.click("#found button");
@@ -212,9 +211,7 @@ class DashboardEntityTest {
     browser.emulate(1280, 900, "light");
     browser.open(page);
     browser.await("#projections-note", "1 worker, 0 failing");
-    browser.click("#list-workers");
-    browser.await("#token-field", "token");
-    browser.type("#token", TOKEN);
+    enterToken();
     browser.await("#workers", "mail.*" + Pattern.quote(MARKUP) + ".*stopped.*4711");
     browser.checkLayouts("projections");
 
@@ -263,6 +260,65 @@ class DashboardEntityTest {
     assertThat(browser.errors()).isEmpty();
   }
 
+  @Test
+  void the_page_offers_only_what_the_role_allows_and_forgets_data_when_the_token_is_revoked()
+      throws IOException {
+    new StoredProjections(system).slot("mail", "all").reset(1L).toCompletableFuture().join();
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+    browser.await("#projections-note", "1 worker");
+    browser.await("#role", "need a token");
+    assertThat(buttons()).isEmpty();
+    browser.checkLayouts("role-none");
+
+    enterToken("w-" + TOKEN, "wanda may watch");
+    browser.await("#workers", "mail");
+    assertThat(buttons())
+        .contains("List the views")
+        .doesNotContain("Look", "stuck", "Pause", "Reset");
+    browser.checkLayouts("role-watch");
+
+    enterToken("c-" + TOKEN, "carl may read data and change");
+    browser.await("#workers", "mail");
+    assertThat(buttons()).contains("List the views", "Look", "stuck", "Pause", "Reset");
+
+    enterToken("r-" + TOKEN, "rita may read data");
+    browser.await("#workers", "mail");
+    assertThat(buttons())
+        .contains("List the views", "Look", "stuck")
+        .doesNotContain("Pause", "Reset");
+    browser.type("#entity-type", MARKUP);
+    browser.type("#entity-id", MARKUP);
+    browser.click("#look button");
+    browser.await("#found", "Event 12");
+    browser.checkLayouts("role-read");
+    assertThat(browser.errors()).isEmpty();
+
+    Files.writeString(tokens, "");
+    browser.await("#role", "does not accept this token");
+    assertThat(buttons()).isEmpty();
+    assertThat(browser.count("#found .record, #workers tr")).isZero();
+  }
+
+  /** Returns the texts of the buttons that can be seen. */
+  private String buttons() throws IOException {
+    return browser
+        .eval(
+            "[...document.querySelectorAll('main button')].filter(it => it.offsetParent).map(it =>"
+                + " it.textContent).join()")
+        .asText();
+  }
+
+  private void enterToken() throws IOException {
+    enterToken(TOKEN, "may read data and change");
+  }
+
+  private void enterToken(String token, String answer) throws IOException {
+    browser.await("#role", ".");
+    browser.type("#token", token);
+    browser.await("#role", answer);
+  }
+
   private URI startNodeWithMarkup() {
     String settings =
         """
@@ -270,9 +326,9 @@ class DashboardEntityTest {
         pekko.management.http.port = 0
         troupe.sharding.shards = 3
         troupe.sharding.entities.overdue-after = 1s
-        troupe.management { token = %s, trust-loopback = off }
+        troupe.management { token = %s, named-tokens-file = "%s" }
         """
-            .formatted(TOKEN);
+            .formatted(TOKEN, tokens);
     system =
         ActorSystem.create(
             Behaviors.empty(), "markup", ConfigFactory.load(ConfigFactory.parseString(settings)));

@@ -51,8 +51,8 @@ public final class ApplicationServer {
           String path = request.getUri().getPathString();
           return node.serves(path)
               ? node.answer(request, path, endpoints)
-              : node.guard()
-                  .admit(request, endpoints, access.apply(request), () -> handler.apply(request));
+              : node.requests()
+                  .answer(request, endpoints, new Router.Match(access.apply(request), handler));
         };
     return BoundedServer.bind(system, address, limits, Optional.empty(), all)
         .thenApply(

@@ -1,5 +1,6 @@
 package io.troupe.management.spi;
 
+import io.troupe.management.internal.security.Operator;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
 import java.util.Objects;
@@ -14,8 +15,16 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
  * @param segments the decoded segments of the path, by their names in the route's pattern
  */
 public record Call(HttpRequest request, Map<String, String> segments) {
+  /** Stands for a text that the caller {@linkplain #mayReadData may not read}. */
+  public static final String HIDDEN = "(the reason needs the role read)";
+
   public String segment(String name) {
     return Objects.requireNonNull(segments.get(name), name);
+  }
+
+  /** Returns whether the answer may have users' data, such as ids and the texts of failures. */
+  public boolean mayReadData() {
+    return request.getAttribute(Operator.KEY).filter(Operator::mayReadData).isPresent();
   }
 
   /** Returns the part of the path before {@code /troupe}, such as Pekko Management's base path. */

@@ -27,11 +27,35 @@ public final class Router {
       String method,
       List<String> pattern,
       Access access,
-      Function<Call, CompletionStage<HttpResponse>> handler) {}
+      Function<Call, CompletionStage<HttpResponse>> handler) {
+    Route route() {
+      return new Route(method, "/" + String.join("/", pattern), access);
+    }
+  }
 
-  /** The handler of a request, and who may call it. */
+  /** One row of the table. */
+  public record Route(String method, String pattern, Access access) {}
+
+  /**
+   * The handler of a request, and who may call it.
+   *
+   * @param pattern of the route; empty if the request has none in a router
+   * @param segments see {@link Call#segments}
+   */
   public record Match(
-      Access access, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {}
+      Access access,
+      Function<HttpRequest, CompletionStage<HttpResponse>> handler,
+      Optional<String> pattern,
+      Map<String, String> segments) {
+    public Match(Access access, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
+      this(access, handler, Optional.empty(), Map.of());
+    }
+  }
+
+  /** Returns all routes, in their order. */
+  public List<Route> routes() {
+    return entries.stream().map(Entry::route).toList();
+  }
 
   /** Adds a route for GET and HEAD. */
   public void get(
@@ -65,7 +89,11 @@ public final class Router {
       if (entry.method().equals(method.equals("HEAD") ? "GET" : method)) {
         Map<String, String> named = named(entry, path);
         return Optional.of(
-            new Match(entry.access(), request -> entry.handler().apply(new Call(request, named))));
+            new Match(
+                entry.access(),
+                request -> entry.handler().apply(new Call(request, named)),
+                Optional.of(entry.route().pattern()),
+                named));
       }
     }
     if (atPath.isEmpty()) {

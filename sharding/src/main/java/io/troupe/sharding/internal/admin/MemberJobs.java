@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.admin.job.JobKind;
@@ -12,11 +13,13 @@ import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.Order;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The jobs that change which nodes hold the replicas of the store. Thread-safe. */
@@ -42,27 +45,36 @@ public final class MemberJobs {
         .thenCompose(shards -> StatusQuery.run(store, shards.all(), isReachable));
   }
 
+  public CompletionStage<HealthAnswer> canStop(NodeId node) {
+    return runner.audited(
+        Order.of("can-stop", "reserve the stop").on(node.value()),
+        store.health().canStop(node, () -> store.ring().client().read()),
+        HealthAnswer::isYes);
+  }
+
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
     return run(
-        "drain node " + node,
+        Order.of("drain", "drain node " + node).on(node.value()),
         shards -> Attempts.once(() -> Draining.drain(store.ring().client(), node, isReachable)));
   }
 
   public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
     return run(
-        "admit node " + node, shards -> Attempts.once(() -> store.ring().client().admit(node)));
+        Order.of("admit", "admit node " + node).on(node.value()),
+        shards -> Attempts.once(() -> store.ring().client().admit(node)));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
     return run(
-        "replace the disk of node " + node,
+        Order.of("replace", "replace the disk of node " + node).on(node.value()),
         shards ->
             new DiskReplacement(store.ring().client(), shards, attempts, node).run(isReachable));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
     return run(
-        "recover",
+        Order.of("recover", "recover")
+            .on(survivors.stream().map(NodeId::value).collect(Collectors.joining(","))),
         shards -> new MajorityRecovery(store, shards, attempts, survivors).run(isReachable));
   }
 
@@ -70,7 +82,8 @@ public final class MemberJobs {
       int replicas, Consumer<Progress> progress) {
     return runner.run(
         JobKind.MEMBERS,
-        "change the number of replicas to " + replicas,
+        Order.of("replicas", "change the number of replicas to " + replicas)
+            .on(Integer.toString(replicas)),
         progress,
         (job, shards) ->
             new ReplicaCountChange(store, host, attempts.steps(), job, replicas).run());
@@ -78,10 +91,10 @@ public final class MemberJobs {
 
   /** These procedures report no progress, and return their refusals as results. */
   private <T> CompletionStage<AdminResult<T>> run(
-      String action, Function<List<Shard>, CompletionStage<AdminResult<T>>> procedure) {
+      Order order, Function<List<Shard>, CompletionStage<AdminResult<T>>> procedure) {
     return runner.run(
         JobKind.MEMBERS,
-        action,
+        order,
         progress -> {},
         (job, shards) -> {
           job.beginChanges();

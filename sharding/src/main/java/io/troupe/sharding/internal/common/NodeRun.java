@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.common;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.spi.JobList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -21,7 +22,7 @@ public final class NodeRun {
   private final LongSupplier clock;
   private final Scheduler scheduler;
   private final Measurements measurements = new Measurements();
-  private final RecentJobs jobs = new RecentJobs();
+  private final JobList jobs;
 
   public NodeRun(NodeId self, ReplicaHost host) {
     this.self = self;
@@ -30,6 +31,7 @@ public final class NodeRun {
     this.scheduler = host.scheduler();
     RandomGenerator random = surroundings.newRandom();
     this.id = random.nextLong();
+    this.jobs = new JobList(id, surroundings::currentTimeMillis);
     this.lastRequest = new AtomicLong(random.nextLong());
   }
 
@@ -73,7 +75,7 @@ public final class NodeRun {
     return measurements;
   }
 
-  public RecentJobs jobs() {
+  public JobList jobs() {
     return jobs;
   }
 }

@@ -31,6 +31,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.sharding.spi.Order;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -44,6 +45,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
@@ -81,7 +84,7 @@ public final class DataJobs {
       URI target, boolean isFull, Consumer<Progress> progress) {
     return runner.run(
         JobKind.BACKUP,
-        "take a backup",
+        Order.of("backup", "take a backup").on(target).with("full", isFull),
         progress,
         (job, shards) -> {
           requireNoRestore();
@@ -93,7 +96,10 @@ public final class DataJobs {
       String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
     return runner.run(
         JobKind.ERASURE,
-        "erase the entity",
+        Order.of("erase", "erase the entity")
+            .on(type)
+            .entity(type, entityId)
+            .entities(persistenceIds),
         progress,
         (job, shards) -> {
           requireNoRestore();
@@ -107,7 +113,10 @@ public final class DataJobs {
       String type, String entityId, long number) {
     return runner.run(
         JobKind.DROP,
-        "drop the send or timer",
+        Order.of("drop", "drop the send or timer")
+            .on(type)
+            .entity(type, entityId)
+            .with("number", number),
         progress -> {},
         (job, shards) -> {
           requireNoRestore();
@@ -119,7 +128,7 @@ public final class DataJobs {
       RehearsalPlan plan, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.REHEARSAL,
-        "rehearse the move",
+        Order.of("rehearse", "rehearse the move"),
         progress,
         (job, shards) -> {
           requireNoRestore();
@@ -137,7 +146,7 @@ public final class DataJobs {
       URI source, BackupChoice choice, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.RESTORE,
-        "restore",
+        Order.of("restore", "restore").on(source),
         progress,
         (job, shards) -> restore(source, choice, job, shards));
   }
@@ -165,9 +174,11 @@ public final class DataJobs {
   public CompletionStage<AdminResult<Copied>> export(
       Path file, Scope scope, Consumer<Progress> progress) {
     Path absolute = file.toAbsolutePath();
+    Order all = Order.of("export", "export to " + absolute).on(absolute);
+    Order order = scope.type().map(type -> all.withName("type", type)).orElse(all);
     return runner.runBlocking(
         JobKind.EXPORT,
-        "export to " + absolute,
+        scope.entityId().map(id -> order.entity(scope.type().orElse(""), id)).orElse(order),
         progress,
         (job, shards) -> reader.export(absolute, scope, job));
   }
@@ -176,7 +187,7 @@ public final class DataJobs {
     Path absolute = file.toAbsolutePath();
     return runner.runBlocking(
         JobKind.COPY,
-        "import " + absolute,
+        Order.of("import", "import " + absolute).on(absolute),
         progress,
         (job, shards) -> copies.importFrom(absolute, job));
   }
@@ -189,7 +200,7 @@ public final class DataJobs {
       Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.COPY,
-        "copy",
+        copyOrder("copy", Stream.of(journal, snapshotStore, stateStore)),
         progress,
         (job, shards) -> {
           CopySource plugins = CopySource.empty();
@@ -204,7 +215,8 @@ public final class DataJobs {
       CopySource source, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.COPY,
-        "copy",
+        copyOrder(
+            "copy-from", Stream.of(source.journal(), source.snapshotStore(), source.stateStore())),
         progress,
         (job, shards) -> {
           requireNoRestore();
@@ -217,9 +229,14 @@ public final class DataJobs {
           J readJournal, Function<Object, Set<String>> tags) {
     return runner.runBlocking(
         JobKind.EVENT_COPY,
-        "copy",
+        Order.of("copy-events", "copy"),
         progress -> {},
         (job, shards) -> copies.copyFrom(readJournal, tags, job));
+  }
+
+  private static Order copyOrder(String name, Stream<Optional<String>> plugins) {
+    return Order.of(name, "copy")
+        .on(plugins.flatMap(Optional::stream).collect(Collectors.joining(",")));
   }
 
   public CompletionStage<SortedMap<String, Offset>> offsetsOfCopy(String journal) {

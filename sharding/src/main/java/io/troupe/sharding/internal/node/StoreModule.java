@@ -17,6 +17,7 @@ import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.common.ViewSettings;
 import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.spi.AuditTrail;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class StoreModule implements NodeModule {
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
     ScratchSpace.read(config);
+    AuditTrail.check(config);
     ViewSettings.read(config);
     LeaseTimes.check(config);
     StoreSettings.downAfter(config);
@@ -86,6 +88,11 @@ public final class StoreModule implements NodeModule {
       }
     }
     return warnings;
+  }
+
+  @Override
+  public List<String> unprotected(Config config, boolean isOnNetwork) {
+    return isOnNetwork ? AuditTrail.weakness(config).stream().toList() : List.of();
   }
 
   @Override

@@ -1,6 +1,10 @@
 package io.troupe.management.internal.jobs;
 
+import io.troupe.management.spi.Call;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.spi.JobList;
+import io.troupe.sharding.spi.JobSummary;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject what it works on, such as a node or a location
  * @param state running; then done, refused or unknown
- * @param result of a job that is done
+ * @param result of a job that was begun by a route, and is done
  * @param message why it is refused or unknown
  */
 public record JobView(
@@ -21,17 +25,32 @@ public record JobView(
     Progress progress,
     @Nullable Object result,
     @Nullable String message) {
-  static final String RUNNING = "running";
-
-  boolean runs() {
-    return state.equals(RUNNING);
+  static JobView of(JobList.Entry job) {
+    JobSummary now = job.summary();
+    JobList.End end = job.end();
+    return new JobView(
+        job.id(),
+        job.kind(),
+        job.subject(),
+        now.state(),
+        Instant.ofEpochMilli(now.startMillis()).toString(),
+        end == null ? null : Instant.ofEpochMilli(end.millis()).toString(),
+        new Progress(now.step().isEmpty() ? "working" : now.step(), now.done(), now.total()),
+        end == null ? null : end.value(),
+        end == null ? null : end.message());
   }
 
-  JobView with(Progress now) {
-    return runs() ? new JobView(id, kind, subject, state, startedAt, null, now, null, null) : this;
-  }
-
-  JobView ended(String how, String time, @Nullable Object value, @Nullable String why) {
-    return new JobView(id, kind, subject, how, startedAt, time, progress, value, why);
+  /** Leaves out what may name a user: the subject, the result and the message. */
+  public JobView withoutData() {
+    return new JobView(
+        id,
+        kind,
+        "",
+        state,
+        startedAt,
+        endedAt,
+        progress,
+        null,
+        message == null ? null : Call.HIDDEN);
   }
 }

@@ -4,42 +4,44 @@ import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.Problem;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import io.troupe.sharding.spi.JobList;
+import io.troupe.sharding.spi.Requester;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The running and the latest jobs of a node, in memory. Thread-safe. */
+/**
+ * Starts jobs for clients that poll for the result, and shows the node's {@link JobList}.
+ * Thread-safe.
+ */
 public final class Jobs {
   static final int MAX_RUNNING = 8;
-  static final int MAX_KEPT = 100;
-
   private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
 
-  /** Keeps a client from taking a job of the next run of this node for its own. */
-  private final String run = "%08x".formatted(ThreadLocalRandom.current().nextInt());
-
-  /** The oldest first. */
-  private final Map<String, JobView> jobs = new LinkedHashMap<>();
-
-  private long lastNumber;
+  private final Supplier<Optional<JobList>> list;
+  private final Semaphore running = new Semaphore(MAX_RUNNING);
 
   /**
-   * Starts work, and returns its job.
+   * @param list empty while the store does not run
+   */
+  public Jobs(Supplier<Optional<JobList>> list) {
+    this.list = list;
+  }
+
+  /**
+   * Starts work, and returns its job. The store must run.
    *
-   * @param work if it throws an {@link IllegalArgumentException}, the job is refused
+   * @param work calls the admin API before it returns. If it throws an {@link
+   *     IllegalArgumentException}, the job is refused
    * @param view turns its value into what is shown as JSON
    * @throws Problem.Raised if too many jobs run
    */
@@ -48,50 +50,41 @@ public final class Jobs {
       String subject,
       Function<Consumer<Progress>, CompletionStage<AdminResult<T>>> work,
       Function<T, Object> view) {
-    JobView job = add(kind, subject);
-    // The subject stays out of the log: it may be the id of a person who is being erased.
-    LOG.info("Job {} has begun: {}", job.id(), kind);
-    begin(work, progress -> update(job.id(), it -> it.with(progress)))
-        .thenApply(result -> ending(result, view))
-        .exceptionally(failure -> failed(job, failure))
-        .thenAccept(
-            end ->
-                update(job.id(), end)
-                    .ifPresent(it -> LOG.info("Job {} is {}", it.id(), it.state())));
-    return find(job.id()).orElse(job);
-  }
-
-  public synchronized Optional<JobView> find(String id) {
-    return Optional.ofNullable(jobs.get(id));
-  }
-
-  /** Returns all jobs, the newest first. */
-  public synchronized List<JobView> all() {
-    List<JobView> all = new ArrayList<>(jobs.values());
-    Collections.reverse(all);
-    return all;
-  }
-
-  private synchronized JobView add(String kind, String subject) {
-    if (jobs.values().stream().filter(JobView::runs).count() >= MAX_RUNNING) {
+    JobList jobs = list.get().orElseThrow();
+    if (!running.tryAcquire()) {
       throw new Problem(
               429,
               "Too many jobs",
               MAX_RUNNING + " jobs run on this node: wait until one of /troupe/jobs has ended.")
           .raised();
-    } else if (jobs.size() >= MAX_KEPT) {
-      jobs.remove(jobs.values().stream().filter(job -> !job.runs()).findFirst().orElseThrow().id());
     }
-    lastNumber++;
-    String id = run + "-" + lastNumber;
-    Progress none = new Progress("working", 0, 0);
-    JobView job = new JobView(id, kind, subject, JobView.RUNNING, now(), null, none, null, null);
-    jobs.put(id, job);
-    return job;
+    JobList.Entry job = jobs.begin(kind, subject, /* isPolled= */ true);
+    Requester.current()
+        .inJob(job.id())
+        .run(() -> begin(work, progress -> jobs.advance(job.id(), progress)))
+        .<AdminResult<?>>thenApply(
+            result ->
+                result instanceof AdminResult.Done<T> done
+                    ? new AdminResult.Done<>(view.apply(done.value()))
+                    : result)
+        .exceptionally(failure -> failed(job.id(), failure))
+        .thenAccept(
+            result -> {
+              running.release();
+              jobs.end(job.id(), result);
+            });
+    return JobView.of(jobs.find(job.id()).orElse(job));
   }
 
-  private synchronized Optional<JobView> update(String id, UnaryOperator<JobView> change) {
-    return Optional.ofNullable(jobs.computeIfPresent(id, (same, job) -> change.apply(job)));
+  public Optional<JobView> find(String id) {
+    return list.get().flatMap(jobs -> jobs.find(id)).map(JobView::of);
+  }
+
+  /** Returns all jobs, the newest first. */
+  public List<JobView> all() {
+    List<JobList.Entry> all = new ArrayList<>(list.get().map(JobList::all).orElse(List.of()));
+    Collections.reverse(all);
+    return all.stream().map(JobView::of).toList();
   }
 
   private static <T> CompletionStage<AdminResult<T>> begin(
@@ -107,24 +100,9 @@ public final class Jobs {
     }
   }
 
-  private static <T> UnaryOperator<JobView> ending(
-      AdminResult<T> result, Function<T, Object> view) {
-    return result.<UnaryOperator<JobView>>match(
-        done -> {
-          Object shown = view.apply(done.value());
-          return job -> job.ended("done", now(), shown, null);
-        },
-        refused -> job -> job.ended("refused", now(), null, refused.message()),
-        unknown -> job -> job.ended("unknown", now(), null, unknown.message()));
-  }
-
-  private static UnaryOperator<JobView> failed(JobView begun, Throwable failure) {
+  private static AdminResult<?> failed(String id, Throwable failure) {
     Throwable cause = Stages.causeOf(failure);
-    LOG.error("Job {} failed", begun.id(), cause);
-    return job -> job.ended("unknown", now(), null, String.valueOf(cause));
-  }
-
-  private static String now() {
-    return Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
+    LOG.error("Job {} failed", id, cause);
+    return new AdminResult.Unknown<>(String.valueOf(cause));
   }
 }

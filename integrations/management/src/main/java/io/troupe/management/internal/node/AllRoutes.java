@@ -16,11 +16,13 @@ import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.PresentStates;
 import io.troupe.management.internal.routes.ProjectionRoutes;
+import io.troupe.management.internal.routes.RoleRoute;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.routes.ViewRoutes;
 import io.troupe.management.internal.security.Locations;
 import io.troupe.management.internal.security.PluginRules;
 import io.troupe.management.spi.Router;
+import io.troupe.sharding.spi.StoreMetrics;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Lists the routes of a node. */
@@ -30,7 +32,8 @@ final class AllRoutes {
   /** Called once, while the ActorSystem loads its extensions: nothing here may start the store. */
   static Router of(ActorSystem<?> system, Store store, Locations locations) {
     Router router = new Router();
-    Jobs jobs = new Jobs();
+    Jobs jobs = new Jobs(() -> store.find().map(runs -> StoreMetrics.get(system).jobList()));
+    RoleRoute.addTo(router);
     new NodeRoutes(system, store).addTo(router);
     new GroupRoutes(system).addTo(router);
     new JobRoutes(store, jobs).addTo(router);

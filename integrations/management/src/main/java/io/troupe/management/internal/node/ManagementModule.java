@@ -2,7 +2,12 @@ package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
+import io.troupe.management.internal.security.Guard;
+import io.troupe.sharding.spi.AuditTrail;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.management.PekkoManagementSettings;
 
 /** Has {@code troupe.management} checked with Troupe's other settings, before a file is written. */
 public final class ManagementModule implements NodeModule {
@@ -10,5 +15,36 @@ public final class ManagementModule implements NodeModule {
   public List<String> check(Config config) {
     ManagementSettings.read(config);
     return List.of();
+  }
+
+  @Override
+  public List<String> unprotected(Config config, boolean isOnNetwork) {
+    ManagementSettings settings = ManagementSettings.read(config);
+    Guard guard = settings.guard();
+    InetSocketAddress address =
+        new InetSocketAddress(
+            ManagementSettings.host(config),
+            new PekkoManagementSettings(config).getHttpEffectiveBindPort());
+    boolean isLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+    if (isLoopback && !isOnNetwork && !guard.hasCredentials()) {
+      return List.of();
+    }
+    List<String> gaps = new ArrayList<>();
+    if (isLoopback && guard.trustsLoopback()) {
+      gaps.add(
+          "On a management port on loopback, every program of this machine may read and erase data"
+              + " without a token, and so may the clients of a proxy there. Set "
+              + (guard.hasCredentials()
+                  ? "troupe.management.trust-loopback = off"
+                  : "troupe.management.named-tokens-file"));
+    }
+    // A server of the application gets its warning when it takes the routes: its TLS is known then.
+    if (settings.server().orElse(!ManagementSettings.hasOtherRoutes(config))) {
+      guard
+          .warning(address, settings.tls().isPresent())
+          .ifPresent(why -> gaps.add("Management " + why));
+    }
+    AuditTrail.weakness(config).ifPresent(gaps::add);
+    return gaps;
   }
 }

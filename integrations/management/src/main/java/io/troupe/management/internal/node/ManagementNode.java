@@ -2,6 +2,7 @@ package io.troupe.management.internal.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.management.internal.audit.AuditedRequests;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.security.Guard;
@@ -29,13 +30,15 @@ public final class ManagementNode implements Extension {
   private final ManagementSettings settings;
   private final Store store;
   private final Router router;
+  private final AuditedRequests requests;
   private final ManagementPort port;
 
   private ManagementNode(ActorSystem<?> system) {
     this.settings = ManagementSettings.read(system.settings().config());
     this.store = new Store(system);
     this.router = AllRoutes.of(system, store, settings.locations());
-    this.port = new ManagementPort(system, settings);
+    this.requests = new AuditedRequests(system, settings.guard(), limits().requestTimeout());
+    this.port = new ManagementPort(system, settings, requests, this::answer);
     port.open();
   }
 
@@ -45,6 +48,14 @@ public final class ManagementNode implements Extension {
 
   public Guard guard() {
     return settings.guard();
+  }
+
+  public AuditedRequests requests() {
+    return requests;
+  }
+
+  public List<Router.Route> routes() {
+    return router.routes();
   }
 
   public HttpLimits limits() {
@@ -80,19 +91,17 @@ public final class ManagementNode implements Extension {
         router
             .find(request.method().name(), segments(path))
             .orElseGet(() -> new Router.Match(Access.OPEN, any -> unmatched(path)));
-    return guard()
-        .admit(
-            request,
-            endpoints,
-            match.access(),
-            () ->
-                settings.isReadOnly() && match.access() == Access.CHANGE
-                    ? new Problem(
-                            403,
-                            "Read-only",
-                            "This node takes no changes: set troupe.management.read-only = off.")
-                        .toStage()
-                    : match.handler().apply(request));
+    if (settings.isReadOnly() && match.access() == Access.CHANGE) {
+      Problem readOnly =
+          new Problem(
+              403,
+              "Read-only",
+              "This node takes no changes: set troupe.management.read-only = off.");
+      match =
+          new Router.Match(
+              Access.CHANGE, any -> readOnly.toStage(), match.pattern(), match.segments());
+    }
+    return requests.answer(request, endpoints, match);
   }
 
   private static CompletionStage<HttpResponse> unmatched(String path) {

@@ -2,21 +2,22 @@ package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.SurroundingsSetup;
+import io.troupe.management.internal.audit.AuditedRequests;
+import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.security.Guard;
 import io.troupe.management.internal.security.Tls;
 import io.troupe.management.internal.server.BoundedServer;
 import io.troupe.management.internal.server.BoundedServer.Binding;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.HttpLimits;
+import io.troupe.management.spi.Router;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.sharding.spi.StorePresence;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +50,8 @@ public final class ManagementPort {
   private final Section section;
   private final HttpLimits limits;
   private final Guard guard;
+  private final AuditedRequests requests;
+  private final OwnRoutes ownRoutes;
   private final @Nullable Tls tls;
   private final boolean isWanted;
   private final CompletableFuture<Optional<Binding>> binding = new CompletableFuture<>();
@@ -59,11 +62,22 @@ public final class ManagementPort {
   /** Set once the port is to be closed. */
   private volatile @Nullable CompletableFuture<Done> closed;
 
-  ManagementPort(ActorSystem<?> system, ManagementSettings settings) {
+  /** Answers with one of Troupe's routes, given the path below Pekko Management's base path. */
+  interface OwnRoutes {
+    CompletionStage<HttpResponse> answer(HttpRequest request, String path, Endpoints endpoints);
+  }
+
+  ManagementPort(
+      ActorSystem<?> system,
+      ManagementSettings settings,
+      AuditedRequests requests,
+      OwnRoutes ownRoutes) {
     this.system = system;
     this.section = settings.section();
     this.limits = settings.limits();
     this.guard = settings.guard();
+    this.requests = requests;
+    this.ownRoutes = ownRoutes;
     this.tls = settings.tls().orElse(null);
     this.isWanted = settings.server().orElseGet(this::isWantedByDefault);
   }
@@ -141,10 +155,7 @@ public final class ManagementPort {
     boolean usesTroupe =
         StorePresence.isConfigured(config)
             || (config.hasPath("troupe.node-id") && !config.getString("troupe.node-id").isEmpty());
-    boolean hasOtherRoutes =
-        config.getConfig(HTTP + "routes").entrySet().stream()
-            .filter(route -> !route.getValue().unwrapped().equals(""))
-            .anyMatch(route -> !Set.of("health-checks", "troupe").contains(route.getKey()));
+    boolean hasOtherRoutes = ManagementSettings.hasOtherRoutes(config);
     if (usesTroupe && hasOtherRoutes) {
       LOG.info(
           "Troupe's routes are served once the application starts Pekko Management. If it does"
@@ -157,15 +168,19 @@ public final class ManagementPort {
 
   private CompletionStage<Optional<Binding>> bind() {
     var routes = takeRoutes().handler(system);
+    String base =
+        PekkoManagement.get(system).settings().getBasePath().map(it -> "/" + it).orElse("");
     BoundedServer.Handler handler =
-        (request, endpoints) ->
-            guard.admit(
-                request,
-                endpoints,
-                Set.of("GET", "HEAD").contains(request.method().name())
-                    ? Access.OPEN
-                    : Access.CHANGE,
-                () -> call(routes, request));
+        (request, endpoints) -> {
+          String path = request.getUri().getPathString();
+          // Through Pekko Management, a request for Troupe would be guarded and audited twice.
+          if (path.startsWith(base + "/troupe/")) {
+            return ownRoutes.answer(request, path.substring(base.length()), endpoints);
+          }
+          Access access = Guard.isRead(request) ? Access.OPEN : Access.CHANGE;
+          return requests.answer(
+              request, endpoints, new Router.Match(access, it -> call(routes, it)));
+        };
     InetSocketAddress address = configuredAddress();
     if (address.isUnresolved()) {
       throw new IllegalArgumentException("the host " + address.getHostString() + " is unknown");
@@ -212,14 +227,8 @@ public final class ManagementPort {
     }
   }
 
-  /** Where Pekko Management would take this machine's address, this takes loopback. */
   private InetSocketAddress configuredAddress() {
-    String host =
-        Stream.of("bind-hostname", "hostname")
-            .map(key -> section.config().getString(HTTP + key).strip())
-            .filter(name -> !List.of("", "<hostname>").contains(name))
-            .findFirst()
-            .orElse("127.0.0.1");
+    String host = ManagementSettings.host(section.config());
     return new InetSocketAddress(
         host, PekkoManagement.get(system).settings().getHttpEffectiveBindPort());
   }
@@ -246,7 +255,7 @@ public final class ManagementPort {
             ? ""
             : ", as port %d is taken. Choose one with %sport"
                 .formatted(configured.getPort(), HTTP));
-    guard.warning(bound.address(), tls != null).ifPresent(why -> LOG.warn("Management {}", why));
+
     return Optional.of(bound);
   }
 

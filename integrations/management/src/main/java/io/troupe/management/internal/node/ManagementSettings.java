@@ -8,7 +8,10 @@ import io.troupe.management.internal.security.Tls;
 import io.troupe.management.spi.HttpLimits;
 import io.troupe.persistence.internal.settings.Section;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The checked settings of {@code troupe.management}.
@@ -24,7 +27,8 @@ record ManagementSettings(
     Locations locations,
     HttpLimits limits) {
   private static final String PATH = "troupe.management";
-  private static final String PEKKO_READ_ONLY = "pekko.management.http.route-providers-read-only";
+  private static final String HTTP = "pekko.management.http.";
+  private static final String PEKKO_READ_ONLY = HTTP + "route-providers-read-only";
 
   /**
    * Reads them, and the files that they name.
@@ -51,6 +55,22 @@ record ManagementSettings(
             section.bytes("max-body-bytes", 1 << 10, 1 << 20),
             timeout(section, "body-timeout"),
             timeout(section, "request-timeout")));
+  }
+
+  /** Where Pekko Management would take this machine's address, Troupe's server takes loopback. */
+  static String host(Config config) {
+    return Stream.of("bind-hostname", "hostname")
+        .map(key -> config.getString(HTTP + key).strip())
+        .filter(name -> !List.of("", "<hostname>").contains(name))
+        .findFirst()
+        .orElse("127.0.0.1");
+  }
+
+  /** Returns whether other libraries have routes in Pekko Management. */
+  static boolean hasOtherRoutes(Config config) {
+    return config.getConfig(HTTP + "routes").entrySet().stream()
+        .filter(route -> !route.getValue().unwrapped().equals(""))
+        .anyMatch(route -> !Set.of("health-checks", "troupe").contains(route.getKey()));
   }
 
   /** Returns whether the application has set a key, which is given by its whole path. */

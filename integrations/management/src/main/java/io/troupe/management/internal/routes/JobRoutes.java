@@ -28,9 +28,8 @@ public final class JobRoutes {
   }
 
   public void addTo(Router router) {
-    router.get(
-        "/troupe/jobs", Access.DATA, call -> CompletableFuture.completedStage(Json.ok(jobs.all())));
-    router.get("/troupe/jobs/{id}", Access.DATA, call -> show(call.segment("id")));
+    router.get("/troupe/jobs", Access.WATCH, this::list);
+    router.get("/troupe/jobs/{id}", Access.WATCH, this::show);
     router.post("/troupe/nodes/{node}/replace", this::replace);
     router.post("/troupe/recover", this::recover);
   }
@@ -42,10 +41,20 @@ public final class JobRoutes {
         Json.response(202, job).addHeader(RawHeader.create("Location", location)));
   }
 
-  private CompletionStage<HttpResponse> show(String id) {
+  private CompletionStage<HttpResponse> list(Call call) {
+    return CompletableFuture.completedStage(
+        Json.ok(jobs.all().stream().map(job -> shownTo(call, job)).toList()));
+  }
+
+  private static JobView shownTo(Call call, JobView job) {
+    return call.mayReadData() ? job : job.withoutData();
+  }
+
+  private CompletionStage<HttpResponse> show(Call call) {
+    String id = call.segment("id");
     return CompletableFuture.completedStage(
         jobs.find(id)
-            .map(Json::ok)
+            .map(job -> Json.ok(shownTo(call, job)))
             .orElseGet(
                 () ->
                     new Problem(

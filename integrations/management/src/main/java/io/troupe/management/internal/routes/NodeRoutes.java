@@ -40,8 +40,8 @@ public final class NodeRoutes {
     router.get("/troupe/ready", Access.OPEN, call -> store.readiness().thenApply(this::ofSelf));
     router.get("/troupe/alive", Access.OPEN, call -> store.liveness().thenApply(this::ofSelf));
     // A yes reserves the stop, so a stranger could hold up every restart.
-    router.get("/troupe/can-stop", Access.DATA, call -> canStop(store.admin().self()));
-    router.get("/troupe/nodes/{node}/can-stop", Access.DATA, call -> canStop(node(call)));
+    router.get("/troupe/can-stop", Access.RESERVATION, call -> canStop(store.admin().self()));
+    router.get("/troupe/nodes/{node}/can-stop", Access.RESERVATION, call -> canStop(node(call)));
     router.post(
         "/troupe/nodes/{node}/drain",
         call -> store.admin().drain(node(call)).thenCompose(this::decided));

@@ -38,7 +38,7 @@ public final class ProjectionRoutes {
   }
 
   public void addTo(Router router) {
-    router.get("/troupe/projections", Access.DATA, call -> list());
+    router.get("/troupe/projections", Access.WATCH, this::list);
     router.post(
         "/troupe/projections/pause",
         call -> each(Body.of(call, "name", "key"), ProjectionSlot::pause));
@@ -58,11 +58,17 @@ public final class ProjectionRoutes {
     return projections;
   }
 
-  private CompletionStage<HttpResponse> list() {
+  private CompletionStage<HttpResponse> list(Call call) {
     return reads.run(
         "The shards",
         open()::statusOfAll,
-        all -> Json.ok(new ListView(all.stream().map(ProjectionView::of).toList())));
+        all ->
+            Json.ok(
+                new ListView(
+                    all.stream()
+                        .map(ProjectionView::of)
+                        .map(it -> call.mayReadData() ? it : it.withoutData())
+                        .toList())));
   }
 
   private CompletionStage<HttpResponse> reset(Call call) {

@@ -1,5 +1,6 @@
 package io.troupe.management.internal.routes;
 
+import io.troupe.management.spi.Call;
 import io.troupe.sharding.spi.ProjectionStatus;
 import java.util.Locale;
 import org.apache.pekko.persistence.query.Sequence;
@@ -44,6 +45,12 @@ record ProjectionView(
             .map(
                 it -> new NextView(it.persistenceId(), it.sequenceNr(), Long.toString(it.offset())))
             .orElse(null));
+  }
+
+  /** Leaves out what may name a user: the text of the failure, and the next event. */
+  ProjectionView withoutData() {
+    return new ProjectionView(
+        name, key, state, offset, node, failure == null ? null : Call.HIDDEN, lag, null);
   }
 
   /** An offset that is a text may be long, and is the application's own. */

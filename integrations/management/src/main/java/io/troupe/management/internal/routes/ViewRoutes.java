@@ -63,7 +63,7 @@ public final class ViewRoutes {
   }
 
   public void addTo(Router router) {
-    router.get("/troupe/views", Access.DATA, call -> list());
+    router.get("/troupe/views", Access.WATCH, this::list);
     router.get("/troupe/views/rows", Access.DATA, this::rows);
     router.get("/troupe/entities", Access.DATA, this::entities);
   }
@@ -88,7 +88,7 @@ public final class ViewRoutes {
         answer);
   }
 
-  private CompletionStage<HttpResponse> list() {
+  private CompletionStage<HttpResponse> list(Call call) {
     return read(
         "The views",
         StoredViews::list,
@@ -105,7 +105,9 @@ public final class ViewRoutes {
                                     it.isReady(),
                                     it.done(),
                                     it.total(),
-                                    it.failure().orElse(null)))
+                                    it.failure()
+                                        .map(why -> call.mayReadData() ? why : Call.HIDDEN)
+                                        .orElse(null)))
                         .toList())));
   }
 

@@ -12,49 +12,67 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a request comes from an operator. Thread-safe. */
+/** Finds the operator from whom a request comes. Thread-safe. */
 final class Credentials {
   private static final List<String> PROXY_HEADERS =
       List.of("Forwarded", "X-Forwarded-For", "X-Real-IP");
 
   private final @Nullable Token token;
+  private final @Nullable NamedTokens namedTokens;
   private final List<String> clientNames;
   private final boolean trustsLoopback;
 
   Credentials(Section section) {
     this.token = Token.read(section).orElse(null);
+    this.namedTokens = NamedTokens.read(section).orElse(null);
     this.clientNames = section.list("tls.client-names");
     section.require(
         clientNames.isEmpty() || ModuleLayer.boot().findModule("java.naming").isPresent(),
         "tls.client-names",
         "names of clients need the module java.naming; add it to this Java runtime");
-    this.trustsLoopback = section.flag("trust-loopback");
+    this.trustsLoopback = section.flagOrAuto("trust-loopback").orElse(namedTokens == null);
   }
 
   boolean areConfigured() {
-    return token != null || !clientNames.isEmpty();
+    return token != null || namedTokens != null || !clientNames.isEmpty();
   }
 
-  /** Returns why the caller is not accepted; empty if it is. */
-  Optional<Problem> refusal(HttpRequest request, Endpoints endpoints) {
-    if (hasCertificate(request) || hasToken(request) || isTrusted(request, endpoints)) {
-      return Optional.empty();
-    } else if (!areConfigured()) {
-      return Optional.of(
-          new Problem(
-              403,
-              "Closed",
-              "This route needs credentials here, and the node has none. Set"
-                  + " troupe.management.token-file or troupe.management.tls.client-names on it,"
-                  + " and send the token or the certificate."));
+  boolean trustsLoopback() {
+    return trustsLoopback;
+  }
+
+  /** A token comes first, so that a caller who sends one has its name and its role. */
+  Optional<Operator> operatorOf(HttpRequest request, Endpoints endpoints) {
+    return request
+        .getHeader("Authorization")
+        .map(HttpHeader::value)
+        .flatMap(Credentials::secretIn)
+        .flatMap(this::ownerOf)
+        .or(() -> ownerOfCertificate(request))
+        .or(
+            () ->
+                isTrusted(request, endpoints)
+                    ? Optional.of(new Operator("loopback", Role.CHANGE))
+                    : Optional.empty());
+  }
+
+  /** Returns the answer to a caller who is no operator. */
+  Problem refusal() {
+    if (!areConfigured()) {
+      return new Problem(
+          403,
+          "Closed",
+          "This route needs credentials here, and the node has none. Set"
+              + " troupe.management.token-file or troupe.management.tls.client-names on it,"
+              + " and send the token or the certificate.");
     }
     String fix =
-        token == null
+        token == null && namedTokens == null
             ? "Present a client certificate whose common name is in"
                 + " troupe.management.tls.client-names."
-            : "Send this node's token (troupe.management.token or token-file) as"
-                + " \"Authorization: Bearer TOKEN\".";
-    return Optional.of(new Problem(401, "Credentials missing or wrong", fix));
+            : "Send a token of this node (troupe.management.token, token-file or named-tokens-file)"
+                + " as \"Authorization: Bearer TOKEN\".";
+    return new Problem(401, "Credentials missing or wrong", fix);
   }
 
   /** A proxy on this machine may serve other machines. */
@@ -64,14 +82,11 @@ final class Credentials {
         && PROXY_HEADERS.stream().allMatch(name -> request.getHeader(name).isEmpty());
   }
 
-  private boolean hasToken(HttpRequest request) {
-    return token != null
-        && request
-            .getHeader("Authorization")
-            .map(HttpHeader::value)
-            .flatMap(Credentials::secretIn)
-            .filter(token::matches)
-            .isPresent();
+  private Optional<Operator> ownerOf(String secret) {
+    Optional<Operator> named = namedTokens == null ? Optional.empty() : namedTokens.ownerOf(secret);
+    return named.isEmpty() && token != null && token.matches(secret)
+        ? Optional.of(new Operator("token", Role.CHANGE))
+        : named;
   }
 
   /** An application that has given Pekko Management a password uses the token as that. */
@@ -90,10 +105,14 @@ final class Credentials {
     return Optional.empty();
   }
 
-  private boolean hasCertificate(HttpRequest request) {
-    return !clientNames.isEmpty()
-        && request.getAttribute(AttributeKeys.sslSession).stream()
-            .flatMap(info -> CommonNames.of(info.getSession()))
-            .anyMatch(clientNames::contains);
+  private Optional<Operator> ownerOfCertificate(HttpRequest request) {
+    if (clientNames.isEmpty()) {
+      return Optional.empty();
+    }
+    return request.getAttribute(AttributeKeys.sslSession).stream()
+        .flatMap(info -> CommonNames.of(info.getSession()))
+        .filter(clientNames::contains)
+        .findFirst()
+        .map(name -> new Operator("certificate:" + name, Role.CHANGE));
   }
 }

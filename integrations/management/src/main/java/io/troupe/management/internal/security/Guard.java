@@ -5,12 +5,8 @@ import io.troupe.management.spi.Problem;
 import io.troupe.persistence.internal.settings.Section;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** Decides whether a request may reach its handler. Thread-safe. */
 public final class Guard {
@@ -22,29 +18,72 @@ public final class Guard {
     this.credentials = new Credentials(section);
   }
 
-  /** Returns why a request is not accepted; empty if it is. */
-  public Optional<Problem> refusal(HttpRequest request, Endpoints endpoints, Access access) {
-    boolean isOpen =
-        access == Access.OPEN || (access == Access.APPLICATION && !credentials.areConfigured());
-    return origins
-        .refusal(request, access == Access.OPEN)
-        .or(() -> isOpen ? Optional.empty() : credentials.refusal(request, endpoints));
+  /**
+   * The guard's answer.
+   *
+   * @param operator empty if the caller is not known, or the route is open
+   * @param refusal empty if the request may reach its handler
+   */
+  public record Verdict(Optional<Operator> operator, Optional<Problem> refusal) {}
+
+  public Verdict check(HttpRequest request, Endpoints endpoints, Access access) {
+    Optional<Operator> operator =
+        access == Access.OPEN ? Optional.empty() : credentials.operatorOf(request, endpoints);
+    return new Verdict(
+        operator,
+        origins
+            .refusal(request, access == Access.OPEN)
+            .or(() -> roleFor(request, access).flatMap(needed -> refusal(operator, needed))));
   }
 
-  /** Answers with the refusal, or else with the handler. */
-  public CompletionStage<HttpResponse> admit(
-      HttpRequest request,
-      Endpoints endpoints,
-      Access access,
-      Supplier<CompletionStage<HttpResponse>> handler) {
-    return refusal(request, endpoints, access).map(Guard::answer).orElseGet(handler);
+  /** Returns empty if anybody may make the request. */
+  private Optional<Role> roleFor(HttpRequest request, Access access) {
+    return switch (access) {
+      case OPEN -> Optional.empty();
+      case OWN_ROLE -> request.getHeader("Authorization").map(any -> Role.WATCH);
+      case WATCH -> Optional.of(Role.WATCH);
+      case DATA -> Optional.of(Role.READ);
+      case CHANGE, RESERVATION -> Optional.of(Role.CHANGE);
+      case APPLICATION ->
+          credentials.areConfigured()
+              ? Optional.of(isRead(request) ? Role.READ : Role.CHANGE)
+              : Optional.empty();
+    };
+  }
+
+  public static boolean isRead(HttpRequest request) {
+    return Set.of("GET", "HEAD").contains(request.method().name());
+  }
+
+  private Optional<Problem> refusal(Optional<Operator> operator, Role needed) {
+    if (operator.isEmpty()) {
+      return Optional.of(credentials.refusal());
+    }
+    return operator
+        .map(Operator::role)
+        .filter(role -> !role.includes(needed))
+        .map(
+            role ->
+                new Problem(
+                    403,
+                    "Role too low",
+                    "This needs the role %s, and the token has the role %s. Send another token of troupe.management.named-tokens-file."
+                        .formatted(needed.word(), role.word())));
+  }
+
+  public boolean hasCredentials() {
+    return credentials.areConfigured();
+  }
+
+  public boolean trustsLoopback() {
+    return credentials.trustsLoopback();
   }
 
   /** Returns what an operator should know of a port beyond loopback; empty if nothing. */
   public Optional<String> warning(InetSocketAddress bound, boolean hasTls) {
     String start =
         "listens on %s:%s, beyond loopback".formatted(bound.getHostString(), bound.getPort());
-    if (bound.getAddress().isLoopbackAddress()) {
+    if (!bound.isUnresolved() && bound.getAddress().isLoopbackAddress()) {
       return Optional.empty();
     } else if (!credentials.areConfigured()) {
       return Optional.of(
@@ -56,13 +95,5 @@ public final class Guard {
     return hasTls
         ? Optional.empty()
         : Optional.of(start + ", without TLS: whoever reads the network gets the token and data");
-  }
-
-  private static CompletionStage<HttpResponse> answer(Problem problem) {
-    HttpResponse response = problem.toResponse();
-    return CompletableFuture.completedStage(
-        problem.status() == 401
-            ? response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"troupe\""))
-            : response);
   }
 }

@@ -2,26 +2,86 @@ package io.troupe.management.internal.security;
 
 import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of the management port.
- *
- * @param asksForCertificates whether clients may present one. None must: probes have none
+ * The TLS of the management port. A new connection uses the stores as they are then. Thread-safe.
  */
-public record Tls(SSLContext context, boolean asksForCertificates) {
+public final class Tls {
+  private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
+  private static final int MAX_COMPARED_BYTES = 1 << 20;
+
+  private final Section section;
+
+  /** Whether clients may present a certificate. None must: probes have none. */
+  private final boolean asksForCertificates;
+
+  private List<ByteString> lastRead;
+  private SSLContext context;
+
+  private Tls(Section section, List<ByteString> stores, SSLContext context) {
+    this.section = section;
+    this.asksForCertificates = section.file("tls.trust-store").isPresent();
+    this.lastRead = stores;
+    this.context = context;
+  }
 
   /** Loads the stores; empty if no key store is configured. */
   public static Optional<Tls> read(Section section) {
+    List<ByteString> stores = bytesOfStores(section);
+    return loadContext(section).map(context -> new Tls(section, stores, context));
+  }
+
+  /**
+   * Loads the stores again if they have changed. Stores that cannot be used leave the old ones in
+   * use.
+   */
+  public synchronized SSLContext context() {
+    List<ByteString> stores = bytesOfStores(section);
+    if (!stores.equals(lastRead)) {
+      lastRead = stores;
+      try {
+        context = loadContext(section).orElseThrow();
+        LOG.info("The management port uses its renewed key store and trust store");
+      } catch (RuntimeException e) {
+        LOG.warn("The management port keeps its old certificates: {}", e.getMessage());
+      }
+    }
+    return context;
+  }
+
+  /** Compares bytes, as a renewed file may have the time and the size of the old one. */
+  private static List<ByteString> bytesOfStores(Section section) {
+    return Stream.of("tls.key-store", "tls.trust-store")
+        .flatMap(key -> section.file(key).stream())
+        .map(Tls::bytesOf)
+        .toList();
+  }
+
+  private static ByteString bytesOf(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return ByteString.fromArrayUnsafe(in.readNBytes(MAX_COMPARED_BYTES));
+    } catch (IOException reportedWhenLoaded) {
+      return ByteString.emptyByteString();
+    }
+  }
+
+  private static Optional<SSLContext> loadContext(Section section) {
     Optional<KeyStore> keys = load(section, "tls.key-store");
     Optional<KeyStore> trusted = load(section, "tls.trust-store");
     if (keys.isEmpty() && trusted.isPresent()) {
@@ -33,20 +93,20 @@ public record Tls(SSLContext context, boolean asksForCertificates) {
           "tls.client-names", "set both this and troupe.management.tls.trust-store, or neither");
     }
     try {
-      return Optional.of(new Tls(context(section, keys.get(), trusted), trusted.isPresent()));
+      return Optional.of(newContext(section, keys.get(), trusted));
     } catch (GeneralSecurityException e) {
       throw section.invalid("tls.key-store", "its key must have the store's password (" + e + ")");
     }
   }
 
   public SSLEngine newEngine() {
-    SSLEngine engine = context.createSSLEngine();
+    SSLEngine engine = context().createSSLEngine();
     engine.setUseClientMode(false);
     engine.setWantClientAuth(asksForCertificates);
     return engine;
   }
 
-  private static SSLContext context(Section section, KeyStore keys, Optional<KeyStore> trusted)
+  private static SSLContext newContext(Section section, KeyStore keys, Optional<KeyStore> trusted)
       throws GeneralSecurityException {
     boolean hasKey = false;
     for (String alias : Collections.list(keys.aliases())) {

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /** The secret that operators present. No message or log line contains it. Thread-safe. */
 final class Token {
   private static final int MAX_FILE_BYTES = 4096;
-  private static final Pattern FORM = Pattern.compile("[!-~]{16,1024}");
-  private static final String FORM_FIX =
+  static final Pattern FORM = Pattern.compile("[!-~]{16,1024}");
+  static final String FORM_FIX =
       "a token has 16 to 1024 ASCII characters and no blanks: make one with `openssl rand -hex 32`";
 
   private final Supplier<Optional<String>> current;
@@ -45,12 +45,13 @@ final class Token {
     return Optional.of(new Token(() -> Optional.of(text)));
   }
 
-  /** Compares digests, so that the time tells nothing of the token, not even its length. */
   boolean matches(String presented) {
-    return current
-        .get()
-        .filter(token -> MessageDigest.isEqual(digest(token), digest(presented)))
-        .isPresent();
+    return current.get().filter(token -> areEqual(token, presented)).isPresent();
+  }
+
+  /** Compares digests, so that the time tells nothing of the token, not even its length. */
+  static boolean areEqual(String token, String presented) {
+    return MessageDigest.isEqual(digest(token), digest(presented));
   }
 
   private static void requireToken(Section section, Path file) {

@@ -2,7 +2,7 @@
 // and timers. Also lists the stuck sends and timers of all entities, and the views with their rows.
 
 import {byId, count, el, plural} from './dom.js';
-import {ask, failed} from './requests.js';
+import {ask, failed, onRole} from './requests.js';
 
 const PAGE_EVENTS = 10;
 const PAGE_ROWS = 10;
@@ -114,6 +114,7 @@ async function listRows(view) {
 
 function summary(view) {
   const open = el('button', 'quiet', 'Show the rows');
+  open.dataset.needs = 'read';
   open.addEventListener('click', () => show(listRows(view.name)));
   const progress = Object.assign(el('progress', ''), {max: Math.max(1, view.total), value: view.done});
   return el('li', 'record view',
@@ -141,3 +142,4 @@ byId('look').addEventListener('submit', event => {
 });
 byId('stuck').addEventListener('click', () => show(listStuck()));
 byId('views').addEventListener('click', () => show(listViews()));
+onRole(() => show(Promise.resolve([])));

@@ -7,6 +7,7 @@ import './entity.js';
 import {showHealth, showVerdict} from './health.js';
 import {showJobs} from './jobs.js';
 import {refreshProjections} from './projections.js';
+import {refreshRole} from './requests.js';
 import {showRing} from './ring.js';
 import {follow} from './stream.js';
 
@@ -30,6 +31,7 @@ function showCluster() {
 function onMessage(message, isFirst) {
   if (message.now === null) return; // the store is just starting
   heard = Date.now();
+  refreshRole();
   document.body.classList.remove('is-lost');
   byId('lost').hidden = true;
   if (message.cluster !== null) {

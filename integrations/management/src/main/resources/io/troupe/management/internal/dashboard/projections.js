@@ -1,7 +1,7 @@
 // Lists the workers of all projections, and pauses, resumes or resets one.
 
 import {age, byId, count, el, millis, plural, setText} from './dom.js';
-import {NeedsToken, ask, failed} from './requests.js';
+import {ask, failed, may, onRole} from './requests.js';
 
 const INTERVAL_MILLIS = 3000;
 
@@ -11,8 +11,6 @@ const rows = new Map();
 let lastLook = 0;
 let counted = {all: 0, failing: 0};
 let isOld = false;
-/** Only a click tries this token again. */
-let refusedToken = null;
 
 async function change(action, {name, key}) {
   if (action === 'reset' && !confirm(`The handler of ${name} (${key}) gets all events again, from the beginning. Go on?`)) return;
@@ -31,7 +29,9 @@ function newRow(worker) {
   const reset = el('button', 'quiet', 'Reset');
   toggle.addEventListener('click', () => change(toggle.textContent.toLowerCase(), worker));
   reset.addEventListener('click', () => change('reset', worker));
-  return {cells, toggle, element: el('tr', '', el('th', '', worker.name), ...cells, el('td', '', toggle, ' ', reset))};
+  const buttons = el('td', '', toggle, ' ', reset);
+  buttons.dataset.needs = 'change';
+  return {cells, toggle, element: el('tr', '', el('th', '', worker.name), ...cells, buttons)};
 }
 
 function fill({cells, toggle}, {key, state, failure, node, offset, lag, next}) {
@@ -57,13 +57,11 @@ function show(workers) {
 /** Returns the failure, if there is one. */
 async function look() {
   const own = ++lastLook;
-  const token = byId('token').value;
   const answer = await ask('projections', {}).catch(failure => failure);
   if (own !== lastLook) return null;
   const hasFailed = answer instanceof Error;
-  refusedToken = answer instanceof NeedsToken ? token : null;
   isOld = hasFailed;
-  if (!hasFailed || refusedToken !== null) show(answer.projections ?? []);
+  if (!hasFailed) show(answer.projections);
   showCard();
   return hasFailed ? answer : null;
 }
@@ -85,11 +83,19 @@ byId('list-workers').addEventListener('click', async () => {
 let nextMillis = 0;
 let isLooking = false;
 
+onRole(() => {
+  lastLook++;
+  nextMillis = 0;
+  outcome.replaceChildren();
+  show([]);
+  showCard();
+});
+
 /** Reads the projections again if that is due. Call it whenever the node has shown that it runs. */
 export async function refreshProjections(workers) {
   counted = workers;
   showCard();
-  if (byId('projections').hidden || byId('token').value === refusedToken) return;
+  if (byId('projections').hidden || !may('watch')) return;
   if (isLooking || performance.now() < nextMillis) return;
   isLooking = true;
   await look();

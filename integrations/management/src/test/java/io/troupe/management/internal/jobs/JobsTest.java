@@ -6,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.management.spi.Problem;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.spi.JobList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class JobsTest {
-  private final Jobs jobs = new Jobs();
+  private final JobList list = new JobList(1, () -> 0);
+  private final Jobs jobs = new Jobs(() -> Optional.of(list));
   private final List<Consumer<Progress>> reporters = new ArrayList<>();
 
   @Test
@@ -46,11 +49,11 @@ class JobsTest {
   void the_oldest_job_that_has_ended_is_forgotten_and_never_one_that_runs() {
     String running = start(new CompletableFuture<>()).id();
     List<String> ended = new ArrayList<>();
-    while (ended.size() < Jobs.MAX_KEPT) {
+    while (ended.size() < JobList.MAX_KEPT) {
       ended.add(start(CompletableFuture.completedFuture(new AdminResult.Done<>(1))).id());
     }
 
-    assertThat(jobs.all()).hasSize(Jobs.MAX_KEPT);
+    assertThat(jobs.all()).hasSize(JobList.MAX_KEPT);
     assertThat(jobs.find(running)).isPresent();
     assertThat(jobs.find(ended.get(0))).isEmpty();
   }

@@ -2,6 +2,7 @@ package io.troupe.management.internal.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.spi.Access;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
@@ -150,6 +152,56 @@ class GuardTest {
     assertThat(withToken.warning(all, true)).isEmpty();
   }
 
+  @Test
+  void named_tokens_are_renewed_and_revoked_and_a_wrong_line_costs_only_itself(
+      @TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("tokens"), "\uFEFF# operators\r\nanna change old-" + TOKEN);
+    Guard guard = guard("token = " + TOKEN + ", named-tokens-file = \"" + file + "\"");
+    assertThat(statusWith(guard, "Bearer old-" + TOKEN)).isEqualTo(200);
+    assertThat(status(guard, request("localhost"), LOCAL, Access.DATA)).isEqualTo(401);
+
+    Files.writeString(file, "ben boss ben-%1$s\nanna\tchange  new-%1$s\n".formatted(TOKEN));
+    assertThat(statusWith(guard, "Bearer old-" + TOKEN)).isEqualTo(401);
+    assertThat(statusWith(guard, "Bearer ben-" + TOKEN)).isEqualTo(401);
+    assertThat(statusWith(guard, "Bearer new-" + TOKEN)).isEqualTo(200);
+
+    Files.delete(file);
+    assertThat(statusWith(guard, "Bearer new-" + TOKEN)).isEqualTo(401);
+    assertThat(statusWith(guard, "Bearer " + TOKEN)).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ben hunter2-hunter2-hunter2 read, NAME ROLE TOKEN",
+    "ben read hunter2, 16 to 1024",
+    "b/n read hunter2-hunter2-hunter2, give a name",
+    "ben change 0123456789abcdef, no other line"
+  })
+  void a_wrong_line_of_tokens_is_refused_at_start_by_its_number(
+      String line, String fix, @TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("tokens"), "anna read " + TOKEN + "\n" + line);
+
+    assertThatThrownBy(() -> guard("named-tokens-file = \"" + file + "\""))
+        .hasMessageContainingAll("named-tokens-file", "line 2", fix)
+        .hasMessageNotContainingAny("hunter2", TOKEN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"watch, 403, 403", "read, 200, 403", "change, 200, 200"})
+  void roles_hold_for_the_routes_of_the_application_and_on_a_trusted_loopback(
+      String role, int get, int put, @TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("tokens"), "anna " + role + " " + TOKEN);
+    Guard guard = guard("trust-loopback = on, named-tokens-file = \"" + file + "\"");
+    HttpRequest request =
+        request("localhost").addHeader(RawHeader.create("Authorization", "Bearer " + TOKEN));
+
+    assertThat(status(guard, request, LOCAL, Access.APPLICATION)).isEqualTo(get);
+    assertThat(status(guard, request.withMethod(HttpMethods.PUT), LOCAL, Access.APPLICATION))
+        .isEqualTo(put);
+  }
+
   private static int statusWith(Guard guard, String authorization) {
     HttpRequest request =
         request("localhost").addHeader(RawHeader.create("Authorization", authorization));
@@ -157,7 +209,7 @@ class GuardTest {
   }
 
   private static int status(Guard guard, HttpRequest request, Endpoints ends, Access access) {
-    return guard.refusal(request, ends, access).map(Problem::status).orElse(200);
+    return guard.check(request, ends, access).refusal().map(Problem::status).orElse(200);
   }
 
   private static Guard guard(String settings) {

@@ -4,10 +4,13 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.RecentJobs;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.AuditTrail;
+import io.troupe.sharding.spi.JobList;
+import io.troupe.sharding.spi.Order;
+import io.troupe.sharding.spi.Requester;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -18,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -43,6 +48,7 @@ public final class JobRunner {
   private final NodeId self;
   private final CompletableFuture<Shards> placed;
   private final Steps steps;
+  private final AuditTrail audit;
   private final Executor usersCode;
 
   /** The calls that have no result yet, in their order. Guarded by this, as {@link #isStopped}. */
@@ -57,6 +63,7 @@ public final class JobRunner {
     this.run = run;
     this.self = run.self();
     this.placed = placed.toCompletableFuture();
+    this.audit = new AuditTrail(system.settings().config(), self::value, run::currentMillis);
     this.steps = Steps.of(system);
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     try {
@@ -72,29 +79,43 @@ public final class JobRunner {
   }
 
   /**
-   * Runs a job once this node knows where the shards are.
+   * Runs a job once this node knows where the shards are. The job is in the list of jobs, and the
+   * audit trail has a line before it begins and before its caller gets the result.
    *
-   * @param action see {@link Job#Job}
    * @return never fails
    */
   public <T> CompletionStage<AdminResult<T>> run(
-      JobKind kind, String action, Consumer<Progress> progress, Work<T> work) {
-    RecentJobs shown = run.jobs();
-    Object key = new Object();
-    Consumer<Progress> noted = now -> shown.advance(key, now.step(), now.done(), now.total());
-    Job job = new Job(kind, action, noted.andThen(new GuardedProgress(progress)), usersCode);
-    Optional<String> obstacle = enter(job);
-    if (obstacle.isPresent()) {
-      return CompletableFuture.completedStage(job.refused(obstacle.get()));
-    }
-    shown.begin(key, kind.withoutLocation(action), run.currentMillis());
+      JobKind kind, Order order, Consumer<Progress> progress, Work<T> work) {
+    JobList list = run.jobs();
+    Requester requester = Requester.current();
+    String id =
+        requester
+            .job()
+            .orElseGet(() -> list.begin(order.name(), order.subject(), /* isPolled= */ false).id());
+    list.describe(id, kind.withoutLocation(order.action()));
+    Consumer<Progress> noted = now -> list.advance(id, now);
+    Job job =
+        new Job(kind, order.action(), noted.andThen(new GuardedProgress(progress)), usersCode);
     CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
+    AtomicBoolean hasEnded = new AtomicBoolean();
     Consumer<AdminResult<T>> end =
         outcome -> {
+          if (hasEnded.getAndSet(true)) {
+            return;
+          }
           leave(job); // first, so that the caller can start the next job on seeing this result
-          shown.end(key, outcome.match(done -> "done", refused -> "refused", unknown -> "unknown"));
+          audit.write(requester.inJob(id), order, JobList.stateOf(outcome));
+          if (requester.job().isEmpty()) {
+            list.end(id, outcome);
+          }
           result.complete(outcome);
         };
+    Optional<String> obstacle = enter(job);
+    if (obstacle.isPresent()) {
+      end.accept(job.refused(obstacle.get()));
+      return result;
+    }
+    audit.write(requester.inJob(id), order, "begun");
     job.whenStopped().thenAccept(why -> end.accept(job.interrupted(why)));
     whenPlaced()
         .thenCompose(shards -> work.start(job, shards))
@@ -105,10 +126,10 @@ public final class JobRunner {
 
   /** Runs a job as {@link #run} does, on a thread of its own. */
   public <T> CompletionStage<AdminResult<T>> runBlocking(
-      JobKind kind, String action, Consumer<Progress> progress, BlockingWork<T> work) {
+      JobKind kind, Order order, Consumer<Progress> progress, BlockingWork<T> work) {
     return run(
         kind,
-        action,
+        order,
         progress,
         (job, shards) -> {
           CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
@@ -118,6 +139,22 @@ public final class JobRunner {
           job.onStop(thread::interrupt);
           return result;
         });
+  }
+
+  /**
+   * Writes the audit line of a call that is too short to be a job, before its caller gets the
+   * answer.
+   */
+  public <T> CompletionStage<T> audited(
+      Order order, CompletionStage<T> answer, Predicate<T> isDone) {
+    Requester requester = Requester.current();
+    CompletionStage<String> result =
+        answer
+            .thenApply(value -> isDone.test(value) ? "done" : "refused")
+            .exceptionally(failure -> "unknown");
+    return result
+        .thenAccept(word -> audit.write(requester, order, word))
+        .thenCompose(written -> answer);
   }
 
   private CompletionStage<Shards> whenPlaced() {
