@@ -48,7 +48,8 @@ public final class Service {
     }
     expectPage("/troupe/status", "node-1");
     expectPage("/troupe/", "<html");
-    expectPage("/metrics", "troupe_");
+    // The meters appear within a second of the store's start, and a reload can be quicker.
+    Waiting.untilAsserted(() -> expectPage("/metrics", "troupe_"));
     System.out.println("round " + round + " has passed");
   }
 
