@@ -168,8 +168,10 @@ public final class Departure {
     Duration elapsed = elapsed();
     Step step = leaving.next(health.check(now), elapsed);
     enter(stateAfter(step, elapsed));
-    if (state != LeaveState.WAITING) {
-      return CompletableFuture.completedStage(state == LeaveState.CHECKING);
+    if (state == LeaveState.RELEASED) {
+      return CompletableFuture.completedStage(false);
+    } else if (state == LeaveState.CHECKING) {
+      return steps.atMost(Surveyor.TIMEOUT, changeMembers(step)).thenApply(asked -> true);
     }
     log.waits(step, elapsed);
     return steps

@@ -74,6 +74,8 @@ final class Leaving {
   private final Set<NodeId> stopped = new HashSet<>();
 
   private boolean hasPlannedMoves;
+  private boolean haveMovesBegun;
+
   private List<NodeId> toRemove = List.of();
   private Duration toRemoveFrom = Duration.ZERO;
 
@@ -93,8 +95,11 @@ final class Leaving {
         new LeaveCheck(health, replicas, elapsed.compareTo(EARLY) < 0, waitsForAbsentNodes);
     List<GroupView> endangered = check.endangered();
     long mayStay = mayStay(health, elapsed);
-    if (endangered.isEmpty() || mayStay == 0) {
+    haveMovesBegun |= toRemove.stream().anyMatch(node -> !isMember(health, node));
+    if (mayStay == 0) {
       return Step.STOP;
+    } else if (endangered.isEmpty()) {
+      return stopSafely(health, replicas);
     }
     List<String> causes = new ArrayList<>(check.causes(endangered));
     List<GroupId> groups = endangered.stream().map(GroupView::id).toList();
@@ -115,6 +120,27 @@ final class Leaving {
             && endangered.stream().anyMatch(group -> !group.holders().isEmpty());
     Action action = mayMoveLater ? Action.WAIT_FOR_NODES : withoutMoves(check, endangered, elapsed);
     return new Step(action, groups, causes, false, List.of());
+  }
+
+  /**
+   * The last voter of the ring group stays a member while the others are removed, and their moves
+   * may make its stop safe. It is removed all the same, or its shards would lack a replica.
+   */
+  private Step stopSafely(HealthCheck health, int replicas) {
+    if (!haveMovesBegun) {
+      return Step.STOP;
+    }
+    Evacuation plan = Evacuation.of(health, replicas);
+    boolean isLeftOver =
+        plan.removed().equals(List.of(health.self()))
+            && health.now().withoutRoom(plan.voters(), replicaBytes).isEmpty();
+    return isLeftOver
+        ? new Step(Action.STOP, List.of(), List.of(), false, plan.removed())
+        : Step.STOP;
+  }
+
+  private static boolean isMember(HealthCheck health, NodeId node) {
+    return health.now().placement().members().stream().anyMatch(it -> it.node().equals(node));
   }
 
   /**
