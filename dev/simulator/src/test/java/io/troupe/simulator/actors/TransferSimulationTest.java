@@ -45,6 +45,14 @@ class TransferSimulationTest {
             TransferCase.ROWS_EXPIRED));
   }
 
+  /** A shard moves away, and the database fails before the deletion of its state is durable. */
+  @Test
+  @Tag("ci")
+  void a_deleted_replica_does_not_come_back_with_a_database_that_is_opened_again()
+      throws IOException {
+    assertReached(run(3206, 1), List.of(TransferCase.ROWS_EXPIRED));
+  }
+
   /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
   @Test
   @Tag("soak")

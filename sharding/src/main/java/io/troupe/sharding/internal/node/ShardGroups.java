@@ -51,6 +51,7 @@ record ShardGroups(
               first.nodesOf(number),
               /* areFirstMembers= */ !first.moved().contains(number),
               database.hasState(number));
+      replica.deleteAgainAfter(database::reopenings);
       shards.add(new Shard(number, replica.group(), first.nodesOf(number), link, shared));
       replicas.add(replica);
       links.add(link);

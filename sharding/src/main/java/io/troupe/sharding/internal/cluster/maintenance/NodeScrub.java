@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -75,11 +76,19 @@ final class NodeScrub {
       return;
     }
     isRunning = true;
+    int reopenings = setup.database().reopenings();
     Stages.all(due.stream().map(this::dropFromReplica))
         .thenCompose(done -> setup.database().scrub(due))
+        .thenRun(() -> requireNoReopeningAfter(reopenings))
         .thenComposeAsync(done -> setup.host().scrubJournal(), setup.blocking())
         .thenCompose(done -> setup.ring().reportScrubbed(last))
         .whenComplete((after, thrown) -> end(last, thrown));
+  }
+
+  private void requireNoReopeningAfter(int reopenings) {
+    if (setup.database().reopenings() != reopenings) {
+      throw new IllegalStateException("the shards' database has failed meanwhile");
+    }
   }
 
   /** Returns a line for the operator if the last round has failed. */
@@ -111,7 +120,10 @@ final class NodeScrub {
   /** A replica that was deleted has left deletions in the database and the journal, too. */
   private CompletionStage<Boolean> dropFromReplica(int shard) {
     LocalReplica<?, ?, ?> replica = setup.replicas().get(shard);
-    if (replica.isAbsent()) {
+    if (replica.mayHaveLostDeletion()) {
+      return CompletableFuture.failedStage(
+          new IOException("its former replica of shard " + shard + " is being deleted"));
+    } else if (replica.isAbsent()) {
       return CompletableFuture.completedStage(true);
     }
     return setup

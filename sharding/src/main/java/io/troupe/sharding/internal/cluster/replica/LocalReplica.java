@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,10 @@ public final class LocalReplica<C, Q, R> {
   private final HostedGroup<C, Q, R> group;
   private final AtomicReference<State> state;
   private volatile @Nullable NodeId leader;
+  private volatile IntSupplier stateLosses = () -> 0;
+
+  /** The number of such losses when the last deletion began. */
+  private volatile int lossesAtDeletion = Integer.MAX_VALUE;
 
   private LocalReplica(
       ReplicaHost host,
@@ -94,6 +99,21 @@ public final class LocalReplica<C, Q, R> {
     return new LocalReplica<>(host, self, options, started, new Running());
   }
 
+  /**
+   * Has a deleted replica deleted again whenever the state machine's storage has lost its newest
+   * changes, as the deletion may have been among them.
+   *
+   * @param losses counts these losses
+   */
+  public void deleteAgainAfter(IntSupplier losses) {
+    stateLosses = losses;
+  }
+
+  /** Returns whether the state of a deleted replica may be back, until the next update. */
+  public boolean mayHaveLostDeletion() {
+    return stateLosses.getAsInt() > lossesAtDeletion && isAbsent();
+  }
+
   /** Returns the handle, which stays the same with and without a replica. */
   public HostedGroup<C, Q, R> group() {
     return group;
@@ -126,7 +146,7 @@ public final class LocalReplica<C, Q, R> {
     State before = Objects.requireNonNull(state.get());
     State wanted = isNeeded ? new Running() : new Calling(members);
     if (before instanceof Changing
-        || wanted.equals(before)
+        || (wanted.equals(before) && !mayHaveLostDeletion())
         || (!isNeeded && leads())
         || !state.compareAndSet(before, new Changing())) {
       return;
@@ -136,6 +156,9 @@ public final class LocalReplica<C, Q, R> {
   }
 
   private CompletionStage<Done> change(boolean isNeeded, List<NodeId> members) {
+    if (!isNeeded) {
+      lossesAtDeletion = stateLosses.getAsInt();
+    }
     try {
       return isNeeded
           ? host.addReplica(group.id(), options, members)

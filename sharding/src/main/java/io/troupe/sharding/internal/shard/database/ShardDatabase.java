@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,6 +68,8 @@ public final class ShardDatabase implements AutoCloseable {
 
   /** The failure of the last attempt to open, until one succeeds. */
   private volatile @Nullable Exception notOpened;
+
+  private final AtomicInteger reopenings = new AtomicInteger();
 
   private long attemptNanos;
   private boolean isClosed;
@@ -168,6 +171,13 @@ public final class ShardDatabase implements AutoCloseable {
   /** Returns the opening that is in use; empty while there is none. Does not block. */
   public Optional<Opening> inUse() {
     return Optional.ofNullable(opening).filter(now -> now.failure().isEmpty());
+  }
+
+  /**
+   * Returns how often the database was opened again, which loses the changes that were not durable.
+   */
+  public int reopenings() {
+    return reopenings.get();
   }
 
   /** Returns about how many bytes the due compactions have to write. Reads a file. */
@@ -395,6 +405,7 @@ public final class ShardDatabase implements AutoCloseable {
       try {
         Optional.ofNullable(opening).ifPresent(this::close);
         Opening next = open();
+        reopenings.incrementAndGet();
         opening = next;
         notOpened = null;
         LOG.info("The shards' database in {} is open again", directory);
