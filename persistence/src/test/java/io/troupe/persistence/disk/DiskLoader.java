@@ -40,6 +40,9 @@ public final class DiskLoader extends ClassLoader {
           "readString",
           "readAllBytes",
           "size",
+          // Modes are no part of the recorded disk.
+          "getAttribute",
+          "setAttribute",
           "getLastModifiedTime");
 
   /** Where random access does no harm: to read. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,11 @@ public final class Interposed {
     FileChannel channel = opened(path, options);
     int file = appeared(name, existed, asked.contains(StandardOpenOption.TRUNCATE_EXISTING));
     return new RecordedChannel(disk(), new DiskOp.Sync(file), file, channel);
+  }
+
+  public static FileChannel open(
+      Path path, Set<? extends OpenOption> options, FileAttribute<?>... modes) throws IOException {
+    return open(path, options.toArray(OpenOption[]::new));
   }
 
   private static FileChannel opened(Path path, OpenOption... options) throws IOException {
