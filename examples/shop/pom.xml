@@ -49,6 +49,12 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-serialization-jackson_2.13</artifactId>
     </dependency>
+    <!-- The dashboard, the metrics, and the routes of the operator's command. It needs no code. -->
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <version>${troupe.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-slf4j_2.13</artifactId>

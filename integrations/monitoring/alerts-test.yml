@@ -52,6 +52,21 @@ tests:
         exp_samples:
           - { labels: '{alertname="TroupeAsksTimeOut",job="troupe",type="Cart"}', value: 1 }
 
+  - name: entities of one type cannot recover, and are mended
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x30 }
+      - { series: 'troupe_entities_failing{job="troupe",type="Cart",node="a"}', values: 3x4 0x5 }
+      - { series: 'troupe_entities_failing{job="troupe",type="Item",node="a"}', values: 0x10 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="TroupeEntitiesFail",job="troupe",type="Cart"}', value: 1 }
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+
   - name: projections lag and fail, and one is paused
     interval: 1m
     input_series:

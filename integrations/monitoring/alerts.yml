@@ -49,6 +49,14 @@ groups:
           summary: "{{ $labels.job }} has {{ $value }} problems"
           description: "`troupe status` and the dashboard name each, and say what to do."
 
+      - alert: TroupeEntitiesFail
+        expr: sum by (job, type) (troupe_entities_failing) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} entities of {{ $labels.type }} in {{ $labels.job }} cannot recover"
+          description: "`troupe entities --failing` shows which, and why."
+
       - alert: TroupePersistsFail
         expr: sum by (job, type) (increase(troupe_persist_failures_total[5m])) > 10
         for: 2m

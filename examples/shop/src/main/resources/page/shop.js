@@ -139,6 +139,8 @@ async function refreshSurroundings() {
     return el("li", { id: name }, name, el("span", { className: state }, "● " + state),
       el("button", { onclick }, verb));
   }));
+  const running = status.nodes.find(node => node.state === "up");
+  Object.assign($("dashboard"), { hidden: !running, href: running?.dashboard ?? "" });
   $("order-count").textContent = status.orders === 1 ? "1 order" : `${status.orders} orders`;
   show("orders", status.latest.map(order => row(order.customer, quiet(money(order.cents)))));
 }

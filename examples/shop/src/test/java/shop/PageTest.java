@@ -3,6 +3,7 @@ package shop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,14 @@ class PageTest {
       page.await("#item-drum", "12 in stock");
       assertEquals(70, new Client(shop.uri()).stock("lantern").available());
       assertEquals(List.of(), page.errors());
+
+      page.open(URI.create(page.eval("document.getElementById('dashboard').href").asText()));
+      page.await("#types", "Item");
+      page.await("#entity", "Look");
+      page.type("#entity-type", "Item");
+      page.type("#entity-id", "mask");
+      page.click("#look button");
+      page.await("#found", "shop.Item$");
     }
   }
 }

@@ -75,6 +75,7 @@ class ReleaseTest {
         ConfigFactory.parseString(
             """
             pekko.actor.provider = local
+            pekko.management.http.port = 0
             troupe.sharding.shards = 3
             shop { http-port = 0, reservation-time = 1h, web-hook = "%s" }
             """

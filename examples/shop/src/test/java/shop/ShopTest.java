@@ -47,11 +47,18 @@ class ShopTest {
             });
     Map<String, String> settings =
         Map.of(
-            "pekko.actor.provider", "local",
-            "troupe.sharding.shards", "3",
-            "shop.http-port", "0",
-            "shop.reservation-time", "1h",
-            "shop.web-hook", hook.uri().toString());
+            "pekko.actor.provider",
+            "local",
+            "troupe.sharding.shards",
+            "3",
+            "pekko.management.http.port",
+            "0",
+            "shop.http-port",
+            "0",
+            "shop.reservation-time",
+            "1h",
+            "shop.web-hook",
+            hook.uri().toString());
     system =
         ActorSystem.create(
             Behaviors.empty(),

@@ -58,6 +58,9 @@ public final class LocalShop implements AutoCloseable {
       LocalShop shop = new LocalShop(directory, port);
       Runtime.getRuntime().addShutdownHook(new Thread(shop::close));
       System.out.println("The shop opens at " + shop.uri() + " (Ctrl-C ends it).");
+      shop.nodes()
+          .forEach(
+              it -> System.out.println("The dashboard of " + it.name() + ": " + it.dashboard()));
       System.out.println("Its data and logs are in " + directory + ".");
     } catch (BindException taken) {
       System.err.println("Port " + port + " is in use. Name another with -Dshop.port=...");
@@ -138,7 +141,12 @@ public final class LocalShop implements AutoCloseable {
     return Response.ok(
         Map.of(
             "nodes",
-                nodes.stream().map(it -> Map.of("name", it.name(), "state", state(it))).toList(),
+                nodes.stream()
+                    .map(
+                        it ->
+                            Map.of(
+                                "name", it.name(), "state", state(it), "dashboard", it.dashboard()))
+                    .toList(),
             "orders", orders.size(),
             "latest", orders.stream().limit(SHOWN_ORDERS).toList()));
   }

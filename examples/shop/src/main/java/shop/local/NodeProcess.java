@@ -23,18 +23,22 @@ public final class NodeProcess {
 
   private final String name;
   private final URI api;
+  private final URI dashboard;
   private final ProcessBuilder command;
 
   /** Null while the node is killed. */
   private Process process;
 
-  private NodeProcess(String name, int httpPort, List<String> options, File log) {
+  private NodeProcess(
+      String name, int httpPort, int managementPort, List<String> options, File log) {
     this.name = name;
     this.api = URI.create("http://127.0.0.1:" + httpPort + "/");
+    this.dashboard = URI.create("http://127.0.0.1:" + managementPort + "/troupe/");
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     words.addAll(List.of("-Dtroupe.node-id=" + name, "-Dshop.http-port=" + httpPort));
+    words.add("-Dpekko.management.http.port=" + managementPort);
     words.addAll(options);
     words.addAll(List.of("-cp", System.getProperty("java.class.path"), getClass().getName()));
     this.command =
@@ -63,7 +67,7 @@ public final class NodeProcess {
   /** Describes three nodes on free ports, with their data and logs in a directory. */
   static List<NodeProcess> three(Path directory, List<String> options) throws IOException {
     Files.createDirectories(directory);
-    int[] ports = freePorts(2 * NODES);
+    int[] ports = freePorts(3 * NODES);
     List<String> common = new ArrayList<>(options);
     common.add("-Dtroupe.sharding.shards=7"); // few, as the nodes share one machine
     for (int i = 0; i < NODES; i++) {
@@ -77,7 +81,12 @@ public final class NodeProcess {
       own.add("-Dtroupe.data-dir=" + directory.resolve(name));
       own.add("-Dpekko.remote.artery.canonical.port=" + ports[i]);
       nodes.add(
-          new NodeProcess(name, ports[NODES + i], own, directory.resolve(name + ".log").toFile()));
+          new NodeProcess(
+              name,
+              ports[NODES + i],
+              ports[2 * NODES + i],
+              own,
+              directory.resolve(name + ".log").toFile()));
     }
     return nodes;
   }
@@ -102,6 +111,10 @@ public final class NodeProcess {
 
   public URI api() {
     return api;
+  }
+
+  public URI dashboard() {
+    return dashboard;
   }
 
   public synchronized boolean isKilled() {

@@ -14,6 +14,7 @@ import io.troupe.cli.data.ImportCommand;
 import io.troupe.cli.data.JobsCommand;
 import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.RestoreCommand;
+import io.troupe.cli.data.TopCommand;
 import io.troupe.cli.data.ViewsCommand;
 import io.troupe.cli.group.GroupCommand;
 import io.troupe.cli.store.AdmitCommand;
@@ -66,6 +67,7 @@ public final class OperatorCommand implements Program {
           RecoverCommand.class,
           EntityCommand.class,
           EntitiesCommand.class,
+          TopCommand.class,
           ViewsCommand.class,
           DeliveriesCommand.class,
           DropDeliveryCommand.class,

@@ -44,10 +44,12 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,6 +140,20 @@ class MetricsTest {
     states.upsertObject("Profile|a", 1, "state", "").toCompletableFuture().join();
 
     awaitValue("troupe_persisted_events_total", "Profile", 1);
+  }
+
+  @Test
+  @Tag("ci")
+  void an_entity_that_cannot_recover_counts_by_its_type_until_it_is_erased() {
+    Notes.add(node, "Unread|secret-3", "fine", "unreadable");
+    entity("Unread", "secret-3").tell(new Store(List.of(), node.system().ignoreRef()));
+
+    awaitValue("troupe_entities_failing", "Unread", 1);
+    assertThat(node.get("/troupe/entities/failing").json().at("/entities/0").toString())
+        .contains("secret-3", "\"sequenceNr\":2", "a note of a later version");
+    assertThat(node.get("/metrics").body() + node.dashboard()).doesNotContain("secret");
+    node.job("/troupe/erase", "{\"type\": \"Unread\", \"id\": \"secret-3\"}");
+    awaitValue("troupe_entities_failing", "Unread", 0);
   }
 
   @Test

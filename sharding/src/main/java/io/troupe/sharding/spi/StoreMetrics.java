@@ -4,7 +4,9 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.common.MessageCount;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.entity.Regions;
@@ -17,6 +19,7 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.ring.Placement;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +148,34 @@ public final class StoreMetrics implements Extension {
         backups.ageOfLastGood(),
         new DeliveryLevels(
             led.sends(), led.timers(), led.failing(), led.oldestAge(run.currentMillis())));
+  }
+
+  /** Returns the failing entities of the shards that this node leads, by type and id. */
+  public List<FailingEntity> failingEntities() {
+    return measurements.failing().all();
+  }
+
+  /** Returns the number of {@link #failingEntities} of each type that has or had any. */
+  public Map<String, Integer> failingCounts() {
+    return measurements.failing().counts();
+  }
+
+  /**
+   * Counts the messages to this node's entities for a time. The result completes on an internal
+   * thread.
+   *
+   * @return empty if four counts are under way
+   */
+  public Optional<CompletionStage<BusyEntities>> countMessages(Duration time) {
+    return measurements.beginCount().map(count -> endAfter(time, count));
+  }
+
+  private CompletionStage<BusyEntities> endAfter(Duration time, MessageCount count) {
+    long startNanos = run.clock().getAsLong();
+    return Steps.of(system)
+        .pause(time)
+        .whenComplete((paused, failure) -> measurements.endCount(count))
+        .thenApply(paused -> count.result(run.clock().getAsLong() - startNanos));
   }
 
   /** Returns this node's latest five jobs, the oldest first. A scheduled backup is none of them. */

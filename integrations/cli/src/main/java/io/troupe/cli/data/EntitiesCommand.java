@@ -7,7 +7,9 @@ import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,14 +21,21 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "entities",
     mixinStandardHelpOptions = true,
-    description =
-        "List the ids of the entities of a type that have events or a durable state, in order.")
+    description = {
+      "List the ids of the entities of a type that have events or a durable state, in order.",
+      "",
+      "With --failing, list the entities that cannot recover. Exits with 1 if a node that may lead"
+          + " shards does not answer, or the file of ids is incomplete."
+    })
 public final class EntitiesCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  @Parameters(paramLabel = "TYPE", description = "The name of the entity type.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "TYPE",
+      description = "The name of the entity type. Optional with --failing.")
   private String type = "";
 
   @Option(
@@ -42,8 +51,59 @@ public final class EntitiesCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print JSON.")
   private boolean isJson;
 
+  @Option(
+      names = "--failing",
+      description = "List those that cannot recover, with sequence number and cause.")
+  private boolean isFailing;
+
+  @Option(
+      names = "--write-ids",
+      paramLabel = "FILE",
+      description = "With TYPE and --failing: write up to 10,000 ids to a new file, for a mend.")
+  private @Nullable Path idFile;
+
   @Override
   public Integer call() throws CommandFailure {
+    if (idFile != null && (!isFailing || type.isEmpty())) {
+      throw CommandFailure.usage("--write-ids needs a TYPE and --failing");
+    } else if (isFailing) {
+      listFailing();
+    } else if (type.isEmpty()) {
+      throw CommandFailure.usage("name the TYPE of the entities, or add --failing");
+    } else {
+      listAll();
+    }
+    return ExitCode.OK;
+  }
+
+  private void listFailing() throws CommandFailure {
+    if (!after.isEmpty()) {
+      throw CommandFailure.usage("--failing has no pages: in place of --after, raise --limit");
+    } else if (limit < 1 || limit > FailingList.MAX_LIMIT) {
+      throw CommandFailure.usage("--limit lies between 1 and " + FailingList.MAX_LIMIT);
+    }
+    String route =
+        "/entities/failing?type=%s&limit=%s"
+            .formatted(Request.encoded(type), idFile == null ? limit : FailingList.MAX_LIMIT);
+    FailingList list = new FailingList(connection.client().send(Request.get(route)));
+    try (Printer out = new Printer(spec)) {
+      if (isJson) {
+        out.json(list.json());
+      } else {
+        list.print(limit, out);
+      }
+      SilentNodes.requireNoneIn(list.json());
+      if (idFile != null) {
+        int written = list.writeIds(type, idFile);
+        if (!isJson) {
+          out.line("ids written to %s: %d".formatted(idFile, written));
+        }
+        list.requireAllIn(idFile, written);
+      }
+    }
+  }
+
+  private void listAll() throws CommandFailure {
     String route =
         "/entities?type=%s&limit=%s%s"
             .formatted(
@@ -61,6 +121,5 @@ public final class EntitiesCommand implements Callable<Integer> {
         }
       }
     }
-    return ExitCode.OK;
   }
 }

@@ -4,6 +4,7 @@ import io.troupe.sharding.spi.StoreListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,10 +19,33 @@ import org.slf4j.LoggerFactory;
  */
 public final class Measurements {
   private static final Logger LOG = LoggerFactory.getLogger(Measurements.class);
+  private static final int MAX_COUNTS = 4;
 
   private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
   private final Map<String, OfType> types = new ConcurrentHashMap<>();
   private final OfType other = new OfType(StoreListener.OTHER_TYPE);
+  private final FailingEntities failing = new FailingEntities();
+
+  /** The counts of messages that are under way; none unless an operator asks. */
+  private final List<MessageCount> counts = new CopyOnWriteArrayList<>();
+
+  public FailingEntities failing() {
+    return failing;
+  }
+
+  /** Begins to count messages; empty if too many counts are under way. */
+  public synchronized Optional<MessageCount> beginCount() {
+    if (counts.size() >= MAX_COUNTS) {
+      return Optional.empty();
+    }
+    MessageCount count = new MessageCount();
+    counts.add(count);
+    return Optional.of(count);
+  }
+
+  public void endCount(MessageCount count) {
+    counts.remove(count);
+  }
 
   public void addListener(StoreListener listener) {
     listeners.add(listener);
@@ -109,6 +133,18 @@ public final class Measurements {
     /** Counts entities that have started, or with a negative number, stopped. */
     public void addEntities(int count) {
       entities.addAndGet(count);
+    }
+
+    /** Notes one message to an entity, if messages are being counted. */
+    public void count(String entityId, int shard) {
+      if (!counts.isEmpty()) {
+        counts.forEach(count -> count.add(type, entityId, shard));
+      }
+    }
+
+    /** Takes an erased entity out of the counts. */
+    public void forget(String entityId, int shard) {
+      counts.forEach(count -> count.forget(type, entityId, shard));
     }
 
     public void setHeld(int messages) {

@@ -109,6 +109,7 @@ public final class StoreNode implements Extension {
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("the database", database::problems);
     health.problems().add("erasure", maintenance::problems);
+    health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
     health.problems().add("the sends and timers", () -> overdue(overdueAfter));
     StoreParts.start(system, this);

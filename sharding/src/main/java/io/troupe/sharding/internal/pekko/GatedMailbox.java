@@ -51,7 +51,8 @@ public final class GatedMailbox {
    *
    * @param name valid for an actor
    */
-  public static ActorRef actorOf(ActorContext parent, Props props, String name, Gate gate) {
+  public static ActorRef actorOf(
+      ActorContext parent, Props props, String name, Gate gate, RecoveryListener recoveries) {
     ActorCell cell = (ActorCell) parent;
     cell.reserveChild(name);
     InternalActorRef child;
@@ -72,7 +73,7 @@ public final class GatedMailbox {
       throw thrown;
     }
     if (isGated(child)) {
-      install(((LocalActorRef) child).underlying(), gate);
+      install(((LocalActorRef) child).underlying(), gate, recoveries);
     }
     cell.initChild(child);
     child.start();
@@ -90,13 +91,13 @@ public final class GatedMailbox {
 
   // Null is Pekko's empty list of system messages, and a mailbox is a Future only to its pool.
   @SuppressWarnings({"NullAway", "FutureReturnValueIgnored"})
-  private static void install(ActorCell actor, Gate gate) {
+  private static void install(ActorCell actor, Gate gate, RecoveryListener recoveries) {
     Mailbox first = actor.mailbox();
     MessageQueue lossless = LosslessQueue.around(first.messageQueue(), actor.parent());
     MessageQueue queue =
         first.messageQueue() instanceof DequeBasedMessageQueueSemantics
-            ? new GatedDeque(actor, lossless, gate)
-            : new GatedQueue(actor, lossless, gate);
+            ? new GatedDeque(actor, lossless, gate, recoveries)
+            : new GatedQueue(actor, lossless, gate, recoveries);
     Mailbox gated = actor.dispatcher().createMailbox(actor, (owner, system) -> queue);
     gated.setActor(actor);
     for (SystemMessage next = first.systemDrain(null); next != null; ) {
@@ -112,12 +113,14 @@ public final class GatedMailbox {
     private final ActorCell actor;
     private final MessageQueue queue;
     private final Gate gate;
+    private final RecoveryWatch watch;
     private volatile boolean isWaiting;
 
-    GatedQueue(ActorCell actor, MessageQueue queue, Gate gate) {
+    GatedQueue(ActorCell actor, MessageQueue queue, Gate gate, RecoveryListener recoveries) {
       this.actor = actor;
       this.queue = queue;
       this.gate = gate;
+      this.watch = new RecoveryWatch(actor, recoveries);
     }
 
     /** Asks the gate only when a message is there, so an idle actor never waits for it. */
@@ -126,7 +129,11 @@ public final class GatedMailbox {
       if (!hasMessages()) {
         return null;
       } else if (gate.isOpen()) {
-        return queue.dequeue();
+        Envelope next = queue.dequeue();
+        if (next != null) {
+          watch.takes(next.message());
+        }
+        return next;
       }
       isWaiting = true;
       if (gate.hasEnded()) {
@@ -161,6 +168,7 @@ public final class GatedMailbox {
     @Override
     public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
       queue.cleanUp(owner, deadLetters);
+      watch.ended();
     }
   }
 
@@ -169,8 +177,8 @@ public final class GatedMailbox {
       implements DequeBasedMessageQueueSemantics {
     private final DequeBasedMessageQueueSemantics deque;
 
-    GatedDeque(ActorCell actor, MessageQueue queue, Gate gate) {
-      super(actor, queue, gate);
+    GatedDeque(ActorCell actor, MessageQueue queue, Gate gate, RecoveryListener recoveries) {
+      super(actor, queue, gate, recoveries);
       this.deque = (DequeBasedMessageQueueSemantics) queue;
     }
 

@@ -21,7 +21,8 @@ public enum StoreContract {
       Artifact.SHARDING,
       "AskReplies ClassicSettings EntityLimit ForwardingRef GatedMailbox JavaAndScala LargeMessages"
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
-          + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers",
+          + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
+          + " FailedRecovery LoggedRecoveries RecoveryListener RecoveryWatch",
       system -> {
         PekkoRegions.check();
         StoreMessages.check(Artifact.PERSISTENCE_TYPED.isPresent);
@@ -53,6 +54,11 @@ public enum StoreContract {
         StartedBehavior.check();
         DurableStateHandlers.check(Adapter.toTyped(system.deadLetters()));
       }),
+  FAILING_ENTITIES(
+      "to list the typed entities that cannot recover",
+      Artifact.PERSISTENCE_TYPED,
+      "TypedRecovery",
+      system -> TypedRecovery.check()),
   RUNNING_STATES(
       "to show the states of running entities",
       Artifact.PERSISTENCE_TYPED,

@@ -34,6 +34,7 @@ final class EventMeters implements StoreListener {
     private final Timer asks;
     private volatile int entities;
     private volatile int held;
+    private volatile int failing;
 
     private OfType(Meters meters, String type) {
       Tags tags = Tags.of(Metric.TYPE, type);
@@ -48,6 +49,7 @@ final class EventMeters implements StoreListener {
       this.asks = meters.timer(Metric.ASK, tags);
       meters.gauge(Metric.ENTITIES, tags, () -> entities);
       meters.gauge(Metric.HELD, tags, () -> held);
+      meters.gauge(Metric.ENTITIES_FAILING, tags, () -> failing);
     }
   }
 
@@ -77,6 +79,10 @@ final class EventMeters implements StoreListener {
   void update(StoreReading reading) {
     sums(reading.entities()).forEach((type, sum) -> type.entities = sum);
     sums(reading.heldMessages()).forEach((type, sum) -> type.held = sum);
+  }
+
+  void updateFailing(Map<String, Integer> counts) {
+    sums(counts).forEach((type, sum) -> type.failing = sum);
   }
 
   private Map<OfType, Integer> sums(Map<String, Integer> levels) {

@@ -13,6 +13,7 @@ public enum Metric {
   ASK_TIMEOUTS("ask.timeouts", "Asks that had no answer in time"),
   REFUSED_ASKS("refused.asks", "Asks that were not sent because of an overload"),
   ENTITIES("entities", "Entities in memory"),
+  ENTITIES_FAILING("entities.failing", "Entities led here whose last recovery has failed"),
   SENDS("sends.waiting", "Durable sends that wait in the shards that are led here"),
   TIMERS("timers.waiting", "Durable timers, due or not, in the shards that are led here"),
   FAILING("deliveries.failing", "Sends and timers led here whose last attempt has failed"),

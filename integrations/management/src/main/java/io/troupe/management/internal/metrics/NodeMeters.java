@@ -107,6 +107,7 @@ public final class NodeMeters {
       levels = new LevelMeters(meters, now);
     }
     events.update(now.reading());
+    events.updateFailing(store.failingCounts());
     levels.update(now);
     onSample.accept(now);
   }

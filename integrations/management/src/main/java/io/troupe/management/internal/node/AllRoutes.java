@@ -10,6 +10,8 @@ import io.troupe.management.internal.routes.CopyRoutes;
 import io.troupe.management.internal.routes.DataReads;
 import io.troupe.management.internal.routes.DataRoutes;
 import io.troupe.management.internal.routes.DeliveryRoutes;
+import io.troupe.management.internal.routes.EntityReportRoutes;
+import io.troupe.management.internal.routes.EntityReports;
 import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
 import io.troupe.management.internal.routes.JobRoutes;
@@ -43,6 +45,8 @@ final class AllRoutes {
     DataReads reads = new DataReads(system);
     PresentStates states = new PresentStates(system);
     new EntityRoutes(system, store, reads, states).addTo(router);
+    EntityReports reports = new EntityReports(system);
+    new EntityReportRoutes(system, store, reads, reports).addTo(router);
     new DeliveryRoutes(system, store, reads).addTo(router);
     new ProjectionRoutes(system, store).addTo(router);
     new ViewRoutes(system, store, reads).addTo(router);
@@ -53,6 +57,7 @@ final class AllRoutes {
         registry,
         sample -> {
           states.listen();
+          reports.listen();
           dashboard.onSample(sample);
         });
     MetricsRoute.addTo(router, registry);

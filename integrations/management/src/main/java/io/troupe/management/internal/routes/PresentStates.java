@@ -6,14 +6,10 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.spi.NodeNotes;
 import io.troupe.sharding.spi.RunningEntities;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
@@ -54,16 +50,13 @@ public final class PresentStates {
   private final ActorSystem<?> system;
   private final Semaphore answering = new Semaphore(MAX_ANSWERING);
 
-  /** Random, so that an answer to an earlier run fits no question. */
-  private final AtomicLong lastNumber = new AtomicLong(ThreadLocalRandom.current().nextLong());
-
-  /** {@link DataReads} bounds their number. */
-  private final Map<Long, CompletableFuture<Answer>> waiting = new ConcurrentHashMap<>();
+  private final OpenQuestions<Answer> questions;
 
   private @Nullable NodeNotes notes;
 
   public PresentStates(ActorSystem<?> system) {
     this.system = system;
+    this.questions = new OpenQuestions<>(system);
   }
 
   /** Begins to answer, unless it has begun. Call it only when the store runs. */
@@ -75,31 +68,25 @@ public final class PresentStates {
     if (notes == null) {
       notes = new NodeNotes(system);
       QUESTIONS.listen(notes, this::answer);
-      ANSWERS.listen(
-          notes,
-          (node, answer) ->
-              Optional.ofNullable(waiting.get(answer.number()))
-                  .ifPresent(it -> it.complete(answer)));
+      ANSWERS.listen(notes, (node, answer) -> questions.onAnswer(answer.number(), answer));
     }
     return notes;
   }
 
   /** Asks a node. The result never fails. */
   CompletionStage<Answer> ask(NodeId node, String type, String id) {
-    long number = lastNumber.incrementAndGet();
-    CompletableFuture<Answer> answer = new CompletableFuture<>();
-    waiting.put(number, answer);
-    if (!notes().send(node, QUESTIONS.name(), QUESTIONS.encode(new Question(number, type, id)))) {
-      answer.complete(
-          failed(
-              number,
-              "the node is unreachable, or the store is below compatibility level 3. Ask that node"
-                  + " itself"));
-    }
-    return Timeouts.within(system, NODE_TIMEOUT, answer)
+    String notSent =
+        "the node is unreachable, or the store is below compatibility level 3. Ask that node"
+            + " itself";
+    return questions
+        .ask(
+            NODE_TIMEOUT,
+            number ->
+                notes()
+                    .send(node, QUESTIONS.name(), QUESTIONS.encode(new Question(number, type, id))))
+        .thenApply(answer -> answer.orElseGet(() -> failed(0, notSent)))
         .exceptionally(
-            late -> failed(number, "the node does not answer. See that it has troupe-management"))
-        .whenComplete((ended, never) -> waiting.remove(number));
+            late -> failed(0, "the node does not answer. See that it has troupe-management"));
   }
 
   private void answer(NodeId asker, Question question) {

@@ -168,6 +168,20 @@ final class EntityActors {
     return entity != null && entity.isErased;
   }
 
+  /** Returns whether an entity was sent its stop message, or is being stopped without one. */
+  boolean isStopping(String entityId) {
+    Active entity = entities.get(entityId);
+    return entity != null && entity.buffer != null;
+  }
+
+  /** Stops an entity at once, if it was sent its stop message. */
+  void stopIfPassivating(String entityId, Consumer<ActorRef> stop) {
+    Active entity = entities.get(entityId);
+    if (entity != null && entity.buffer != null) {
+      stop.accept(entity.actor);
+    }
+  }
+
   /** Sets the limit of active entities and passivates the excess. */
   void setLimit(int entities) {
     limit.set(entities);

@@ -105,6 +105,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private final Measurements.OfType measured;
   private final BiConsumer<String, String> erasureWatcher;
   private final KeyedCommands keyed;
+  private final RecoveryFailures failures;
 
   private HostActor(ActorContext<Object> context, TimerScheduler<Object> timers, Setup setup) {
     this.context = context;
@@ -128,6 +129,15 @@ final class HostActor implements ConfirmationRounds.Host {
             keyed::envelopeOf,
             setup.run().clock(),
             settings.maxBuffered());
+    this.failures =
+        new RecoveryFailures(
+            setup.type().name(),
+            term.shard(),
+            setup.run(),
+            classic,
+            tasks,
+            entities,
+            setup.lease());
     this.rounds =
         new ConfirmationRounds(
             tasks, setup.lease(), settings.maxUnconfirmed(), setup.run().clock(), this);
@@ -163,6 +173,7 @@ final class HostActor implements ConfirmationRounds.Host {
         .onMessage(Task.class, task -> same(task.task()))
         .onMessage(SetLimit.class, limit -> same(() -> entities.setLimit(limit.entities())))
         .onMessage(Leave.class, leave -> leave())
+        .onMessage(RecoveryFailures.Outcome.class, outcome -> same(outcome.note()))
         .onMessage(LeaseEnded.class, ended -> onLeaseEnded())
         .onAnyMessage(message -> same(() -> onEntityMessage(message)))
         .onSignal(Terminated.class, signal -> same(() -> onTerminated(idOf(signal))))
@@ -259,6 +270,7 @@ final class HostActor implements ConfirmationRounds.Host {
         drop(message, "this node lost their shard while it was delivering them");
       } else if (entities.deliver(message)) {
         delivered++;
+        measured.count(message.message().entityId(), term.shard());
       } else {
         drop(message, "the buffer for entities that are being passivated is full");
       }
@@ -287,7 +299,12 @@ final class HostActor implements ConfirmationRounds.Host {
     starts.started(entityId);
     setup.shards().hosted().started(setup.type().keyOf(entityId), term);
     ActorRef actor =
-        GatedMailbox.actorOf(classic, props, URLEncoder.encode(entityId, UTF_8), setup.lease());
+        GatedMailbox.actorOf(
+            classic,
+            props,
+            URLEncoder.encode(entityId, UTF_8),
+            setup.lease(),
+            failures.listenerOf(entityId, props));
     if (!GatedMailbox.isGated(actor)) {
       setup.lease().warnOfUngatedEntity();
     }
@@ -337,6 +354,8 @@ final class HostActor implements ConfirmationRounds.Host {
 
   private void onErased(String entityId) {
     starts.cancel(entityId);
+    failures.remove(entityId);
+    measured.forget(entityId, term.shard());
     entities.stopErased(entityId, classic::stop);
   }
 
@@ -368,6 +387,7 @@ final class HostActor implements ConfirmationRounds.Host {
 
   private Behavior<Object> leave() {
     List<ToHost> undelivered = entities.passivateAll();
+    failures.stopPassivating();
     undelivered.addAll(rounds.takeAll());
     classic.parent().tell(new Hosts.Undelivered(term.shard(), undelivered), classic.self());
     timers.cancelAll();
@@ -378,6 +398,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private Behavior<Object> leaving() {
     return Behaviors.receive(Object.class)
         .onMessage(StopTimeout.class, timeout -> onStopTimeout())
+        .onMessage(RecoveryFailures.Outcome.class, outcome -> same(outcome.note()))
         .onMessage(LeaseEnded.class, ended -> onLeaseEnded())
         .onMessage(Command.class, late -> Behaviors.same())
         .onAnyMessage(message -> same(() -> onEntityMessage(message)))
@@ -415,6 +436,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private void onPostStop() {
     setup.shard().link().unwatchErasures(erasureWatcher);
     dropped.report();
+    failures.removeAll();
     measured.addEntities(-entities.ids().size());
     entities.ids().forEach(id -> setup.shards().hosted().stopped(setup.type().keyOf(id)));
   }

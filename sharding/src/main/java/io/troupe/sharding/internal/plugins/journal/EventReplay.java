@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.pekko.FailedRecovery;
+import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
@@ -80,7 +82,7 @@ record EventReplay(
               page.getItemsList().stream()
                   .limit(max)
                   .takeWhile(item -> !isAbandoned.getAsBoolean())
-                  .forEach(item -> consumer.accept(codec.decode(id, item.getBytes())));
+                  .forEach(this::passOn);
               return page;
             })
         .thenCompose(
@@ -100,6 +102,15 @@ record EventReplay(
                               endsWithEvent,
                               following -> requireFollows(following, next - 1, endsWithEvent)));
             });
+  }
+
+  private void passOn(Item event) {
+    try {
+      consumer.accept(codec.decode(id, event.getBytes()));
+    } catch (Throwable thrown) {
+      FailedRecovery.markUnreadable(thrown, FailedRecovery.Step.EVENT, event.getNumber());
+      throw thrown;
+    }
   }
 
   private void requireFollows(Page page, long lastRead, boolean endsWithEvent) {

@@ -6,6 +6,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Recovery;
+import io.troupe.sharding.internal.pekko.FailedRecovery;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
@@ -106,11 +107,16 @@ public final class SnapshotStorage {
       PayloadCodec payloads, String persistenceId, Snapshot snapshot) {
     SnapshotMetadata metadata =
         new SnapshotMetadata(persistenceId, snapshot.getSequenceNr(), snapshot.getTimestamp());
-    return SelectedSnapshot.create(
-        snapshot.hasMetadata()
-            ? metadata.withMetadata(payloads.deserialize(snapshot.getMetadata()))
-            : metadata,
-        payloads.deserialize(snapshot.getState()));
+    try {
+      return SelectedSnapshot.create(
+          snapshot.hasMetadata()
+              ? metadata.withMetadata(payloads.deserialize(snapshot.getMetadata()))
+              : metadata,
+          payloads.deserialize(snapshot.getState()));
+    } catch (Throwable thrown) {
+      FailedRecovery.markUnreadable(thrown, FailedRecovery.Step.SNAPSHOT, snapshot.getSequenceNr());
+      throw thrown;
+    }
   }
 
   public CompletionStage<Done> save(SnapshotMetadata metadata, Object state) {

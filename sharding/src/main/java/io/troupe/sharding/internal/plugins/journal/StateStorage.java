@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
+import io.troupe.sharding.internal.pekko.FailedRecovery;
 import io.troupe.sharding.internal.pekko.RecoveringActor;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -81,11 +82,18 @@ public final class StateStorage {
                   ? StateRecord.getDefaultInstance()
                   : parse(page.getItems(0));
           return new GetObjectResult<>(
-              stored.hasState()
-                  ? Optional.of(payloads.deserialize(stored.getState()))
-                  : Optional.empty(),
+              stored.hasState() ? Optional.of(stateIn(stored)) : Optional.empty(),
               stored.getRevision());
         });
+  }
+
+  private Object stateIn(StateRecord stored) {
+    try {
+      return payloads.deserialize(stored.getState());
+    } catch (Throwable thrown) {
+      FailedRecovery.markUnreadable(thrown, FailedRecovery.Step.STATE, stored.getRevision());
+      throw thrown;
+    }
   }
 
   /** Returns the record in an item that was read. */

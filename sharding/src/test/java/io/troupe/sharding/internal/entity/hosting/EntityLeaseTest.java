@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.sharding.internal.pekko.FailedRecovery;
 import io.troupe.sharding.internal.pekko.GatedMailbox;
+import io.troupe.sharding.internal.pekko.RecoveryListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -23,6 +25,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.MailboxSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +76,9 @@ class EntityLeaseTest {
             parent -> {
               started
                   .ref()
-                  .tell(GatedMailbox.actorOf(Adapter.toClassic(parent), props, "entity", lease));
+                  .tell(
+                      GatedMailbox.actorOf(
+                          Adapter.toClassic(parent), props, "entity", lease, new NoRecoveries()));
               return Behaviors.ignore();
             }));
     return started.receiveMessage();
@@ -106,6 +111,17 @@ class EntityLeaseTest {
   private void grant() throws InterruptedException {
     CompletableFuture<LeaderConfirmation> claim = nextClaim();
     claim.complete(new LeaderConfirmation(true, clock.incrementAndGet() + 10));
+  }
+
+  private static final class NoRecoveries implements RecoveryListener {
+    @Override
+    public void recovered() {}
+
+    @Override
+    public void failed(FailedRecovery failure) {}
+
+    @Override
+    public void endedDuring(FailedRecovery step) {}
   }
 
   @Test

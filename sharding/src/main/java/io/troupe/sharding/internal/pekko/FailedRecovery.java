@@ -1,0 +1,122 @@
+package io.troupe.sharding.internal.pekko;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import scala.jdk.javaapi.OptionConverters;
+
+/**
+ * A recovery that has failed by the actor's own data or code. A timeout or another failure of the
+ * store is none.
+ *
+ * @param cause of bounded length
+ */
+public record FailedRecovery(String persistenceId, Position position, String cause) {
+
+  private static final int MAX_CAUSE_CHARS = 400;
+  private static final int MAX_CAUSES = 16;
+
+  /** The steps of a recovery in which the application's code runs. */
+  public enum Step {
+    SNAPSHOT,
+    EVENT,
+    STATE,
+    COMPLETION;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A step, with its sequence number or revision. */
+  public record Position(Step step, long number) {}
+
+  /** A suppressed exception, so that the actor still gets the exception of its serializer. */
+  private static final class Unreadable extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final Step step;
+    private final long number;
+
+    private Unreadable(Step step, long number) {
+      super("the " + step + " with the number " + number + " cannot be read", null, false, false);
+      this.step = step;
+      this.number = number;
+    }
+  }
+
+  /** Notes in the exception of a serializer or an adapter which stored value it could not read. */
+  public static void markUnreadable(Throwable thrown, Step step, long number) {
+    if (unreadableIn(thrown).isEmpty()) { // one instance may be thrown again and again
+      thrown.addSuppressed(new Unreadable(step, number));
+    }
+  }
+
+  /** Returns the value that the store could not read; empty for all its other failures. */
+  static Optional<Position> unreadableIn(Throwable failure) {
+    return causes(failure)
+        .flatMap(cause -> Stream.of(cause.getSuppressed()))
+        .filter(Unreadable.class::isInstance)
+        .map(Unreadable.class::cast)
+        .map(mark -> new Position(mark.step, mark.number))
+        .findFirst();
+  }
+
+  /**
+   * Returns the step that a message of a store begins; empty if the actor is not to blame for it.
+   */
+  static Optional<Position> positionOf(Object message) {
+    if (message instanceof JournalProtocol.ReplayedMessage replayed) {
+      return Optional.of(new Position(Step.EVENT, replayed.persistent().sequenceNr()));
+    } else if (message instanceof SnapshotProtocol.LoadSnapshotResult loaded) {
+      return OptionConverters.toJava(loaded.snapshot())
+          .map(it -> new Position(Step.SNAPSHOT, it.metadata().sequenceNr()));
+    } else if (message instanceof JournalProtocol.RecoverySuccess end) {
+      return Optional.of(new Position(Step.COMPLETION, end.highestSequenceNr()));
+    }
+    return failureIn(message).flatMap(FailedRecovery::unreadableIn);
+  }
+
+  static Optional<Throwable> failureIn(Object message) {
+    if (message instanceof JournalProtocol.ReplayMessagesFailure failed) {
+      return Optional.of(failed.cause());
+    }
+    return message instanceof SnapshotProtocol.LoadSnapshotFailed failed
+        ? Optional.of(failed.cause())
+        : Optional.empty();
+  }
+
+  /** Returns an exception and its root cause as a short text. */
+  static String describe(Throwable failure) {
+    String text = textOf(failure);
+    String root = textOf(causes(failure).reduce(failure, (outer, inner) -> inner));
+    return text.contains(root)
+        ? shortened(text, MAX_CAUSE_CHARS)
+        : shortened(text, MAX_CAUSE_CHARS / 2)
+            + ", caused by "
+            + shortened(root, MAX_CAUSE_CHARS / 2);
+  }
+
+  private static String textOf(Throwable failure) {
+    try {
+      return failure.toString();
+    } catch (RuntimeException inItsMessage) {
+      return failure.getClass().getName();
+    }
+  }
+
+  private static String shortened(String text, int max) {
+    return text.length() <= max
+        ? text
+        : text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max)
+            + "...";
+  }
+
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+}
