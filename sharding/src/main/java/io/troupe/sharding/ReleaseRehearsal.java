@@ -71,7 +71,7 @@ public final class ReleaseRehearsal {
     @Override
     public String toString() {
       return Printable.of(
-          "%s %s (%s): %s. Ids: %s".formatted(kind, type, count, cause, String.join(", ", ids)));
+          "%s %s (%s): %s [%s]".formatted(kind, type, count, cause, String.join(", ", ids)));
     }
   }
 

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.rehearsal.release;
 
 import static io.troupe.sharding.internal.data.saved.UnreadableObjectException.reading;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.ReleaseRehearsal.Kind;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -12,6 +13,7 @@ import io.troupe.sharding.internal.data.saved.UnreadableObjectException;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.entity.views.ViewNames;
+import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
@@ -100,7 +102,12 @@ final class EntityChecks {
     SavedEntity entity = trial.entity();
     runningBytes -= entity.bytes();
     Optional<Throwable> failure =
-        Blocking.await(trial.recovery().handle((end, thrown) -> Optional.ofNullable(thrown)));
+        Blocking.await(
+            trial.recovery().handle((end, thrown) -> Optional.ofNullable(thrown)),
+            TrialRecovery.MAX_TIME.plusMinutes(1), // its own timeout needs a free thread
+            "the release's code occupies all threads, so "
+                + Printable.of(entity.id())
+                + " does not recover: look for a loop or a blocking call");
     if (failure.isPresent()) {
       findings.add(Kind.RECOVERY, entity.id(), "", Results.causeOf(failure.get()));
       return;

@@ -45,6 +45,7 @@ final class IsolatedSystem implements AutoCloseable {
             persistence.snapshot-store.auto-start-snapshot-stores = []
             coordinated-shutdown { exit-jvm = off, run-by-jvm-shutdown-hook = off }
             jvm-exit-on-fatal-error = off
+            daemonic = on
             log-dead-letters = off
             log-config-on-start = off
           }
