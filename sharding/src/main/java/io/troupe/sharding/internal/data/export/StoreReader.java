@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.export;
 
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.troupe.persistence.FileAccess;
@@ -144,6 +145,7 @@ public final class StoreReader {
           Blocking.await(pages.next()).stream()
               .filter(scope::contains)
               .filter(record -> !record.getState().getPersistenceId().equals(CopiedOffsets.ID))
+              .filter(record -> !record.getState().getPersistenceId().equals(OwnStates.COPY_PLAN))
               .filter(record -> !LeaseIds.includes(record.getState().getPersistenceId()))
               .filter(record -> !record.hasReceipt() || record.getReceipt().getKey().hasGiven())
               .toList();

@@ -7,6 +7,9 @@ public final class OwnStates {
   /** The persistence id of the notes of copies from and to other journals. */
   public static final String COPIES = "troupe-copy|offsets";
 
+  /** The persistence id of the plan for the events that a copy is writing. */
+  public static final String COPY_PLAN = "troupe-copy|plan";
+
   /** Begins the persistence ids of the states of projections. */
   public static final String PROJECTIONS = "troupe-projection|";
 
@@ -17,6 +20,7 @@ public final class OwnStates {
 
   public static boolean include(String persistenceId) {
     return persistenceId.equals(COPIES)
+        || persistenceId.equals(COPY_PLAN)
         || persistenceId.startsWith(PROJECTIONS)
         || LeaseIds.includes(persistenceId);
   }

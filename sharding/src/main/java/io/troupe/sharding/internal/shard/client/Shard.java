@@ -52,6 +52,8 @@ public final class Shard {
   /** The level of compatibility from which commands are sent as numbered requests. */
   static final int LEVEL_OF_REQUESTS = 2;
 
+  private static final int LEVEL_OF_MOVES = 4;
+
   /** Finds nothing, and so only says which offset the shard has passed. */
   private static final Query NO_EVENTS =
       Query.newBuilder()
@@ -189,6 +191,16 @@ public final class Shard {
   /** Completes when shards take copies from other plugins, and fails as {@link #awaitRows} does. */
   public CompletionStage<?> awaitCopies() {
     return awaitLevel(RowLimits.LEVEL, "a copy from other plugins needs");
+  }
+
+  /** Returns whether all nodes know the plans of copies, and read models that have moved in. */
+  public boolean storesMoves() {
+    return shared.compatibility().level() >= LEVEL_OF_MOVES;
+  }
+
+  /** Completes when the shard {@link #storesMoves}, and fails as {@link #awaitRows} does. */
+  public CompletionStage<?> awaitMoves() {
+    return awaitLevel(LEVEL_OF_MOVES, "moving a read model needs");
   }
 
   /** Completes when all nodes know leases, and fails as {@link #awaitRows} does. */

@@ -397,7 +397,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     Reply reply =
         sessions.answer(request, index, () -> carryOut(command, index), () -> repeated(command));
     long own = OffsetClock.timeOf(command);
-    return Counters.ticksAt(own) > 0 && counters.clock() > own
+    return command.hasCopyEvents() || (Counters.ticksAt(own) > 0 && counters.clock() > own)
         ? reply.toBuilder().setClock(counters.clock()).build()
         : reply;
   }

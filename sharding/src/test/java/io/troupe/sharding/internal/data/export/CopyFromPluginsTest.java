@@ -1,5 +1,15 @@
 package io.troupe.sharding.internal.data.export;
 
+import org.junit.jupiter.api.Tag;
+import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.sharding.internal.data.copy.Copies;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Progress;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import static io.troupe.sharding.internal.data.export.TestStore.JOURNAL;
 import static io.troupe.sharding.internal.data.export.TestStore.await;
 import static io.troupe.sharding.internal.data.export.TestStore.done;
@@ -184,6 +194,64 @@ class CopyFromPluginsTest {
         .isEqualTo(new GetObjectResult<>(Optional.of("second"), 2));
     assertThat(await(store.states(STATES).getObject("deleted")).value()).isEmpty();
     assertThat(await(store.states(STATES).getObject("used")).value()).contains("ours");
+  }
+
+  @Test
+  void a_copy_keeps_the_order_after_deleted_events_and_beside_a_shard_that_is_ahead() {
+    List<String> ids = IntStream.range(0, 12).mapToObj(at -> "Cut|" + at * at).toList();
+    for (String id : ids) {
+      write(id, 1, 2);
+      await(store.journal(OLD).deleteTo(id, 1));
+    }
+    store.write(JOURNAL, "Ahead|a", 1, "now");
+    store.moveOffsetsAhead("Ahead|a");
+
+    copy(SOURCE);
+
+    assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "all"))
+        .containsSequence(ids.stream().map(id -> id + ":2").toList());
+  }
+
+  /**
+   * An event of 100 KB is a command of its own. So the shard of the large events takes many writes
+   * for the first batch, and the copy ends when the shard of the small ones has all of its part.
+   */
+  @Test
+  @Tag("ci")
+  void a_copy_keeps_the_order_if_it_was_interrupted_and_its_node_has_restarted(
+      @TempDir Path directory) {
+    String settings = "%s.dir = \"%s\"".formatted(OLD, directory.resolve("old"));
+    CopySource source = CopySource.empty().withJournal(OLD).withTags(Set.of("all"));
+    try (TestStore first = new TestStore(directory, settings)) {
+      var shards = await(StoreNode.get(first.kit().system()).shards().open());
+      String small =
+          Stream.iterate("s", id -> id + "s")
+              .filter(id -> shards.numberOf(id) != shards.numberOf("large"))
+              .findFirst()
+              .orElseThrow();
+      for (int number = 1; number <= 50; number++) {
+        first.write(OLD, "large", number, "x".repeat(100_000), "all");
+        first.write(OLD, small, number, "x", "all");
+      }
+      Consumer<Progress> interrupting =
+          progress -> {
+            if (progress.step().equals("writing events") && progress.done() > 0) {
+              Waiting.until("some are written", () -> first.highest(JOURNAL, small) > 0);
+              throw new IllegalStateException("interrupted");
+            }
+          };
+      await(shards.of(small).awaitMoves());
+      Job job = new Job(JobKind.COPY, "copy", interrupting, Runnable::run);
+      assertThat(job.call(() -> new Copies(first.kit().system()).copyFrom(source, job)))
+          .isInstanceOf(AdminResult.Unknown.class);
+    }
+    try (TestStore next = new TestStore(directory, settings)) {
+      done(next.admin().copyFrom(source, progress -> {}));
+
+      assertThat(next.tagged(ReplicatedReadJournal.IDENTIFIER, "all"))
+          .hasSize(100)
+          .isEqualTo(next.tagged(LeveldbReadJournal.IDENTIFIER, "all"));
+    }
   }
 
   private static List<EventEnvelope> mails(String readJournal, Offset after) {

@@ -227,7 +227,26 @@ class ExportAndImportTest {
   }
 
   @Test
-  void an_interrupted_import_goes_on() throws IOException {
+  void an_import_keeps_the_order_after_deleted_events_and_beside_a_shard_that_is_ahead()
+      throws IOException {
+    String lines =
+        """
+        {'kind':'history','id':'Cut|%1$d','deletedTo':4,'highest':5}
+        {'kind':'event','id':'Cut|%1$d','sequenceNr':5,'offset':%1$d,'tags':['Cut'],REST}\
+        """;
+    store.write(JOURNAL, "Ahead|a", 1, "now");
+    store.moveOffsetsAhead("Ahead|a");
+
+    importLines(
+        "'histories':30,'events':30,'snapshots':0",
+        IntStream.range(0, 30).mapToObj(lines::formatted).toArray(String[]::new));
+
+    assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "Cut"))
+        .isEqualTo(IntStream.range(0, 30).mapToObj(at -> "Cut|" + at + ":5").toList());
+  }
+
+  @Test
+  void an_interrupted_import_goes_on_in_the_order_of_its_file() throws IOException {
     Path in = fileOfTurns("Long");
     Consumer<Progress> interrupting =
         progress -> {
@@ -243,9 +262,11 @@ class ExportAndImportTest {
     Job job = new Job(JobKind.COPY, "import", interrupting, Runnable::run);
     assertThat(job.call(() -> new Copies(store.kit().system()).importFrom(in, job)))
         .isInstanceOf(AdminResult.Unknown.class);
+    List<String> written = store.tagged(ReplicatedReadJournal.IDENTIFIER, "Long");
+    assertThat(written).isEqualTo(inTurns("Long").subList(0, written.size()));
     assertThat(done(store.admin().importFrom(in, UNSEEN)).events()).isBetween(1L, 599L);
     assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "Long"))
-        .containsExactlyInAnyOrderElementsOf(inTurns("Long"));
+        .isEqualTo(inTurns("Long"));
   }
 
   @Test

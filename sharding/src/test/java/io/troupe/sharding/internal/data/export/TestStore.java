@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.data.export;
 
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.node.StoreNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -84,6 +86,12 @@ final class TestStore implements AutoCloseable {
         PersistentRepr.apply(
             payload, number, id, "", false, ActorRef.noSender(), "writer-" + number);
     assertThat(await(journal(pluginId).write(List.of(repr)))).isEmpty();
+  }
+
+  /** Moves the offsets of an id's shard ten seconds ahead, as a new leader may. */
+  void moveOffsetsAhead(String id) {
+    Shard shard = await(StoreNode.get(kit.system()).shards().open()).of(id);
+    await(shard.pass(await(shard.passedOffset()) + 3 * TimeUnit.SECONDS.toMicros(10)));
   }
 
   long highest(String pluginId, String id) {

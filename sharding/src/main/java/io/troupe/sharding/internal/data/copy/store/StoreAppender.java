@@ -1,5 +1,9 @@
 package io.troupe.sharding.internal.data.copy.store;
 
+import java.util.concurrent.atomic.LongAccumulator;
+import io.troupe.sharding.internal.data.copy.core.Entity;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.data.copy.core.Destination;
 import io.troupe.sharding.internal.data.copy.core.OrderedTasks;
@@ -17,82 +21,106 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events to the running store, those of many ids in one command. Each event gets the next
- * tick of one clock, and each shard gets its events in that order. So offsets keep the order of the
- * events across shards, unless other writes or live queries move them meanwhile, or the copy is
- * interrupted.
+ * Writes events to the running store, so that their offsets keep their order across shards. It
+ * writes one batch after the other, and each batch to all its shards at once. The events of a batch
+ * get rising times, from which the shards make their offsets.
+ *
+ * <p>Other writes and queries move the offsets of a shard, and so can change the order within a
+ * batch. An import therefore has the events of a tag in only one shard of each batch. A copy from
+ * other plugins has large batches for the sake of speed, and a {@link BatchPlan} in case of a kill.
  */
 public final class StoreAppender implements Destination.Appender {
   private static final int BYTES_IN_COMMAND = 48 << 10;
+  private static final int BYTES_IN_BATCH = 4 << 20;
 
-  /** Bounds the events that wait for their command, in all shards together. */
-  private static final int MAX_WAITING_BYTES = 1 << 20;
+  /** The plan of a batch is no larger than a command. */
+  private static final int EVENTS_IN_BATCH = BYTES_IN_COMMAND / Long.BYTES;
 
   /** An entity that recovers between a claim and the write needs another claim. */
   private static final int MAX_CLAIMS = 3;
 
-  private static final class Batch {
-    private final List<CopiedEvents.Builder> parts = new ArrayList<>();
+  private record Waiting(int shard, History history, EventRecord event, long hash) {
+    private String id() {
+      return history.getPersistenceId();
+    }
+
+    private int bytes() {
+      return event.getSerializedSize() + id().length();
+    }
+
+    private boolean hasWriterOf(Waiting other) {
+      return id().equals(other.id()) && event.getWriter().equals(other.event.getWriter());
+    }
+  }
+
+  /** The events of one command. */
+  private static final class Parts {
+    private final List<CopiedEvents.Builder> all = new ArrayList<>();
     private long bytes;
   }
 
   private final StoreRecords store;
   private final NodeRun run;
   private final long source;
+  private final boolean isImport;
   private final OrderedTasks tasks;
   private final Refusals refusals;
   private final LongAdder written;
-  private final Map<Integer, Batch> batches = new HashMap<>();
-  private long waitingBytes;
-  private long clock;
+  private final BatchPlan plan;
+  private final List<Waiting> batch = new ArrayList<>();
+  private final Map<String, Integer> shardsOfTags = new HashMap<>();
 
-  /** The part that has got the last event. */
-  private CopiedEvents.@Nullable Builder last;
+  /** The time that the offsets of all written events have reached, in microseconds since 1970. */
+  private final LongAccumulator reached = new LongAccumulator(Math::max, 0);
+
+  private long batchBytes;
+  private boolean hasAskedShards;
 
   StoreAppender(
       StoreRecords store,
       NodeRun run,
       long source,
+      boolean isImport,
       OrderedTasks tasks,
       Refusals refusals,
       LongAdder written) {
     this.store = store;
     this.run = run;
     this.source = source;
+    this.isImport = isImport;
     this.tasks = tasks;
     this.refusals = refusals;
     this.written = written;
+    this.plan = new BatchPlan(store, run, !isImport && store.shards().all().get(0).storesMoves());
   }
 
   @Override
   public void add(History history, EventRecord event) {
     String id = history.getPersistenceId();
     int shard = store.shards().numberOf(id);
-    int bytes = event.getSerializedSize() + id.length();
-    if (batches.containsKey(shard) && batches.get(shard).bytes + bytes > BYTES_IN_COMMAND) {
-      end(shard);
+    Waiting next = new Waiting(shard, history, event, BatchPlan.hash(id, Entity.numberOf(event)));
+    if (!batch.isEmpty() && !fitsBatch(next)) {
+      writeBatch();
     }
-    if (waitingBytes > MAX_WAITING_BYTES) {
-      flush();
+    batch.add(next);
+    batchBytes += next.bytes();
+    if (isImport) {
+      event.getEvent().getTagsList().forEach(tag -> shardsOfTags.put(tag, shard));
     }
-    Batch batch = batches.computeIfAbsent(shard, number -> new Batch());
-    clock++;
-    if (last == null
-        || !last.getAppendOrBuilder().getPersistenceId().equals(id)
-        || !last.getAppendOrBuilder().getWriter().equals(event.getWriter())) {
-      clock = Math.max(clock, run.currentMicros());
-      last = begin(id, event.getPrevious(), history);
-      last.getAppendBuilder().setWriter(event.getWriter()).setClock(clock);
-      batch.parts.add(last);
+  }
+
+  private boolean fitsBatch(Waiting next) {
+    for (String tag : next.event().getEvent().getTagsList()) {
+      if (shardsOfTags.getOrDefault(tag, next.shard()) != next.shard()) {
+        return false;
+      }
     }
-    last.getAppendBuilder().addEvents(event.getEvent());
-    batch.bytes += bytes;
-    waitingBytes += bytes;
+    return batch.size() < EVENTS_IN_BATCH
+        && batchBytes < BYTES_IN_BATCH
+        && plan.wasInterrupted(next.hash()) == plan.wasInterrupted(batch.get(0).hash());
   }
 
   static CopiedEvents.Builder begin(String id, long after, History history) {
@@ -103,28 +131,74 @@ public final class StoreAppender implements Destination.Appender {
 
   @Override
   public void flush() {
-    List.copyOf(batches.keySet()).forEach(this::end);
+    if (!batch.isEmpty()) {
+      writeBatch();
+    }
+    tasks.awaitAll();
+    plan.delete();
   }
 
-  private void end(int shard) {
-    Batch batch = Objects.requireNonNull(batches.remove(shard));
-    List<CopiedEvents> parts = batch.parts.stream().map(CopiedEvents.Builder::build).toList();
-    waitingBytes -= batch.bytes;
-    last = null;
-    tasks.add(List.of(shard), batch.bytes, () -> write(parts));
+  private void writeBatch() {
+    tasks.awaitAll();
+    long[] times = plan.timesOf(batch.stream().map(Waiting::hash).toList(), this::unusedTime);
+    reached.accumulate(times[times.length - 1]);
+    Map<Integer, Parts> commands = new HashMap<>();
+    for (int at = 0; at < times.length; at++) {
+      Waiting next = batch.get(at);
+      Parts parts = commands.computeIfAbsent(next.shard(), shard -> new Parts());
+      if (parts.bytes > 0 && parts.bytes + next.bytes() > BYTES_IN_COMMAND) {
+        send(next.shard(), parts);
+      }
+      if (parts.all.isEmpty()
+          || !next.hasWriterOf(batch.get(at - 1))
+          || times[at] != times[at - 1] + BatchPlan.MICROS_OF_EVENT) {
+        CopiedEvents.Builder part = begin(next.id(), next.event().getPrevious(), next.history());
+        part.getAppendBuilder().setWriter(next.event().getWriter()).setClock(times[at]);
+        parts.all.add(part);
+      }
+      parts.all.get(parts.all.size() - 1).getAppendBuilder().addEvents(next.event().getEvent());
+      parts.bytes += next.bytes();
+    }
+    commands.forEach(this::send);
+    batch.clear();
+    shardsOfTags.clear();
+    batchBytes = 0;
+  }
+
+  /**
+   * Returns a time after which no shard has given out offsets. A shard with a new leader may be
+   * seconds ahead of the clock. It says so in its reply, also to a command without events.
+   */
+  private long unusedTime() {
+    if (!isImport && !hasAskedShards && storesCopies(store)) {
+      reached.accumulate(copy(store.furthestShard(), source, List.of()).getClock());
+      hasAskedShards = true;
+    }
+    return Math.max(reached.get(), run.currentMicros());
+  }
+
+  private void send(int shard, Parts parts) {
+    List<CopiedEvents> built = parts.all.stream().map(CopiedEvents.Builder::build).toList();
+    tasks.add(List.of(shard), parts.bytes, () -> write(built));
+    parts.all.clear();
+    parts.bytes = 0;
   }
 
   /** If the shard refuses the parts together, they are sent one by one, to find the cause. */
   private void write(List<CopiedEvents> parts) {
-    if (storesCopies(store) && !copy(store, source, parts).hasRefused()) {
-      parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
-      return;
+    if (storesCopies(store)) {
+      Reply reply = copy(shardOf(store, parts.get(0)), source, parts);
+      reached.accumulate(reply.getClock());
+      if (!reply.hasRefused()) {
+        parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
+        return;
+      }
     }
     for (CopiedEvents part : parts) {
       refusals.unlessRefused(
           part.getAppend().getPersistenceId(),
           () -> {
-            write(store, run, source, part);
+            reached.accumulate(write(store, run, source, part));
             written.add(part.getAppend().getEventsCount());
           });
     }
@@ -135,18 +209,25 @@ public final class StoreAppender implements Destination.Appender {
     return store.shards().all().get(0).storesRows();
   }
 
-  private static Reply copy(StoreRecords store, long source, List<CopiedEvents> parts) {
-    return store.tryWrite(
-        parts.get(0).getAppend().getPersistenceId(),
-        Command.newBuilder()
-            .setCopyEvents(CopyEvents.newBuilder().setSource(source).addAllParts(parts)));
+  private static Shard shardOf(StoreRecords store, CopiedEvents part) {
+    return store.shards().of(part.getAppend().getPersistenceId());
   }
 
-  /** Writes one part. Below level 3, that takes the commands of the journal plugin. */
-  static void write(StoreRecords store, NodeRun run, long source, CopiedEvents part) {
+  private static Reply copy(Shard shard, long source, List<CopiedEvents> parts) {
+    CopyEvents.Builder copy = CopyEvents.newBuilder().setSource(source).addAllParts(parts);
+    return Blocking.await(shard.write(Command.newBuilder().setCopyEvents(copy).build()));
+  }
+
+  /**
+   * Writes one part. Below level 3, that takes the commands of the journal plugin.
+   *
+   * @return the time that the shard's offsets have reached; 0 if the shard does not say
+   */
+  static long write(StoreRecords store, NodeRun run, long source, CopiedEvents part) {
     if (storesCopies(store)) {
-      StoreRecords.require(copy(store, source, List.of(part)));
-      return;
+      Reply reply = copy(shardOf(store, part), source, List.of(part));
+      StoreRecords.require(reply);
+      return reply.getClock();
     }
     Append append = part.getAppend().toBuilder().setRun(run.id()).build();
     String id = append.getPersistenceId();
@@ -155,13 +236,11 @@ public final class StoreAppender implements Destination.Appender {
           DeleteEvents.newBuilder().setPersistenceId(id).setTo(append.getAfter()).setIsStart(true);
       store.write(id, Command.newBuilder().setDeleteEvents(start));
     }
-    if (append.getEventsCount() > 0) {
-      appendWithClaim(store, run, append);
-    }
+    return append.getEventsCount() > 0 ? appendWithClaim(store, run, append).getClock() : 0;
   }
 
   /** Claims the id only if an actor has recovered it, and has stored nothing afterwards. */
-  private static void appendWithClaim(StoreRecords store, NodeRun run, Append append) {
+  private static Reply appendWithClaim(StoreRecords store, NodeRun run, Append append) {
     String id = append.getPersistenceId();
     Reply reply = store.tryWrite(id, Command.newBuilder().setAppend(append));
     for (int claims = 0;
@@ -175,5 +254,6 @@ public final class StoreAppender implements Destination.Appender {
       reply = store.tryWrite(id, Command.newBuilder().setAppend(append));
     }
     StoreRecords.require(reply);
+    return reply;
   }
 }

@@ -39,6 +39,7 @@ public final class StoreDestination implements Destination {
   private final StoreStates states;
   private final RememberedEntities remembered;
   private final long source;
+  private final boolean isImport;
 
   /**
    * @param journal the plugin id of the source's journal; empty for files
@@ -52,6 +53,7 @@ public final class StoreDestination implements Destination {
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);
     this.source = IdHashes.of(journal).asReadOnlyByteBuffer().getLong() | 1;
+    this.isImport = journal.isEmpty();
   }
 
   public StoreRecords records() {
@@ -172,7 +174,7 @@ public final class StoreDestination implements Destination {
 
   @Override
   public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
-    return new StoreAppender(store, run, source, tasks, refusals, written.events());
+    return new StoreAppender(store, run, source, isImport, tasks, refusals, written.events());
   }
 
   /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */

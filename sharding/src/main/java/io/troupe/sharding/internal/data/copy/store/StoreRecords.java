@@ -127,6 +127,13 @@ public record StoreRecords(Shards shards) {
     return Blocking.await(shard.read(query.build()));
   }
 
+  /** Returns the shard whose offsets are furthest ahead. */
+  Shard furthestShard() {
+    List<Shard> all = shards.all();
+    List<Long> passed = Blocking.await(Stages.all(all.stream().map(Shard::passedOffset)));
+    return all.get(passed.indexOf(Collections.max(passed)));
+  }
+
   /** Returns an offset that no stored event exceeds, and that all later ones do. */
   public long passAll() {
     List<Shard> all = shards.all();
