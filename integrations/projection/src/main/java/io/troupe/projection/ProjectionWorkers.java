@@ -1,5 +1,11 @@
 package io.troupe.projection;
 
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.SourceShape;
+import org.apache.pekko.stream.Graph;
+import java.util.function.BiFunction;
+import java.util.Map;
+import io.troupe.projection.internal.ReadModelMove;
 import io.troupe.projection.internal.RangeHost;
 import io.troupe.projection.internal.pekko.ProjectionContract;
 import io.troupe.projection.internal.pekko.StoredProjection;
@@ -30,6 +36,7 @@ import org.apache.pekko.projection.ProjectionId;
  */
 public final class ProjectionWorkers {
   private static final int MAX_WORKERS = 1024;
+  private static final int ROWS_AT_ONCE = 32;
 
   private final ActorSystem<?> system;
   private final StoredProjections store;
@@ -131,10 +138,55 @@ public final class ProjectionWorkers {
    * result complete before the projection starts. The call changes nothing once an offset was
    * stored or cleared, so every node may make it at every start.
    *
+   * <p>The call moves nothing that the handler has made of earlier events. For an offset of another
+   * journal it therefore logs a warning: use {@link #moveIn(Map, Graph, Function, BiFunction)}.
+   *
    * @throws IllegalArgumentException if an offset of this class cannot be stored
    */
   public CompletionStage<Done> startFrom(ProjectionId id, Object offset) {
     return forCaller(store.slot(id.name(), id.key()).startFrom(offset));
+  }
+
+  /**
+   * Moves a read model from another database: first its rows into entities, and then the offsets of
+   * its workers. Stop the old projection first, so that the rows and the offsets belong together.
+   * Start the projection here when the result has completed.
+   *
+   * <p>Every node may make this call at every start. The rows are not read again once they have
+   * moved. After a failure, the workers are held until a repeated call has succeeded. The result
+   * fails with an {@link IllegalStateException} if a worker has begun without this call. Needs
+   * compatibility level 4.
+   *
+   * @param offsets of all workers that have written the rows; {@code NoOffset} for a worker that
+   *     has handled no event
+   * @param rows a {@code Source} for Java or for Scala, which reads the old table when it runs
+   * @param idOfRow gives a text that differs for each row, such as its primary key
+   * @param put gets a row and a key, for up to 32 rows at once. It asks the row's entity through
+   *     {@code ReplicatedSharding.entityRefOnce} with that key, and completes when the row is
+   *     stored. Let the command set the value, not add to it: a repeat may outlast the key
+   * @throws IllegalArgumentException if there is no offset, or one that cannot be stored
+   */
+  public <R> CompletionStage<Done> moveIn(
+      Map<ProjectionId, ?> offsets,
+      Graph<SourceShape<R>, ?> rows,
+      Function<R, String> idOfRow,
+      BiFunction<R, String, CompletionStage<?>> put) {
+    ReadModelMove move = new ReadModelMove(system, store, offsets);
+    Source<?, ?> moved =
+        Source.fromGraph(rows)
+            .mapAsync(
+                ROWS_AT_ONCE,
+                row -> put.apply(row, move.keyOf(idOfRow.apply(row))).thenApply(reply -> row));
+    return forCaller(move.run(() -> moved.run(system)));
+  }
+
+  /**
+   * Moves the offsets of a projection that has no rows to move: its handler keeps nothing, or goes
+   * on writing to the same table. Otherwise as {@link #moveIn(Map, Graph, Function, BiFunction)}.
+   */
+  public CompletionStage<Done> moveInWithoutRows(Map<ProjectionId, ?> offsets) {
+    ReadModelMove move = new ReadModelMove(system, store, offsets);
+    return forCaller(move.run(() -> CompletableFuture.completedStage(Done.getInstance())));
   }
 
   private <T> void start(

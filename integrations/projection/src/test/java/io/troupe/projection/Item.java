@@ -21,6 +21,8 @@ final class Item extends DurableStateBehavior<Item.Command, Long> {
 
   record Count(long quantity, ActorRef<Done> replyTo) implements Command {}
 
+  record SetTotal(long total, ActorRef<Done> replyTo) implements Command {}
+
   record Read(ActorRef<Long> replyTo) implements Command {}
 
   private Item(String id) {
@@ -51,11 +53,11 @@ final class Item extends DurableStateBehavior<Item.Command, Long> {
 
   @Override
   public CommandHandler<Command, Long> commandHandler() {
-    return (total, command) ->
-        command instanceof Count count
-            ? Effect()
-                .persist(total + count.quantity())
-                .thenReply(count.replyTo(), it -> Done.done())
-            : Effect().reply(((Read) command).replyTo(), total);
+    return newCommandHandlerBuilder()
+        .forAnyState()
+        .onCommand(Count.class, (total, count) -> Effect().persist(total + count.quantity()).thenReply(count.replyTo(), it -> Done.done()))
+        .onCommand(SetTotal.class, set -> Effect().persist(set.total()).thenReply(set.replyTo(), it -> Done.done()))
+        .onCommand(Read.class, (total, read) -> Effect().reply(read.replyTo(), total))
+        .build();
   }
 }

@@ -1,5 +1,21 @@
 package io.troupe.projection;
 
+import org.apache.pekko.projection.eventsourced.EventEnvelope;
+import org.apache.pekko.projection.javadsl.Handler;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.Done;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletionStage;
+import java.util.Map;
+import java.time.Duration;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.spi.ProjectionSlot;
+import org.slf4j.LoggerFactory;
+import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.Logger;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.CopySource;
@@ -29,6 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MovedOffsetsTest {
   private static final String OTHER = "troupe.persistence.leveldb.journal";
   private static final String OTHER_STATES = "troupe.persistence.leveldb.durable-state";
+
+  private static final Duration TIMEOUT = Waiting.PATIENCE;
 
   @TempDir private static Path files;
 
@@ -166,7 +184,10 @@ class MovedOffsetsTest {
       ProjectionWorkers workers = ProjectionWorkers.get(system);
       Seen moved = new Seen();
 
-      Waiting.get(workers.startFrom(id, offset));
+      assertThat(warningsOf(id, () -> Waiting.get(workers.startFrom(id, offset))))
+          .singleElement()
+          .asString()
+          .contains("no rows have moved", "ProjectionWorkers.moveIn");
       workers.init(
           "moved",
           1,
@@ -176,6 +197,106 @@ class MovedOffsetsTest {
       Seen.awaitCaughtUp(system, "moved");
       Cart.add(system, "tea", 13, 15);
       moved.awaitOnce(13, 15);
+    }
+  }
+
+  private static List<String> warningsOf(ProjectionId id, Runnable work) {
+    Logger log = (Logger) LoggerFactory.getLogger(ProjectionSlot.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.list = new CopyOnWriteArrayList<>();
+    lines.start();
+    log.addAppender(lines);
+    try {
+      work.run();
+    } finally {
+      log.detachAppender(lines);
+    }
+    return lines.list.stream()
+        .map(ILoggingEvent::getFormattedMessage)
+        .filter(line -> line.contains("projection " + id.name() + " "))
+        .toList();
+  }
+
+  private record Row(String item, long total) {}
+
+  private static CompletionStage<Done> moveIn(
+      ActorSystem<?> system, Map<ProjectionId, Offset> offsets, Source<Row, ?> rows) {
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+return ProjectionWorkers.get(system)
+    .moveIn(
+        offsets,
+        rows,
+        Row::item,
+        (row, key) ->
+            sharding
+                .entityRefOnce(Item.TYPE, row.item(), key)
+                .<Done>ask(replyTo -> new Item.SetTotal(row.total(), replyTo), TIMEOUT));
+  }
+
+  private static void startTotals(ActorSystem<?> system, ProjectionId id) {
+    Handler<EventEnvelope<Cart.Added>> count =
+        Handler.fromFunction(
+            it ->
+                ReplicatedSharding.get(system)
+                    .entityRefOnce(Item.TYPE, it.event().item(), EventKeys.of(id.name(), it))
+                    .ask(replyTo -> new Item.Count(it.event().quantity(), replyTo), TIMEOUT));
+    ProjectionWorkers.get(system)
+        .init(id.name(), 1, number -> ReplicatedProjection.atLeastOnce(id, Seen.tagged(system, "tea"), () -> count));
+  }
+
+  @Test
+  void totals_go_on_from_their_rows_although_moves_fail_overlap_and_are_repeated(
+      @TempDir Path directory) {
+    try (TestCluster cluster = cluster(directory, otherJournal())) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Item.init(system);
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      CopySource source = CopySource.empty().withJournal(OTHER).withTags(List.of("tea"));
+      Results.done(admin.copyFrom(source, progress -> {}));
+      Offset offset = Waiting.get(admin.offsetsOfCopy(OTHER)).get("tea");
+      ProjectionId id = ProjectionId.of("totals", "all");
+      Map<ProjectionId, Offset> offsets = Map.of(id, offset);
+      // The table has also counted events that are deleted.
+      Source<Row, NotUsed> table = Source.from(List.of(new Row("tea", 1078), new Row("rum", 5)));
+      Source<Row, NotUsed> away = Source.failed(new IllegalStateException("the table is away"));
+
+      assertThatThrownBy(() -> Waiting.get(moveIn(system, offsets, away)))
+          .hasMessageContaining("the table is away");
+      startTotals(system, id);
+      Cart.add(system, "tea", 13, 15);
+      Seen.await(system, "totals", it -> it.state() == State.IMPORTING && it.lag().isPresent());
+
+      CompletableFuture<Done> isReading = new CompletableFuture<>();
+      CompletableFuture<Source<Row, NotUsed>> lateRows = new CompletableFuture<>();
+      CompletionStage<Done> slowNode =
+          moveIn(
+              system,
+              offsets,
+              Source.completionStageSource(lateRows)
+                  .mapMaterializedValue(it -> isReading.complete(Done.done())));
+      Waiting.get(isReading);
+      Runnable quickNode =
+          () -> {
+            Waiting.get(moveIn(system, offsets, table));
+            Waiting.until("the total", () -> Item.total(system, "tea"), total -> total == 1120);
+          };
+      assertThat(warningsOf(id, quickNode)).isEmpty();
+      lateRows.complete(table);
+      Waiting.get(slowNode);
+      Waiting.get(moveIn(system, offsets, away));
+
+      assertThat(Item.total(system, "tea")).isEqualTo(1078 + 13 + 14 + 15);
+      assertThat(Item.total(system, "rum")).isEqualTo(5);
+
+      byTag.awaitOnce(1, 15);
+      Map<ProjectionId, Offset> begun = Map.of(ProjectionId.of("tea", "all"), offset);
+      assertThatThrownBy(() -> Waiting.get(moveIn(system, begun, table)))
+          .hasMessageContaining("has begun without the rows");
+
+      ProjectionId mails = ProjectionId.of("mails", "all");
+      Waiting.get(ProjectionWorkers.get(system).moveInWithoutRows(Map.of(mails, offset)));
+      assertThat(Waiting.get(new StoredProjections(system).slot("mails", "all").offset()))
+          .contains(offset);
     }
   }
 

@@ -1,5 +1,10 @@
 package io.troupe.sharding.spi;
 
+import java.util.function.UnaryOperator;
+import io.troupe.sharding.internal.proto.projection.Import;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.Slot;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
@@ -17,6 +22,8 @@ import org.apache.pekko.persistence.query.Sequence;
  * thread. Thread-safe.
  */
 public final class ProjectionSlot {
+  private static final Logger LOG = LoggerFactory.getLogger(ProjectionSlot.class);
+
   private final Positions positions;
   private final Slot slot;
 
@@ -92,7 +99,68 @@ public final class ProjectionSlot {
   /** Stores an offset unless one was ever stored or cleared. */
   public CompletionStage<Done> startFrom(Object offset) {
     requireStorable(offset);
-    return done(positions.update(slot, it -> it.getIsBegun() ? it : restarted(it, offset)));
+    return done(
+        positions
+            .update(slot, it -> it.getIsBegun() ? it : restarted(it, offset))
+            .thenApply(this::warnIfRowsStayed));
+  }
+
+  /** An offset of another journal skips the events that the old read model has counted. */
+  private Positions.Read warnIfRowsStayed(Positions.Read read) {
+    if (!read.position().getHasMovedIn()
+        && StoredOffsets.of(read.position()).orElse(null) instanceof Offset offset
+        && CopiedOffsets.mayBeOfOtherJournal(offset)) {
+      LOG.warn(
+          "The {} goes on from the offset {} of another journal, but no rows have moved with that"
+              + " offset. If its handler keeps totals in entities, they lack all earlier events."
+              + " Give it the offset with ProjectionWorkers.moveIn, which also takes the rows of"
+              + " the old table",
+          slot,
+          offset);
+    }
+    return read;
+  }
+
+  /**
+   * Returns whether {@link #endMove} has stored an offset. Fails with an {@link
+   * IllegalStateException} if the projection has begun in another way.
+   */
+  public CompletionStage<Boolean> hasMovedIn() {
+    return positions.read(slot).thenApply(read -> hasMovedIn(read.position()));
+  }
+
+  private boolean hasMovedIn(Position position) {
+    if (!position.getHasMovedIn() && (position.getIsBegun() || position.getOwner() != 0)) {
+      throw new IllegalStateException(
+          ("the %s has begun without the rows of its read model: move them into new entities,"
+                  + " under a new name of the projection, and start the projection afterwards")
+              .formatted(slot));
+    }
+    return position.getHasMovedIn();
+  }
+
+  /** Keeps the worker from running until {@link #endMove}. Fails as {@link #hasMovedIn()} does. */
+  public CompletionStage<Done> beginMove() {
+    UnaryOperator<Position> hold =
+        it -> hasMovedIn(it) ? it : changed(it).setImportStep(Import.HELD).build();
+    return done(
+        positions
+            .states()
+            .access()
+            .open()
+            .thenCompose(shards -> shards.all().get(0).awaitMoves())
+            .thenCompose(level -> positions.update(slot, hold)));
+  }
+
+  /** Stores the offset that belongs to the moved rows, unless an earlier call has done so. */
+  public CompletionStage<Done> endMove(Object offset) {
+    return done(
+        positions.update(
+            slot,
+            it ->
+                hasMovedIn(it)
+                    ? it
+                    : restarted(it, offset).toBuilder().clearImportStep().setHasMovedIn(true).build()));
   }
 
   private Position restarted(Position position, Object offset) {
@@ -130,6 +198,7 @@ public final class ProjectionSlot {
                   ? next.build()
                   : next.setOwner(owner).setNode(node).build();
             })
+        .thenApply(read -> feed.isPresent() ? warnIfRowsStayed(read) : read)
         .thenApply(read -> new ProjectionClaim(positions, read, owner));
   }
 

@@ -66,6 +66,14 @@ class ProjectionFormatTest {
     assertThat(lines).isEqualTo(Files.readAllLines(golden));
   }
 
+  @Test
+  void a_position_that_has_moved_in_has_the_same_bytes_as_ever() {
+    Position moved = Position.newBuilder().setVersion(1).setSequence(5).setHasMovedIn(true).build();
+
+    assertThat(Path.of("src/test/resources/golden/projection-level-4-moved.txt"))
+        .hasContent(line("moved", moved));
+  }
+
   private static String line(String name, MessageLite message) {
     return name + " " + HexFormat.of().formatHex(message.toByteArray());
   }

@@ -173,6 +173,7 @@ public final class ProjectionImport implements Copy.Marks {
     Position.Builder placed =
         StoredOffsets.movedTo(here, offset)
             .setImportStep(Import.TRANSLATED)
+            .setHasMovedIn(arrival.position().getHasMovedIn())
             .setIsPaused(here.getIsPaused() || arrival.position().getIsPaused());
     if (!here.hasFeed() && arrival.position().hasFeed()) {
       placed.setFeed(arrival.position().getFeed());
