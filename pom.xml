@@ -799,6 +799,15 @@
         </plugins>
       </build>
     </profile>
+    <!-- Copies from and into a Cassandra that the tests start; see docs/internals/testing.md. -->
+    <profile>
+      <id>cassandra</id>
+      <modules>
+        <module>dev/cassandra/server</module>
+        <module>dev/cassandra</module>
+      </modules>
+    </profile>
+
     <!-- The benchmarks bring their rivals with them, so the default build leaves them out. -->
     <profile>
       <id>bench</id>

@@ -24,7 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CopySource {
   private static final CopySource EMPTY =
-      new CopySource(null, null, null, null, null, List.of(), /* isOnlyChanges= */ false);
+      new CopySource(
+          null,
+          null,
+          null,
+          null,
+          null,
+          List.of(),
+          /* isOnlyChanges= */ false,
+          /* leavesUnlistedIds= */ false);
 
   private final @Nullable String journal;
   private final @Nullable String snapshotStore;
@@ -33,6 +41,7 @@ public final class CopySource {
   private final @Nullable Set<String> tags;
   private final List<String> ids;
   private final boolean isOnlyChanges;
+  private final boolean leavesUnlistedIds;
 
   private CopySource(
       @Nullable String journal,
@@ -41,7 +50,8 @@ public final class CopySource {
       @Nullable String readJournal,
       @Nullable Set<String> tags,
       List<String> ids,
-      boolean isOnlyChanges) {
+      boolean isOnlyChanges,
+      boolean leavesUnlistedIds) {
     this.journal = journal;
     this.snapshotStore = snapshotStore;
     this.stateStore = stateStore;
@@ -49,6 +59,7 @@ public final class CopySource {
     this.tags = tags;
     this.ids = ids;
     this.isOnlyChanges = isOnlyChanges;
+    this.leavesUnlistedIds = leavesUnlistedIds;
   }
 
   /** Returns a source without plugins. It needs a journal or a state store. */
@@ -65,7 +76,8 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
-        isOnlyChanges);
+        isOnlyChanges,
+        leavesUnlistedIds);
   }
 
   /** Reads the newest snapshot of each persistence id from this snapshot store. */
@@ -77,7 +89,8 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
-        isOnlyChanges);
+        isOnlyChanges,
+        leavesUnlistedIds);
   }
 
   /** Reads durable states from this state store. */
@@ -89,7 +102,8 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
-        isOnlyChanges);
+        isOnlyChanges,
+        leavesUnlistedIds);
   }
 
   /**
@@ -105,7 +119,8 @@ public final class CopySource {
         Objects.requireNonNull(pluginId),
         tags,
         ids,
-        isOnlyChanges);
+        isOnlyChanges,
+        leavesUnlistedIds);
   }
 
   /**
@@ -114,10 +129,20 @@ public final class CopySource {
    */
   public CopySource withTags(Collection<String> all) {
     return new CopySource(
-        journal, snapshotStore, stateStore, readJournal, Set.copyOf(all), ids, isOnlyChanges);
+        journal,
+        snapshotStore,
+        stateStore,
+        readJournal,
+        Set.copyOf(all),
+        ids,
+        isOnlyChanges,
+        leavesUnlistedIds);
   }
 
-  /** Names persistence ids that are read in addition to those that the source lists. */
+  /**
+   * Names persistence ids that are read in addition to those that the source lists. A copy lists
+   * each of them that matches nothing as refused.
+   */
   public CopySource withIds(Collection<String> persistenceIds) {
     return new CopySource(
         journal,
@@ -126,7 +151,8 @@ public final class CopySource {
         readJournal,
         tags,
         List.copyOf(persistenceIds),
-        isOnlyChanges);
+        isOnlyChanges,
+        leavesUnlistedIds);
   }
 
   /**
@@ -136,7 +162,30 @@ public final class CopySource {
    */
   public CopySource onlyChanges() {
     return new CopySource(
-        journal, snapshotStore, stateStore, readJournal, tags, ids, /* isOnlyChanges= */ true);
+        journal,
+        snapshotStore,
+        stateStore,
+        readJournal,
+        tags,
+        ids,
+        /* isOnlyChanges= */ true,
+        leavesUnlistedIds);
+  }
+
+  /**
+   * Says that the ids which the source does not list may stay behind. A journal that is known to
+   * hide ids, as those for DynamoDB and MongoDB do, needs either this call or {@link #withIds}.
+   */
+  public CopySource leavingUnlistedIds() {
+    return new CopySource(
+        journal,
+        snapshotStore,
+        stateStore,
+        readJournal,
+        tags,
+        ids,
+        isOnlyChanges,
+        /* leavesUnlistedIds= */ true);
   }
 
   public Optional<String> journal() {
@@ -165,5 +214,9 @@ public final class CopySource {
 
   public boolean isOnlyChanges() {
     return isOnlyChanges;
+  }
+
+  public boolean leavesUnlistedIds() {
+    return leavesUnlistedIds;
   }
 }

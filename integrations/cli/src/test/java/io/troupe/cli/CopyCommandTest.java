@@ -73,6 +73,7 @@ class CopyCommandTest {
         "--state-store d --from            | {'stateStore':'d'}",
         "--from j --no-tags --changes      | {'journal':'j','tags':[],'changes':true}",
         "--from j --tag a,b --tag c        | {'journal':'j','tags':['a,b','c']}",
+        "--from j --leave-unlisted-ids     | {'journal':'j','leaveUnlistedIds':true}",
         "--from j --read-journal r         | {'journal':'j','readJournal':'r'}"
       })
   void the_options_name_the_source(String options, String body) throws IOException {

@@ -1,20 +1,17 @@
 package io.troupe.projection;
 
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.SourceShape;
-import org.apache.pekko.stream.Graph;
-import java.util.function.BiFunction;
-import java.util.Map;
-import io.troupe.projection.internal.ReadModelMove;
 import io.troupe.projection.internal.RangeHost;
+import io.troupe.projection.internal.ReadModelMove;
 import io.troupe.projection.internal.pekko.ProjectionContract;
 import io.troupe.projection.internal.pekko.StoredProjection;
 import io.troupe.projection.internal.pekko.UsersCode;
 import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.pekko.Done;
@@ -24,6 +21,9 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.projection.Projection;
 import org.apache.pekko.projection.ProjectionBehavior;
 import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.stream.Graph;
+import org.apache.pekko.stream.SourceShape;
+import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Keeps the workers of {@link ReplicatedProjection}s running in the cluster, for Java and Scala. A

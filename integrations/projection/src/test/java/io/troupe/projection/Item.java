@@ -55,8 +55,15 @@ final class Item extends DurableStateBehavior<Item.Command, Long> {
   public CommandHandler<Command, Long> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onCommand(Count.class, (total, count) -> Effect().persist(total + count.quantity()).thenReply(count.replyTo(), it -> Done.done()))
-        .onCommand(SetTotal.class, set -> Effect().persist(set.total()).thenReply(set.replyTo(), it -> Done.done()))
+        .onCommand(
+            Count.class,
+            (total, count) ->
+                Effect()
+                    .persist(total + count.quantity())
+                    .thenReply(count.replyTo(), it -> Done.done()))
+        .onCommand(
+            SetTotal.class,
+            set -> Effect().persist(set.total()).thenReply(set.replyTo(), it -> Done.done()))
         .onCommand(Read.class, (total, read) -> Effect().reply(read.replyTo(), total))
         .build();
   }

@@ -1,41 +1,41 @@
 package io.troupe.projection;
 
-import org.apache.pekko.projection.eventsourced.EventEnvelope;
-import org.apache.pekko.projection.javadsl.Handler;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.Done;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CompletionStage;
-import java.util.Map;
-import java.time.Duration;
-import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.spi.ProjectionSlot;
-import org.slf4j.LoggerFactory;
-import ch.qos.logback.core.read.ListAppender;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.Logger;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.ProjectionStatus.State;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.projection.eventsourced.EventEnvelope;
+import org.apache.pekko.projection.javadsl.Handler;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /**
  * Offsets in a backup and in an export. Both have the events 1 to 12, and two paused projections:
@@ -222,15 +222,15 @@ class MovedOffsetsTest {
   private static CompletionStage<Done> moveIn(
       ActorSystem<?> system, Map<ProjectionId, Offset> offsets, Source<Row, ?> rows) {
     ReplicatedSharding sharding = ReplicatedSharding.get(system);
-return ProjectionWorkers.get(system)
-    .moveIn(
-        offsets,
-        rows,
-        Row::item,
-        (row, key) ->
-            sharding
-                .entityRefOnce(Item.TYPE, row.item(), key)
-                .<Done>ask(replyTo -> new Item.SetTotal(row.total(), replyTo), TIMEOUT));
+    return ProjectionWorkers.get(system)
+        .moveIn(
+            offsets,
+            rows,
+            Row::item,
+            (row, key) ->
+                sharding
+                    .entityRefOnce(Item.TYPE, row.item(), key)
+                    .<Done>ask(replyTo -> new Item.SetTotal(row.total(), replyTo), TIMEOUT));
   }
 
   private static void startTotals(ActorSystem<?> system, ProjectionId id) {
@@ -241,7 +241,11 @@ return ProjectionWorkers.get(system)
                     .entityRefOnce(Item.TYPE, it.event().item(), EventKeys.of(id.name(), it))
                     .ask(replyTo -> new Item.Count(it.event().quantity(), replyTo), TIMEOUT));
     ProjectionWorkers.get(system)
-        .init(id.name(), 1, number -> ReplicatedProjection.atLeastOnce(id, Seen.tagged(system, "tea"), () -> count));
+        .init(
+            id.name(),
+            1,
+            number ->
+                ReplicatedProjection.atLeastOnce(id, Seen.tagged(system, "tea"), () -> count));
   }
 
   @Test

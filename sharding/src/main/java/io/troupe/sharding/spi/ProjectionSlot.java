@@ -1,21 +1,21 @@
 package io.troupe.sharding.spi;
 
-import java.util.function.UnaryOperator;
-import io.troupe.sharding.internal.proto.projection.Import;
-import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.Slot;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.projection.Feed;
+import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Position;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The stored offset and pause of one name and key of a projection. Results complete on an internal
@@ -160,7 +160,10 @@ public final class ProjectionSlot {
             it ->
                 hasMovedIn(it)
                     ? it
-                    : restarted(it, offset).toBuilder().clearImportStep().setHasMovedIn(true).build()));
+                    : restarted(it, offset).toBuilder()
+                        .clearImportStep()
+                        .setHasMovedIn(true)
+                        .build()));
   }
 
   private Position restarted(Position position, Object offset) {

@@ -34,7 +34,14 @@ public final class CopyCommand implements Callable<Integer> {
   private static final String NO_JOURNAL = "-";
 
   private static final List<String> ONLY_WITH_FROM =
-      List.of("--read-journal", "--tag", "--no-tags", "--ids", "--changes", "--follow");
+      List.of(
+          "--read-journal",
+          "--tag",
+          "--no-tags",
+          "--ids",
+          "--leave-unlisted-ids",
+          "--changes",
+          "--follow");
   private static final List<String> NOT_WITH_FROM =
       List.of("--journal", "--leave-sends-and-timers");
 
@@ -94,8 +101,13 @@ public final class CopyCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "With --from: a file on this machine with persistence ids that the source does not list,"
-              + " one on each line.")
+              + " one on each line or in a column of a table.")
   private @Nullable Path idFile;
+
+  @Option(
+      names = "--leave-unlisted-ids",
+      description = "With --from: copy without --ids, although the source is known to hide ids.")
+  private boolean leavesUnlistedIds;
 
   @Option(
       names = "--changes",
@@ -153,6 +165,9 @@ public final class CopyCommand implements Callable<Integer> {
     }
     if (hasNoTags || !tags.isEmpty()) {
       body.put("tags", tags);
+    }
+    if (leavesUnlistedIds) {
+      body.put("leaveUnlistedIds", true);
     }
     List<String> ids = idFile == null ? List.of() : IdFile.read(idFile);
     CopyRounds rounds = new CopyRounds(connection.client(), body, ids, out);

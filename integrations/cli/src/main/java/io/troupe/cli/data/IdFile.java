@@ -1,10 +1,5 @@
 package io.troupe.cli.data;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.Locale;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,7 +11,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads a file of ids, as editors, spreadsheets, {@code psql} and {@code cqlsh} save it. The file

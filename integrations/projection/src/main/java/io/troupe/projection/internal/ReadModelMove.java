@@ -1,21 +1,22 @@
 package io.troupe.projection.internal;
 
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.projection.ProjectionId;
-import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.Done;
-import java.util.stream.Collectors;
-import java.util.function.Supplier;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import java.util.UUID;
-import java.util.Map;
-import java.util.List;
-import io.troupe.sharding.spi.StoredProjections;
-import io.troupe.sharding.spi.ProjectionSlot;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.spi.ProjectionSlot;
+import io.troupe.sharding.spi.StoredProjections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Moves the rows of a read model, and then the offsets of its workers. No offset is stored before
@@ -30,7 +31,8 @@ public final class ReadModelMove {
   private final List<Worker> workers;
   private final String hashOfOffsets;
 
-  public ReadModelMove(ActorSystem<?> system, StoredProjections store, Map<ProjectionId, ?> offsets) {
+  public ReadModelMove(
+      ActorSystem<?> system, StoredProjections store, Map<ProjectionId, ?> offsets) {
     if (offsets.isEmpty()) {
       throw new IllegalArgumentException("no offset is given: give one for each worker");
     }

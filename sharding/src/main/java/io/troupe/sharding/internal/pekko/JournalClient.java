@@ -103,6 +103,7 @@ public final class JournalClient {
     PersistentEnvelope write = AtomicWrite.apply(CollectionConverters.asScala(events).toList());
     int[] left = {events.size() + 1}; // one answer for the request, and one for each event
     return ask(
+        Optional.empty(),
         self ->
             new JournalProtocol.WriteMessages(
                 CollectionConverters.asScala(List.of(write)).toList(), self, 0),
@@ -122,7 +123,14 @@ public final class JournalClient {
   /** Replays events between inclusive bounds, and returns the highest sequence number. */
   public CompletionStage<Long> replay(
       String id, long from, long to, Consumer<PersistentRepr> each) {
+    return replay(id, from, to, Optional.empty(), each);
+  }
+
+  /** Replays events, in the name of an actor if one is given. That actor gets no message. */
+  public CompletionStage<Long> replay(
+      String id, long from, long to, Optional<ActorRef> sender, Consumer<PersistentRepr> each) {
     return ask(
+        sender,
         self -> new JournalProtocol.ReplayMessages(from, to, Long.MAX_VALUE, id, self),
         answer -> {
           if (answer instanceof JournalProtocol.RecoverySuccess end) {
@@ -181,6 +189,7 @@ public final class JournalClient {
 
   public CompletionStage<Done> deleteTo(String id, long to) {
     return ask(
+        Optional.empty(),
         self -> new JournalProtocol.DeleteMessagesTo(id, to, self),
         answer -> {
           if (answer instanceof DeleteMessagesFailure failed) {
@@ -188,6 +197,11 @@ public final class JournalClient {
           }
           return Optional.of(Done.getInstance());
         });
+  }
+
+  /** Starts an actor that does nothing, which a journal can watch. The caller stops it. */
+  public ActorRef newIdleActor() {
+    return system.systemActorOf(Props.empty(), "troupe-copy-" + REQUESTS.incrementAndGet());
   }
 
   private IllegalStateException failure(Throwable cause) {
@@ -198,13 +212,15 @@ public final class JournalClient {
    * @param onAnswer returns the result once it has the last answer
    */
   private <T> CompletionStage<T> ask(
-      Function<ActorRef, Object> request, Function<Object, Optional<T>> onAnswer) {
+      Optional<ActorRef> sender,
+      Function<ActorRef, Object> request,
+      Function<Object, Optional<T>> onAnswer) {
     CompletableFuture<T> result = new CompletableFuture<>();
     ActorRef receiver =
         system.systemActorOf(
             Props.create(AbstractActor.class, () -> new Receiver<>(onAnswer, result)),
             "troupe-copy-" + REQUESTS.incrementAndGet());
-    journal.tell(request.apply(receiver), receiver);
+    journal.tell(request.apply(receiver), sender.orElse(receiver));
     return result;
   }
 

@@ -118,6 +118,7 @@ public final class CopyRoutes {
             "tags",
             "ids",
             "idList",
+            "leaveUnlistedIds",
             "changes");
     CopySource source = sourceOf(body);
     if (source.journal().isEmpty() && source.stateStore().isEmpty()) {
@@ -145,6 +146,7 @@ public final class CopyRoutes {
     source = body.optionalText("stateStore").map(source::withStateStore).orElse(source);
     source = body.optionalText("readJournal").map(source::withReadJournal).orElse(source);
     source = body.optionalTexts("tags").map(source::withTags).orElse(source);
+    source = body.flag("leaveUnlistedIds") ? source.leavingUnlistedIds() : source;
     return body.flag("changes") ? source.onlyChanges() : source;
   }
 

@@ -23,12 +23,14 @@ import io.troupe.sharding.internal.data.copy.store.CopyNotes;
 import io.troupe.sharding.internal.data.copy.store.StoreDestination;
 import io.troupe.sharding.internal.data.copy.store.StoreRecords;
 import io.troupe.sharding.internal.data.copy.store.StoreRows;
+import io.troupe.sharding.internal.data.copy.store.UnmatchedIds;
 import io.troupe.sharding.internal.data.copy.to.DestinationIndex;
 import io.troupe.sharding.internal.data.copy.to.PluginDestination;
 import io.troupe.sharding.internal.data.copy.to.RowsLeftBehind;
 import io.troupe.sharding.internal.data.export.ExportReader;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
+import io.troupe.sharding.internal.data.source.KnownJournal;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.data.source.QueryIndex;
 import io.troupe.sharding.internal.data.source.SourceIndex;
@@ -124,6 +126,7 @@ public final class Copies {
     Shards shards = reader.shards();
     Blocking.await(shards.all().get(0).awaitCopies());
     try (SourceIndex index = SourceIndex.of(system, source)) {
+      KnownJournal.requireAllIds(system, source);
       if (!index.knowsTags() && source.tags().isEmpty()) {
         throw new Refusal(
             "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
@@ -134,6 +137,7 @@ public final class Copies {
               .journal()
               .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
       Copied copied = copyFrom(source, index, events, shards, job);
+      copied = UnmatchedIds.addTo(copied, source.ids(), new StoreRecords(shards));
       return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
     }
   }
@@ -215,9 +219,10 @@ public final class Copies {
       throws IOException {
     StoreContract.COPIES.require(system);
     StoreRecords records = new StoreRecords(reader.shards());
-    PluginDestination destination = new PluginDestination(system, plugins, records);
-    return reader.onLatestCut(
-        () -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+    try (PluginDestination destination = new PluginDestination(system, plugins, records)) {
+      return reader.onLatestCut(
+          () -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+    }
   }
 
   private Copied copyTo(

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.data.export;
 
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.troupe.persistence.FileAccess;
@@ -15,6 +14,7 @@ import io.troupe.sharding.internal.data.backup.cut.Cut;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.rows.CommandKey;

@@ -18,13 +18,17 @@ public final class BlockingStreams {
 
   /** Fails if the stream is silent for {@link OtherPlugins#TIMEOUT}. */
   public static <T> void forEach(ActorSystem system, Source<T, ?> source, Consumer<T> each) {
+    forEach(system, source, OtherPlugins.TIMEOUT, each);
+  }
+
+  static <T> void forEach(
+      ActorSystem system, Source<T, ?> source, Duration maxSilence, Consumer<T> each) {
     SinkQueueWithCancel<List<T>> queue =
         source.groupedWithin(ELEMENTS_AT_ONCE, Duration.ofSeconds(1)).runWith(Sink.queue(), system);
     try {
       Optional<List<T>> next;
       do {
-        next =
-            Blocking.await(queue.pull(), OtherPlugins.TIMEOUT, "a query of the source is silent");
+        next = Blocking.await(queue.pull(), maxSilence, "a query of the source is silent");
         next.ifPresent(some -> some.forEach(each));
       } while (next.isPresent());
     } finally {

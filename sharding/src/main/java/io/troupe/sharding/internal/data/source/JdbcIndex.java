@@ -201,6 +201,13 @@ final class JdbcIndex implements SourceIndex {
   }
 
   @Override
+  public Map<String, Offset> scanAll(Map<String, Offset> after, EventListener each) {
+    return journal().isEmpty()
+        ? others.scanAll(after, each)
+        : SourceIndex.super.scanAll(after, each);
+  }
+
+  @Override
   public List<String> warnings() {
     return others.warnings();
   }

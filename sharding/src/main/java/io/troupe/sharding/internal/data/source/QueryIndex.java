@@ -2,27 +2,44 @@ package io.troupe.sharding.internal.data.source;
 
 import com.typesafe.config.Config;
 import io.troupe.sharding.CopySource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.TimeBasedUUID;
 import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.DurableStateStorePagedPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.DurableStateStoreQuery;
 import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /** The index that Pekko's queries give: it knows only the tags that the user names. */
 public final class QueryIndex implements SourceIndex {
   private static final int IDS_IN_PAGE = 10_000;
   private static final String FIX = "name them with --ids (CopySource.withIds)";
+
+  private static final int QUERIES_MADE_AT_ONCE = 512;
+  private static final int QUERIES_RUN_AT_ONCE = 16;
+
+  /** An event that a query by tag gives later than this is found only by a scan of all events. */
+  private static final Duration MAX_DELAY_OF_TAG = Duration.ofMinutes(10);
+
+  private record Found(String id, long number, String tag, Offset offset) {}
 
   private final ActorSystem system;
   private final CopySource source;
@@ -56,7 +73,10 @@ public final class QueryIndex implements SourceIndex {
 
   @Override
   public void listEvents(ObjLongConsumer<String> each) {
-    Optional<CurrentPersistenceIdsQuery> ids = query(CurrentPersistenceIdsQuery.class);
+    Optional<CurrentPersistenceIdsQuery> ids =
+        source.journal().filter(id -> KnownJournal.keepsNoIds(system, id)).isPresent()
+            ? Optional.empty()
+            : query(CurrentPersistenceIdsQuery.class);
     ids.ifPresent(
         query ->
             BlockingStreams.forEach(
@@ -69,7 +89,10 @@ public final class QueryIndex implements SourceIndex {
   }
 
   private void noteIds(String plugin, boolean isListed) {
-    if (isListed) {
+    Optional<String> hidden = KnownJournal.hiddenIds(system, plugin);
+    if (isListed && hidden.isPresent()) {
+      warnings.add(hidden.get() + ": those that are not named may stay behind");
+    } else if (isListed) {
       warnings.add(
           "%s may not list ids whose events or state are deleted, and that have a snapshot: %s"
               .formatted(plugin, FIX));
@@ -156,15 +179,57 @@ public final class QueryIndex implements SourceIndex {
 
   @Override
   public Offset scan(String tag, Offset after, EventListener each) {
-    Offset[] last = {after};
-    BlockingStreams.forEach(
-        system,
-        query(CurrentEventsByTagQuery.class).orElseThrow().currentEventsByTag(tag, after),
-        event -> {
-          each.found(event.persistenceId(), event.sequenceNr(), tag, event.offset());
-          last[0] = event.offset();
-        });
-    return last[0];
+    return scanAll(Map.of(tag, after), each).getOrDefault(tag, after);
+  }
+
+  /**
+   * A query of Cassandra ends some seconds after it was made, whenever it runs. So many queries are
+   * made at once and share that wait, while few run at once and hold pages in memory.
+   */
+  @Override
+  public Map<String, Offset> scanAll(Map<String, Offset> after, EventListener each) {
+    Instant settled = Instant.now().minus(MAX_DELAY_OF_TAG);
+    Map<String, Offset> ends = new HashMap<>(after);
+    List<String> tags = List.copyOf(after.keySet());
+    for (int from = 0; from < tags.size(); from += QUERIES_MADE_AT_ONCE) {
+      List<Source<Found, NotUsed>> queries =
+          tags.stream()
+              .skip(from)
+              .limit(QUERIES_MADE_AT_ONCE)
+              .map(tag -> eventsOf(tag, Objects.requireNonNull(after.get(tag))))
+              .toList();
+      BlockingStreams.forEach(
+          system,
+          Source.from(queries).flatMapMerge(QUERIES_RUN_AT_ONCE, query -> query),
+          OtherPlugins.TIMEOUT.multipliedBy(queries.size()),
+          event -> {
+            each.found(event.id(), event.number(), event.tag(), event.offset());
+            ends.put(event.tag(), event.offset());
+          });
+    }
+    ends.values().forEach(this::warnIfUnknown);
+    if (!ends.isEmpty() && KnownJournal.CASSANDRA.is(system, source.journal().orElseThrow())) {
+      // It asks for each hour after an offset, so a tag without events must move on, too.
+      ends.replaceAll((tag, end) -> TimeOffsets.notBefore(end, settled));
+    }
+    return ends;
+  }
+
+  private Source<Found, NotUsed> eventsOf(String tag, Offset after) {
+    return query(CurrentEventsByTagQuery.class)
+        .orElseThrow()
+        .currentEventsByTag(tag, after)
+        .map(event -> new Found(event.persistenceId(), event.sequenceNr(), tag, event.offset()));
+  }
+
+  private void warnIfUnknown(Offset end) {
+    if (!(end instanceof Sequence || end instanceof TimeBasedUUID || end == Offset.noOffset())) {
+      warnings.add(
+          ("%s has offsets of %s, which Troupe cannot translate. Events of different ids may lose"
+                  + " their order. Give each projection the offset of its tag's last event in"
+                  + " Troupe, after the last copy and before any entity writes")
+              .formatted(source.journal().orElseThrow(), end.getClass()));
+    }
   }
 
   @Override

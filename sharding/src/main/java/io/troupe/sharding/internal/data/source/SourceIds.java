@@ -12,6 +12,7 @@ public final class SourceIds {
   /** Blocks, gives each id at least once, and returns sentences that say what may be missing. */
   public static List<String> list(ActorSystem system, CopySource source, Consumer<String> each) {
     try (SourceIndex index = SourceIndex.of(system, source)) {
+      KnownJournal.requireAllIds(system, source);
       source.ids().forEach(each);
       index.listEvents((id, highest) -> each.accept(id));
       index.listSnapshots(each);

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.data.source;
 
 import io.troupe.sharding.CopySource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.ActorSystem;
@@ -66,6 +68,13 @@ public interface SourceIndex extends AutoCloseable {
    * @return an offset up to which no further event will turn up
    */
   Offset scan(String feed, Offset after, EventListener each);
+
+  /** Scans several feeds, each in its order, and returns what each scan returns. */
+  default Map<String, Offset> scanAll(Map<String, Offset> after, EventListener each) {
+    Map<String, Offset> ends = new HashMap<>();
+    after.forEach((feed, start) -> ends.put(feed, scan(feed, start, each)));
+    return ends;
+  }
 
   /** Returns sentences that say what the listings so far may have missed. */
   List<String> warnings();

@@ -1,15 +1,5 @@
 package io.troupe.sharding.internal.data.export;
 
-import org.junit.jupiter.api.Tag;
-import io.troupe.testkit.multijvm.Waiting;
-import io.troupe.sharding.internal.data.copy.Copies;
-import io.troupe.sharding.internal.admin.job.JobKind;
-import io.troupe.sharding.internal.admin.job.Job;
-import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.Progress;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import static io.troupe.sharding.internal.data.export.TestStore.JOURNAL;
 import static io.troupe.sharding.internal.data.export.TestStore.await;
 import static io.troupe.sharding.internal.data.export.TestStore.done;
@@ -18,22 +8,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.leveldb.LeveldbReadJournal;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.Rehearsal;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.data.copy.Copies;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.SnapshotClient;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.internal.EventSourcedRememberEntitiesShardStore.EntitiesStarted;
 import org.apache.pekko.cluster.sharding.internal.EventSourcedRememberEntitiesShardStore.EntitiesStopped;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -47,8 +48,11 @@ import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The source is the embedded plugins, known by their queries. Each test has ids of its own. */
@@ -76,6 +80,8 @@ class CopyFromPluginsTest {
             directory,
             """
             troupe.persistence.leveldb { journal.dir = "%1$s/journal", snapshot-store.dir = "%1$s/snapshots" }
+            dynamodb.class = org.apache.pekko.persistence.dynamodb.journal.DynamoDBJournal
+            mongodb.class = pekko.contrib.persistence.mongodb.MongoJournal
             troupe.sharding.max-object-bytes = 1MiB
             troupe.sharding.journal { %2$s }
             troupe.persistence.leveldb.journal { %2$s }
@@ -240,7 +246,6 @@ class CopyFromPluginsTest {
               throw new IllegalStateException("interrupted");
             }
           };
-      await(shards.of(small).awaitMoves());
       Job job = new Job(JobKind.COPY, "copy", interrupting, Runnable::run);
       assertThat(job.call(() -> new Copies(first.kit().system()).copyFrom(source, job)))
           .isInstanceOf(AdminResult.Unknown.class);
@@ -366,5 +371,77 @@ class CopyFromPluginsTest {
         .contains("name a journal");
     assertThat(refusal(store.admin().copyFrom(SOURCE.withJournal(JOURNAL), it -> {})))
         .contains("this store itself");
+  }
+
+  @Test
+  void each_named_id_that_matches_nothing_is_listed() {
+    write("Named|a", 1, 1);
+
+    Copied copied = copy(SOURCE.withIds(List.of("Named|a", "Named|b", "bare")));
+
+    assertThat(copied.refused()).doesNotContainKey("Named|a").containsKeys("Named|b", "bare");
+    assertThat(copied.refused().get("bare")).contains("matches nothing", "TYPE|ID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dynamodb, its event 1 exists", "mongodb, it has an event"})
+  void a_journal_that_hides_ids_needs_a_list_or_leave_to_go_without(String journal, String limit) {
+    CopySource source =
+        CopySource.empty()
+            .withJournal(journal)
+            .withReadJournal(LeveldbReadJournal.IDENTIFIER)
+            .withTags(Set.of());
+    Rehearsal rehearsal = Rehearsal.of(source).withType("Hidden", id -> Behaviors.empty());
+    String hidden = "Hidden|" + journal;
+    store.write(journal, hidden, 1, "e");
+
+    assertThat(refusal(store.admin().copyFrom(source, it -> {})))
+        .contains(limit, "--ids", "--leave-unlisted-ids");
+    assertThat(await(store.admin().rehearse(rehearsal, it -> {})))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains(limit);
+    assertThat(copy(source.leavingUnlistedIds()).warnings()).anyMatch(it -> it.contains(limit));
+    assertThat(store.replay(JOURNAL, hidden)).isEmpty();
+    copy(source.withIds(List.of(hidden)));
+    assertThat(store.replay(JOURNAL, hidden)).containsExactly("1:e");
+  }
+
+  @Test
+  void an_event_that_the_source_stores_without_a_serializer_is_refused_with_the_remedy() {
+    store.write("mongodb", "Document|a", 1, new Object());
+    CopySource source = CopySource.empty().withJournal("mongodb").withTags(Set.of());
+
+    assertThat(copy(source.withIds(List.of("Document|a"))).refused().get("Document|a"))
+        .contains("BSON", "serialization-bindings");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_round_of_changes_finds_events_without_a_tag_and_the_tags_of_late_events(
+      @TempDir Path directory) {
+    String settings = "%s.dir = \"%s\"".formatted(OLD, directory.resolve("old"));
+    CopySource changes = CopySource.empty().withJournal(OLD).withTags(Set.of("all")).onlyChanges();
+    try (TestStore own = new TestStore(directory, settings)) {
+      own.write(OLD, "known", 1, "e", "all");
+      own.write(OLD, "resting", 1, "e", "all");
+      Consumer<Progress> writing =
+          progress -> {
+            if (progress.step().equals("reading ids") && progress.done() == 0) {
+              own.write(OLD, "known", 2, "after the scan", "all");
+            }
+          };
+      done(own.admin().copyFrom(changes, writing));
+      assertThat(own.tagged(ReplicatedReadJournal.IDENTIFIER, "all"))
+          .containsExactly("known:1", "resting:1", "known:2");
+      done(own.admin().copyFrom(changes, progress -> {}));
+      own.write(OLD, "known", 3, "no tag");
+      own.write(OLD, "new", 1, "no tag");
+
+      Copied copied = done(own.admin().copyFrom(changes, progress -> {}));
+
+      assertThat(copied.events()).isEqualTo(2);
+      assertThat(copied.ids()).as("ids that were read").isEqualTo(2);
+    }
   }
 }

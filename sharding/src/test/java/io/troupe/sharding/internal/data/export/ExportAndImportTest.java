@@ -265,8 +265,7 @@ class ExportAndImportTest {
     List<String> written = store.tagged(ReplicatedReadJournal.IDENTIFIER, "Long");
     assertThat(written).isEqualTo(inTurns("Long").subList(0, written.size()));
     assertThat(done(store.admin().importFrom(in, UNSEEN)).events()).isBetween(1L, 599L);
-    assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "Long"))
-        .isEqualTo(inTurns("Long"));
+    assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "Long")).isEqualTo(inTurns("Long"));
   }
 
   @Test

@@ -1,14 +1,14 @@
 package io.troupe.sharding.internal.data.export;
 
-import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.node.StoreNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JournalClient;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

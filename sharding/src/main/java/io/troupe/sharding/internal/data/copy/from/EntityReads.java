@@ -8,8 +8,8 @@ import io.troupe.sharding.internal.data.copy.core.EventPages;
 import io.troupe.sharding.internal.data.copy.core.PluginCalls;
 import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.data.copy.core.Spool;
-import io.troupe.sharding.internal.data.copy.core.StoredObjects;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
+import io.troupe.sharding.internal.data.source.TimeOffsets;
 import io.troupe.sharding.internal.pekko.SnapshotClient;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
@@ -26,6 +26,7 @@ import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -98,6 +99,11 @@ public final class EntityReads {
         () -> probe(wanted.getId()));
   }
 
+  /** Returns the highest sequence number of an id in the journal. */
+  long highest(String id) {
+    return calls.run(isRepeated -> Objects.requireNonNull(journal).highest(id), () -> probe(id));
+  }
+
   /** Throws unless all plugins answer. */
   private void probe(String id) {
     Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
@@ -163,12 +169,12 @@ public final class EntityReads {
 
   private EventRecord record(PersistentRepr stored, boolean isOrderedByTime) {
     String what = "event " + stored.sequenceNr();
-    Event event = StoredObjects.orRefuse(what, () -> events.encode(stored));
+    Event event = orRefuse(what, () -> events.encode(stored));
     requireSize(what, stored.persistenceId() + stored.writerUuid(), event.getSerializedSize());
     return EventRecord.newBuilder()
         .setEvent(event)
         .setWriter(Objects.requireNonNullElse(stored.writerUuid(), ""))
-        .setOffset(isOrderedByTime ? stored.timestamp() : 0)
+        .setOffset(isOrderedByTime ? stored.timestamp() * TimeOffsets.TICKS_IN_MILLI : 0)
         .build();
   }
 
@@ -241,6 +247,19 @@ public final class EntityReads {
   }
 
   private Serialized serialize(String what, Object object) {
-    return StoredObjects.orRefuse(what, () -> payloads.serialize(object));
+    return orRefuse(what, () -> payloads.serialize(object));
+  }
+
+  /** A plugin may store some classes without a serializer, as MongoDB's does with BSON. */
+  private static <T> T orRefuse(String what, Supplier<T> serializing) {
+    try {
+      return serializing.get();
+    } catch (Exception e) {
+      throw new RefusedIdException(
+          ("this node cannot serialize its %s: %s. Troupe stores bytes, also where the source"
+               + " stores documents such as BSON: see to a serializer for the class in"
+               + " pekko.actor.serialization-bindings")
+              .formatted(what, e));
+    }
   }
 }

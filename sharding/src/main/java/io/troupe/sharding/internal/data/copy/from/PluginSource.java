@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.data.copy.core.Staging;
 import io.troupe.sharding.internal.data.copy.store.CopyNotes;
 import io.troupe.sharding.internal.data.copy.store.StoreRecords;
 import io.troupe.sharding.internal.data.source.SourceIndex;
+import io.troupe.sharding.internal.data.source.TimeOffsets;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import java.io.IOException;
@@ -20,14 +21,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 
 /**
- * Stages what other plugins hold, in three steps. It lists the ids, and notes up to which offsets
- * the source's events are there already. It reads each id. It then scans the events for their tags
- * and their order: that comes last, so that it finds each event that was read.
+ * Stages what other plugins hold. It lists the ids, scans the events for their tags and their
+ * order, and reads each id. If it has read an event that the scan may not have seen, it scans
+ * again.
+ *
+ * <p>Queries by tag do not give the events without a tag. So before such a scan, each id is asked
+ * for its highest number. That number tells which ids have changed, and which events the scan saw.
  */
 public final class PluginSource {
   private final CopySource source;
@@ -43,6 +48,10 @@ public final class PluginSource {
   /** Whether an id lacks events that the scan of what is new would not find. */
   private final AtomicBoolean needsWholeScan = new AtomicBoolean();
 
+  /** Whether an event was read that may be newer than the first scan. */
+  private final AtomicBoolean needsSecondScan = new AtomicBoolean();
+
+  private boolean isByTags;
   private boolean isWhole = true;
   private boolean isOrderedByTime = true;
   private long listedIds;
@@ -79,6 +88,11 @@ public final class PluginSource {
     feeds.forEach(feed -> starts.put(feed, isWhole ? Offset.noOffset() : notes.completeTo(feed)));
     try (StagedIds listed = staging.newIds();
         OrderedTasks tasks = new OrderedTasks()) {
+      isByTags = !feeds.isEmpty() && !feeds.contains(SourceIndex.ALL_EVENTS);
+      needsSecondScan.set(!isByTags);
+      if (isByTags) {
+        listHighestNumbers(listed, tasks);
+      }
       boolean listsSnapshots = list(listed, starts);
       Counter done = new Counter(job::report, "reading ids", 0);
       listed.drain(
@@ -91,13 +105,63 @@ public final class PluginSource {
       tasks.awaitAll();
     }
     Counter scanned = new Counter(job::report, "reading tags", 0);
-    starts.forEach(
-        (feed, start) -> scanTags(feed, needsWholeScan.get() ? Offset.noOffset() : start, scanned));
+    if (needsWholeScan.get()) {
+      starts.replaceAll((feed, start) -> Offset.noOffset());
+    }
+    if (needsWholeScan.get() || needsSecondScan.get()) {
+      index.scanAll(
+          starts,
+          (id, number, tag, offset) -> {
+            scanned.count();
+            stageRow(id, number, tag, offset);
+          });
+    }
     warnings.addAll(index.warnings());
     return warnings;
   }
 
-  /** Returns whether the ids with snapshots are among the listed ones. */
+  /** Lists the ids with their highest numbers: all ids, or those whose numbers have changed. */
+  private void listHighestNumbers(StagedIds listed, OrderedTasks tasks) throws IOException {
+    try (StagedIds all = staging.newIds()) {
+      Consumer<String> add =
+          id -> {
+            if (isFit(id)) {
+              all.add(StagedId.newBuilder().setId(id).setHasEventsInSource(true));
+            }
+          };
+      source.ids().forEach(add);
+      index.listEvents((id, highest) -> add.accept(id));
+      if (listedIds > 0) {
+        store.listEvents(id -> all.add(StagedId.newBuilder().setId(id)));
+      }
+      Counter done = new Counter(job::report, "reading sequence numbers", 0);
+      all.drain(
+          found -> {
+            tasks.add(
+                List.of(),
+                0,
+                () ->
+                    refusals.unlessRefused(found.getId(), () -> listHighestNumber(found, listed)));
+            done.count();
+          });
+      tasks.awaitAll();
+    }
+  }
+
+  private void listHighestNumber(StagedId.Builder found, StagedIds listed) {
+    long highest = reads.highest(found.getId());
+    if (isWhole) {
+      listed.add(found.setHighestBeforeScan(highest));
+    } else if (highest > store.describe(found.getId()).getNewest()) {
+      listed.add(found.setHighestBeforeScan(highest).setHasEventsInSource(true));
+    }
+  }
+
+  /**
+   * Returns whether the ids with snapshots are among the listed ones.
+   *
+   * @param starts of the first scan; they are changed into those of the second
+   */
   private boolean list(StagedIds listed, Map<String, Offset> starts) {
     Counter count = new Counter(job::report, "listing ids", 0);
     BiConsumer<String, UnaryOperator<StagedId.Builder>> add =
@@ -111,22 +175,25 @@ public final class PluginSource {
       add.accept(id, it -> it.setHasEventsInSource(true).setHasSnapshotInSource(true));
       add.accept(id, it -> it.setHasStateInSource(true));
     }
-    starts.forEach(
-        (feed, start) ->
-            notes.noteCompleteTo(
-                feed,
-                index.scan(
-                    feed,
-                    start,
-                    (id, number, tag, offset) -> {
-                      notes.noteEvent(tag, offset);
-                      isOrderedByTime = !(offset instanceof Sequence);
-                      if (isWhole && feed.equals(SourceIndex.ALL_EVENTS)) {
-                        count.count();
-                      } else {
-                        add.accept(id, it -> it.setHasEventsInSource(true).addChanged(number));
-                      }
-                    })));
+    Map<String, Offset> ends =
+        index.scanAll(
+            starts,
+            (id, number, tag, offset) -> {
+              notes.noteEvent(tag, offset);
+              isOrderedByTime = !(offset instanceof Sequence);
+              if (isWhole && !isByTags) {
+                count.count();
+              } else {
+                add.accept(id, it -> it.setHasEventsInSource(true).addChanged(number));
+              }
+              if (isByTags) {
+                stageRow(id, number, tag, offset);
+              }
+            });
+    ends.forEach(notes::noteCompleteTo);
+    if (isByTags) {
+      starts.putAll(ends);
+    }
     long beforeStates = listedIds;
     index.listStates(
         (id, tag, timestamp) ->
@@ -135,10 +202,12 @@ public final class PluginSource {
                 it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp)));
     boolean hasStates = listedIds > beforeStates || !source.ids().isEmpty();
     boolean listsSnapshots = false;
-    if (isWhole) {
+    if (isWhole && !isByTags) {
       index.listEvents(
           (id, highest) ->
               add.accept(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
+    }
+    if (isWhole) {
       listsSnapshots =
           index.listSnapshots(id -> add.accept(id, it -> it.setHasSnapshotInSource(true)));
     }
@@ -197,30 +266,31 @@ public final class PluginSource {
             : 0;
     StagedId.Builder staged = reads.read(wanted, stored, isOrderedByTime);
     long firstMissing = Math.max(stored, staged.getHistory().getDeletedTo()) + 1;
+    long highest = staged.getHistory().getHighest();
+    long scannedTo = isByTags ? wanted.getHighestBeforeScan() : highest;
     if (!isWhole
-        && firstMissing <= staged.getHistory().getHighest()
+        && (firstMissing <= scannedTo || wanted.getChangedCount() > 0)
+        && firstMissing <= highest
         && wanted.getChangedList().stream().allMatch(number -> number > firstMissing)) {
       needsWholeScan.set(true);
+    }
+    if (highest > Math.max(stored, scannedTo)) {
+      needsSecondScan.set(true);
     }
     staging.ids().add(staged.clearChanged());
   }
 
-  private void scanTags(String feed, Offset after, Counter scanned) {
-    index.scan(
-        feed,
-        after,
-        (id, number, tag, offset) -> {
-          scanned.count();
-          if (!refusals.has(id)) {
-            staging
-                .ids()
-                .add(
-                    StagedId.newBuilder()
-                        .setId(id)
-                        .addRowNumbers(number)
-                        .addRowOrders(offset instanceof Sequence it ? Math.max(0, it.value()) : 0)
-                        .addRowTags(tag));
-          }
-        });
+  private void stageRow(String id, long number, String tag, Offset offset) {
+    long order = offset instanceof Sequence it ? it.value() : TimeOffsets.ticksOf(offset);
+    if (!refusals.has(id)) {
+      staging
+          .ids()
+          .add(
+              StagedId.newBuilder()
+                  .setId(id)
+                  .addRowNumbers(number)
+                  .addRowOrders(Math.max(0, order))
+                  .addRowTags(tag));
+    }
   }
 }

@@ -1,20 +1,20 @@
 package io.troupe.sharding.internal.data.copy.store;
 
-import troupe.shaded.protobuf.ByteString;
-import java.util.stream.IntStream;
-import java.util.function.LongSupplier;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.nio.LongBuffer;
-import java.nio.ByteBuffer;
-import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.proto.store.Serialized;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.ChangeState;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.ChangeState;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * The times of the events that a copy is writing. The plan is stored before the events. If the copy
@@ -112,8 +112,13 @@ final class BatchPlan {
 
   /** The state has no timestamp, as that would move the offsets of its shard beyond the plan. */
   private void write(ChangeState.Builder change) {
-    change.setPersistenceId(OwnStates.COPY_PLAN).setRevision(++revision).setChange(run.newRequest());
-    if (store.tryWrite(OwnStates.COPY_PLAN, Command.newBuilder().setChangeState(change)).hasRefused()) {
+    change
+        .setPersistenceId(OwnStates.COPY_PLAN)
+        .setRevision(++revision)
+        .setChange(run.newRequest());
+    if (store
+        .tryWrite(OwnStates.COPY_PLAN, Command.newBuilder().setChangeState(change))
+        .hasRefused()) {
       throw new IllegalStateException("another node has run a copy at the same time");
     }
     isStored = change.hasState();

@@ -1,11 +1,9 @@
 package io.troupe.sharding.internal.data.copy.store;
 
-import java.util.concurrent.atomic.LongAccumulator;
-import io.troupe.sharding.internal.data.copy.core.Entity;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.data.copy.core.Destination;
+import io.troupe.sharding.internal.data.copy.core.Entity;
 import io.troupe.sharding.internal.data.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.data.copy.core.Refusals;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -17,10 +15,12 @@ import io.troupe.sharding.internal.proto.store.CopyEvents;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 
 /**

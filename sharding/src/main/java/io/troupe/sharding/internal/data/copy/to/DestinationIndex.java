@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.slf4j.Logger;
@@ -87,15 +88,12 @@ public final class DestinationIndex {
         return List.of(
             "no read journal of the destination has a query by tag, so projections get no offsets");
       }
-      for (String feed : feeds) {
-        index.scan(
-            feed,
-            Offset.noOffset(),
-            (id, number, tag, offset) -> {
-              scanned.count();
-              notes.noteEvent(tag, offset);
-            });
-      }
+      index.scanAll(
+          feeds.stream().collect(Collectors.toMap(feed -> feed, feed -> Offset.noOffset())),
+          (id, number, tag, offset) -> {
+            scanned.count();
+            notes.noteEvent(tag, offset);
+          });
     } catch (CancellationException stopping) {
       throw stopping;
     } catch (RuntimeException failure) {

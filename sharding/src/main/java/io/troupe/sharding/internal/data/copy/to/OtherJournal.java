@@ -4,12 +4,14 @@ import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.data.copy.core.Entity;
 import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.data.copy.core.StoredObjects;
+import io.troupe.sharding.internal.data.source.KnownJournal;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -23,15 +25,19 @@ import org.apache.pekko.persistence.journal.Tagged;
  * journal's own must not get them: they look at the class of a payload, and {@link Tagged} hides
  * it.
  */
-final class OtherJournal {
+final class OtherJournal implements AutoCloseable {
   private static final String PLACEHOLDER = "deleted";
 
   private final JournalClient journal;
   private final StoredObjects objects;
+  private final boolean isCassandra;
+  private final StandIns standIns;
 
   OtherJournal(ActorSystem system, String pluginId, StoredObjects objects) {
     this.journal = new JournalClient(system, pluginId, OtherPlugins.TIMEOUT);
     this.objects = objects;
+    this.isCassandra = KnownJournal.CASSANDRA.is(system, pluginId);
+    this.standIns = new StandIns(journal);
     if (journal.adaptsWrites(Tagged.class)) {
       throw new IllegalArgumentException(
           "an event adapter would change all events a second time: for the copy, remove the"
@@ -75,7 +81,8 @@ final class OtherJournal {
     long number = record.getEvent().getSequenceNr();
     List<Object> wanted = replayOf(id, record);
     List<Object> found = new ArrayList<>();
-    Blocking.await(journal.replay(id, number, number, event -> found.add(event.payload())));
+    Blocking.await(
+        journal.replay(id, number, number, senderFor(id), event -> found.add(event.payload())));
     return found.size() == wanted.size()
         && IntStream.range(0, found.size())
             .allMatch(at -> objects.areSame(wanted.get(at), found.get(at)));
@@ -86,7 +93,36 @@ final class OtherJournal {
     for (EventRecord record : records) {
       events.add(withTags(objects.event(id, record), Set.copyOf(record.getEvent().getTagsList())));
     }
+    if (isCassandra && !standIns.beginWrite(id)) {
+      recoverInCassandra(id, records.get(0).getPrevious());
+    }
     write(events);
+    standIns.endWrite(id);
+  }
+
+  private Optional<ActorRef> senderFor(String id) {
+    return isCassandra ? Optional.of(standIns.of(id)) : Optional.empty();
+  }
+
+  /**
+   * Recovers an id, so that the plugin numbers the tags of its next events.
+   *
+   * @param previous the number before those events; any that the journal lacks up to it are deleted
+   */
+  private void recoverInCassandra(String id, long previous) {
+    skipInCassandra(id, previous);
+    Blocking.await(journal.replay(id, previous + 1, Long.MAX_VALUE, senderFor(id), event -> {}));
+  }
+
+  /** The plugin lists only ids that have had an event 1, and finds no event beyond a gap. */
+  private void skipInCassandra(String id, long deletedTo) {
+    long stored = deletedTo == 0 ? 0 : highest(id);
+    if (stored < deletedTo) {
+      if (stored == 0) {
+        appendPlaceholder(id, 1);
+      }
+      Blocking.await(journal.deleteTo(id, deletedTo));
+    }
   }
 
   /** A journal learns a sequence number only from an event, which {@link #finish} then deletes. */
@@ -118,6 +154,9 @@ final class OtherJournal {
   /** Deletes what is deleted here, and counts what a recovery gets. */
   void finish(History history, long replayed) {
     String id = history.getPersistenceId();
+    if (isCassandra) {
+      skipInCassandra(id, history.getDeletedTo());
+    }
     if (history.getDeletedTo() == history.getHighest() && highest(id) < history.getHighest()) {
       appendPlaceholder(id, history.getHighest());
     }
@@ -133,6 +172,7 @@ final class OtherJournal {
                 id,
                 1,
                 Long.MAX_VALUE,
+                senderFor(id),
                 event -> {
                   count[0] += event.sequenceNr() == last[0] ? 0 : 1; // an adapter may split it
                   last[0] = event.sequenceNr();
@@ -149,5 +189,10 @@ final class OtherJournal {
       throw new RefusedIdException(
           "its highest number in the journal is " + stored + " instead of " + history.getHighest());
     }
+  }
+
+  @Override
+  public void close() {
+    standIns.close();
   }
 }

@@ -23,7 +23,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /** Other plugins of Pekko Persistence as the destination of a copy. */
-public final class PluginDestination implements Destination {
+public final class PluginDestination implements Destination, AutoCloseable {
   private final StoreRecords store;
   private final PluginCalls calls = new PluginCalls();
   private final @Nullable OtherJournal journal;
@@ -139,5 +139,10 @@ public final class PluginDestination implements Destination {
         .filter(
             state -> call(entity.id(), again -> requireNonNull(states).save(entity.id(), state)))
         .ifPresent(saved -> written.states().increment());
+  }
+
+  @Override
+  public void close() {
+    Optional.ofNullable(journal).ifPresent(OtherJournal::close);
   }
 }

@@ -1,11 +1,12 @@
 package io.troupe.sharding.internal.data.copy.store;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.nio.file.Path;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class BatchPlanTest {
   @Test
