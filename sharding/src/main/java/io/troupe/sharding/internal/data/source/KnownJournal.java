@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.source;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.troupe.sharding.CopySource;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,11 +21,14 @@ public enum KnownJournal {
 
   /** Returns whether a plugin is this journal, or extends it. */
   public boolean is(ActorSystem system, String pluginId) {
-    Class<?> plugin =
-        OtherPlugins.load(
-            system, pluginId, system.settings().config().getString(pluginId + ".class"));
-    return Stream.<Class<?>>iterate(plugin, it -> it != null, Class::getSuperclass)
-        .anyMatch(it -> it.getName().equals(className));
+    try {
+      String name = system.settings().config().getString(pluginId + ".class");
+      return Stream.<Class<?>>iterate(
+              OtherPlugins.load(system, pluginId, name), it -> it != null, Class::getSuperclass)
+          .anyMatch(it -> it.getName().equals(className));
+    } catch (ConfigException | IllegalArgumentException hasNoClass) {
+      return false; // a source need not be read through a plugin
+    }
   }
 
   /** Returns whether the journal is told to keep no list of its ids. */

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.data.copy.core.EventPages;
 import io.troupe.sharding.internal.data.copy.core.PluginCalls;
 import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.data.copy.core.Spool;
+import io.troupe.sharding.internal.data.source.EventTimes;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.data.source.TimeOffsets;
 import io.troupe.sharding.internal.pekko.SnapshotClient;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -51,6 +53,7 @@ public final class EntityReads {
   private final @Nullable SnapshotClient snapshots;
   private final @Nullable DurableStateStore<Object> states;
   private final EventCodec events;
+  private final EventTimes times;
   private final PayloadCodec payloads;
   private final Spool spool;
   private final int maxObjectBytes;
@@ -70,6 +73,7 @@ public final class EntityReads {
             .orElse(null);
     this.states = source.stateStore().map(id -> OtherPlugins.stateStore(system, id)).orElse(null);
     this.events = new EventCodec(system);
+    this.times = new EventTimes(system, source);
     this.payloads = new PayloadCodec(system);
     this.spool = spool;
     this.maxObjectBytes = maxObjectBytes;
@@ -128,8 +132,13 @@ public final class EntityReads {
       }
       long from = Math.max(1, Math.min(stored, highest));
       EventPages pages = new EventPages(spool);
+      UnaryOperator<PersistentRepr> timed = times.of(id, from, highest);
       source.replay(
-          id, from, highest, Long.MAX_VALUE, event -> pages.add(record(event, isOrderedByTime)));
+          id,
+          from,
+          highest,
+          Long.MAX_VALUE,
+          event -> pages.add(record(timed.apply(event), isOrderedByTime)));
       boolean isWhole = pages.first() == 0 || (!pages.hasGap() && pages.last() == highest);
       long first = from == 1 && isWhole ? pages.first() : firstOf(id, highest);
       if (isListed && (first != 1 || pages.last() != highest)) {
@@ -257,8 +266,8 @@ public final class EntityReads {
     } catch (Exception e) {
       throw new RefusedIdException(
           ("this node cannot serialize its %s: %s. Troupe stores bytes, also where the source"
-               + " stores documents such as BSON: see to a serializer for the class in"
-               + " pekko.actor.serialization-bindings")
+                  + " stores documents such as BSON: see to a serializer for the class in"
+                  + " pekko.actor.serialization-bindings")
               .formatted(what, e));
     }
   }
