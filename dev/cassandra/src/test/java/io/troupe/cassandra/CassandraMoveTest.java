@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Rehearsal;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,8 +17,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,6 +61,25 @@ class CassandraMoveTest {
 
   private static List<String> names(List<EventEnvelope> events) {
     return events.stream().map(it -> it.persistenceId() + ":" + it.sequenceNr()).toList();
+  }
+
+  private static Behavior<String> counter(String id) {
+    return new EventSourcedBehavior<String, String, Integer>(PersistenceId.of("Cart", id)) {
+      @Override
+      public Integer emptyState() {
+        return 0;
+      }
+
+      @Override
+      public CommandHandler<String, String, Integer> commandHandler() {
+        return (count, command) -> Effect().none();
+      }
+
+      @Override
+      public EventHandler<Integer, String> eventHandler() {
+        return (count, event) -> count + 1;
+      }
+    };
   }
 
   private static void copyBack(Application app) {
@@ -100,19 +125,26 @@ class CassandraMoveTest {
         app.write(CASSANDRA, "Cart|" + at % 20, "carts");
       }
       done(app.admin().copyFrom(changes, it -> {}));
+      Rehearsal rehearsal = Rehearsal.of(SOURCE).withType("Cart", CassandraMoveTest::counter);
+      assertThat(Waiting.get(app.admin().rehearse(rehearsal, it -> {})))
+          .isInstanceOfSatisfying(
+              AdminResult.Done.class,
+              it -> assertThat(((Rehearsal.Result) it.value()).same()).isEqualTo(20));
+      app.write(
+          CASSANDRA, "Cart|1", "carts"); // its actor has lived on beside those who read its id
       app.write(CASSANDRA, "Cart|0");
       app.write(CASSANDRA, "Cart|new");
 
-      assertThat(done(app.admin().copyFrom(changes, it -> {})).events()).isEqualTo(2);
+      assertThat(done(app.admin().copyFrom(changes, it -> {})).events()).isEqualTo(3);
 
       List<EventEnvelope> there = app.tagged(CASSANDRA, "carts", Offset.noOffset());
       List<EventEnvelope> here = app.tagged(TROUPE, "carts", Offset.noOffset());
-      assertThat(names(here)).hasSize(60).isEqualTo(names(there));
+      assertThat(names(here)).hasSize(61).isEqualTo(names(there));
       assertThat(here)
           .map(EventEnvelope::timestamp)
           .isEqualTo(there.stream().map(EventEnvelope::timestamp).toList());
       app.write(TROUPE, "Cart|0", "carts");
-      assertThat(names(app.tagged(TROUPE, "carts", there.get(59).offset())))
+      assertThat(names(app.tagged(TROUPE, "carts", there.get(60).offset())))
           .containsExactly("Cart|0:5");
     }
   }

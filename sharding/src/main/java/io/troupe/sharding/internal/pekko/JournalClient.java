@@ -65,6 +65,11 @@ public final class JournalClient {
     this.adapters = Persistence.get(system).adaptersFor(pluginId, more);
   }
 
+  /** Starts a journal with further settings, unless it has started already. */
+  public static void start(ActorSystem system, String pluginId, Config more) {
+    Persistence.get(system).journalFor(pluginId, more);
+  }
+
   /** Returns whether the journal passes payloads of this class to an adapter before it writes. */
   public boolean adaptsWrites(Class<?> payload) {
     EventAdapter adapter = adapters.get(payload);

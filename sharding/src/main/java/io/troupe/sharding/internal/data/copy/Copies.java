@@ -135,6 +135,7 @@ public final class Copies {
       Optional<SourceEvents> events =
           source
               .journal()
+              .map(id -> OtherPlugins.journalToRead(system, id))
               .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
       Copied copied = copyFrom(source, index, events, shards, job);
       copied = UnmatchedIds.addTo(copied, source.ids(), new StoreRecords(shards));

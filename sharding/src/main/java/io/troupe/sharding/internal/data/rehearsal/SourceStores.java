@@ -4,6 +4,7 @@ import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
@@ -18,6 +19,7 @@ final class SourceStores implements TrialRecovery.Stores {
 
   private final ActorSystem system;
   private final CopySource source;
+  private final Optional<String> journal;
 
   SourceStores(ActorSystem system, CopySource source) {
     this.system = system;
@@ -26,12 +28,12 @@ final class SourceStores implements TrialRecovery.Stores {
       throw new IllegalArgumentException("the source has no plugin: name a journal or state store");
     }
     OtherPlugins.check(system, source);
+    this.journal = source.journal().map(id -> OtherPlugins.journalToRead(system, id));
   }
 
   @Override
   public Plugin journal(Plugin own, Plugin ownSnapshots) {
-    return new Plugin(
-        source.journal().orElseThrow(() -> lacks("journal", "withJournal")), own.config());
+    return new Plugin(journal.orElseThrow(() -> lacks("journal", "withJournal")), own.config());
   }
 
   @Override

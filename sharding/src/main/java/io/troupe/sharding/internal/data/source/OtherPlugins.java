@@ -120,7 +120,7 @@ public final class OtherPlugins {
     Config borrowed = ConfigFactory.empty();
     if (!reading.getString("class").startsWith(JdbcTables.PACKAGE)
         || DATABASE_KEYS.stream().anyMatch(writing::hasPath)) {
-      return new JournalClient(system, journal, TIMEOUT);
+      return new JournalClient(system, journalToRead(system, journal), TIMEOUT);
     }
     for (String key : List.of("slick", "use-shared-db", "tables")) {
       borrowed = borrowed.withFallback(reading.withOnlyPath(key));
@@ -131,6 +131,23 @@ public final class OtherPlugins {
     }
     String id = "troupe-copy." + readJournal;
     return new JournalClient(system, id, borrowed.withFallback(writing).atPath(id), TIMEOUT);
+  }
+
+  /**
+   * Returns the id under which a journal is read without harm to its entities on this node.
+   *
+   * <p>Cassandra's journal takes whoever reads an id for the id's actor, and then drops the tags
+   * that the real actor writes. So a second instance is started. Its id is the section above the
+   * journal's, from which the plugin takes the same settings.
+   */
+  public static String journalToRead(ActorSystem system, String journal) {
+    if (!KnownJournal.CASSANDRA.is(system, journal)) {
+      return journal;
+    }
+    String second = journal.replaceFirst("\\.journal$", "");
+    JournalClient.start(
+        system, second, system.settings().config().getConfig(journal).atPath(second));
+    return second;
   }
 
   /** Returns the id of a read journal that gives the events of a journal. */
