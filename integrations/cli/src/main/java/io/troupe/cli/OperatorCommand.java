@@ -22,6 +22,7 @@ import io.troupe.cli.store.CanStopCommand;
 import io.troupe.cli.store.DrainCommand;
 import io.troupe.cli.store.RecoverCommand;
 import io.troupe.cli.store.ReplaceCommand;
+import io.troupe.cli.store.ReplicasCommand;
 import io.troupe.cli.store.StatusCommand;
 import java.io.PrintWriter;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class OperatorCommand implements Program {
           CanStopCommand.class,
           DrainCommand.class,
           AdmitCommand.class,
+          ReplicasCommand.class,
           ReplaceCommand.class,
           RecoverCommand.class,
           EntityCommand.class,

@@ -5,6 +5,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.HostTerm;
@@ -384,8 +385,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     Placement placement = placements.get(0);
     if (!placement.moves().isEmpty()
         || placement.members().size() < all().size()
-        || placement.table().replicas().stream()
-            .anyMatch(row -> row.size() != placement.replicas())) {
+        || hasMovesAhead(placement)) {
       return "the shards do not come to rest: " + placement;
     }
     long keepers = all().stream().filter(EntitySimulation::keepsRing).count();
@@ -400,6 +400,12 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
                 "node %s has the shards %s, not %s"
                     .formatted(node.id(), shardsOn(node, shards), shardsOf(node.id(), placement)))
         .collect(Collectors.joining("; "));
+  }
+
+  /** A placement has no move for a moment between two moves. */
+  private static boolean hasMovesAhead(Placement now) {
+    ShardPlanner planner = new ShardPlanner(now.table().keys(), now.replicas());
+    return !planner.next(now.members(), now.table()).moves().isEmpty();
   }
 
   private static Set<Integer> shardsOf(NodeId node, Placement placement) {

@@ -45,6 +45,11 @@ public record StatusView(JsonNode json) {
     return json.path("shards").asInt();
   }
 
+  /** Returns how many replicas a shard shall have. Earlier releases show only how many it has. */
+  public int replicasPerShard() {
+    return json.path("replicasPerShard").asInt(json.at("/table/0/nodes").size());
+  }
+
   public int moving() {
     return json.path("moving").asInt();
   }

@@ -47,7 +47,7 @@ final class Draining {
     return members.contains(node)
         ? "node %s cannot be drained: all %d nodes are needed for the replicas of a shard. Add"
                 .formatted(node, members.size())
-            + " another one first, or keep fewer replicas with `troupe replicas N`"
+            + " another one first, or keep fewer replicas with `troupe replicas`"
         : "there is no node " + node + " that takes shards, only " + members;
   }
 

@@ -28,8 +28,19 @@ final class RequestDetails {
   /** These name parts of the cluster or of the application, and no user. */
   private static final List<String> CLEAR =
       List.of(
-          "type", "node", "name", "key", "view", "number", "offset", "ranges", "voters", "renewed",
-          "alone", "to");
+          "type",
+          "node",
+          "name",
+          "key",
+          "view",
+          "number",
+          "offset",
+          "ranges",
+          "voters",
+          "renewed",
+          "alone",
+          "to",
+          "replicas");
 
   /** A file may be named after a user, and the key of a view may be a user's name. */
   private static final List<String> PRIVATE = List.of("target", "source", "prefix");

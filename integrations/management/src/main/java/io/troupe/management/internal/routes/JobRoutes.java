@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
-/** Shows jobs, and starts those that repair the store. */
+/** Shows jobs, and starts those that repair the store or change its replicas. */
 public final class JobRoutes {
   private final Store store;
   private final Jobs jobs;
@@ -32,6 +32,7 @@ public final class JobRoutes {
     router.get("/troupe/jobs/{id}", Access.WATCH, this::show);
     router.post("/troupe/nodes/{node}/replace", this::replace);
     router.post("/troupe/recover", this::recover);
+    router.post("/troupe/replicas", this::setReplicas);
   }
 
   /** Answers 202, with the job's path behind whatever prefix the request had. */
@@ -84,6 +85,19 @@ public final class JobRoutes {
             String.join(",", names),
             progress -> admin.recover(survivors),
             JobRoutes::groups));
+  }
+
+  private CompletionStage<HttpResponse> setReplicas(Call call) {
+    int replicas =
+        (int) Math.min(Integer.MAX_VALUE, Body.of(call, "replicas").positiveNumber("replicas"));
+    ShardingAdmin admin = store.admin();
+    return begun(
+        call,
+        jobs.start(
+            "replicas",
+            String.valueOf(replicas),
+            progress -> admin.setReplicas(replicas, progress),
+            placement -> Map.of("replicas", placement.nodesOf(0).size())));
   }
 
   private static Object groups(List<GroupId> groups) {

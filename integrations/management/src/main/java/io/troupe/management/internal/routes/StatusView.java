@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The store as one node knows it.
  *
  * @param shards how many there are
+ * @param replicasPerShard how many replicas each shard shall have
  * @param moving how many are on their way to other nodes
  * @param current whether the ring group has answered this node since it started
  * @param problems empty if all is well
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record StatusView(
     String node,
     int shards,
+    int replicasPerShard,
     int moving,
     boolean current,
     List<String> ringVoters,
@@ -87,6 +89,7 @@ public record StatusView(
     return new StatusView(
         status.self().value(),
         shards,
+        placement.replicas(),
         placement.moves().size(),
         placement.isCurrent(),
         GroupView.names(placement.ringVoters()),

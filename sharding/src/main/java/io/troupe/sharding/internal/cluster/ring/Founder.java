@@ -138,7 +138,7 @@ final class Founder {
           FoundingDifference.between(here, stored),
           here.getReplicas() == stored.getReplicas()
               ? ""
-              : ", or run `troupe replicas %d`".formatted(here.getReplicas()));
+              : ", or change the store with `troupe replicas`");
     }
   }
 
