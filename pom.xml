@@ -73,6 +73,7 @@
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
     <protobuf.version>4.36.2</protobuf.version>
     <netty.version>4.1.141.Final</netty.version>
+    <tink.version>1.24.0</tink.version>
     <jackson.version>2.23.0</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
@@ -209,6 +210,22 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
+        <!-- Only annotations. -->
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.code.findbugs</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

@@ -13,7 +13,7 @@
 
   <artifactId>troupe-shaded</artifactId>
   <name>Troupe :: shaded</name>
-  <description>Protocol Buffers (BSD-3-Clause) and Netty (Apache-2.0) under other package names, so that an application may have any version of them.</description>
+  <description>Protocol Buffers (BSD-3-Clause), Netty, Tink and Gson (Apache-2.0) under other package names, so that an application may have any version of them.</description>
 
   <!-- Optional, because the jar contains them. -->
   <dependencies>
@@ -25,6 +25,11 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
       <optional>true</optional>
     </dependency>
   </dependencies>
@@ -69,6 +74,8 @@
                 <includes>
                   <include>com.google.protobuf:*</include>
                   <include>io.netty:*</include>
+                  <include>com.google.crypto.tink:*</include>
+                  <include>com.google.code.gson:*</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -90,6 +97,23 @@
                     <exclude>io/netty/handler/codec/compression/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>com.google.crypto.tink:*</artifact>
+                  <includes>
+                    <include>com/**</include>
+                  </includes>
+                  <!-- Not used, and they refer to libraries that the jar lacks. -->
+                  <excludes>
+                    <exclude>com/google/crypto/tink/util/KeysDownloader*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>com.google.code.gson:*</artifact>
+                  <includes>
+                    <include>com/**</include>
+                    <include>META-INF/maven/**/pom.properties</include>
+                  </includes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
@@ -99,6 +123,14 @@
                 <relocation>
                   <pattern>io.netty</pattern>
                   <shadedPattern>troupe.shaded.io.netty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google.crypto.tink</pattern>
+                  <shadedPattern>troupe.shaded.tink</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google.gson</pattern>
+                  <shadedPattern>troupe.shaded.gson</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

@@ -18,6 +18,7 @@ class ShadedLibrariesTest {
     assertThat(Path.of("../pom.xml"))
         .content()
         .contains("<protobuf.version>" + versionOf("com.google.protobuf/protobuf-java") + "<")
+        .contains("<tink.version>" + versionOf("com.google.crypto.tink/tink") + "<")
         .contains("<netty.version>" + versionOf("io.netty/netty-handler") + "<");
   }
 
