@@ -36,6 +36,7 @@ class EveryKeyTest {
           "troupe.persistence.leveldb.journal.dir",
           "troupe.persistence.leveldb.snapshot-store.dir",
           "troupe.s3.region",
+          "troupe.s3.kms-key-id",
           "troupe.s3.access-key-id",
           "troupe.s3.secret-access-key",
           "troupe.sharding.rack",

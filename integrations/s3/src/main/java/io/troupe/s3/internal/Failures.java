@@ -52,7 +52,8 @@ final class Failures {
       return "; check troupe.s3.region and troupe.s3.endpoint";
     } else if (refusal.statusCode() == 401 || refusal.statusCode() == 403) {
       return "; check troupe.s3.access-key-id and secret-access-key, and that they may list,"
-          + " read, write and delete there";
+          + " read, write and delete there. If the bucket demands encryption, check"
+          + " troupe.s3.server-side-encryption and kms-key-id";
     } else if (refusal.statusCode() == 501) {
       return settings.hasConditionalWrites()
           ? "; if the server does not know If-None-Match, set troupe.s3.conditional-writes = off"

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
  * The settings {@code troupe.s3}, which {@code reference.conf} explains. No error shows a value.
  *
  * @param keys empty if the default credentials are wanted
+ * @param encryption empty if uploads do not ask for the server's own encryption
  */
 record S3Settings(
     Optional<URI> endpoint,
@@ -22,12 +23,16 @@ record S3Settings(
     boolean hasConditionalWrites,
     Optional<Keys> keys,
     Duration timeout,
-    int maxAttempts) {
+    int maxAttempts,
+    Optional<Encryption> encryption) {
   private static final String SECTION = "troupe.s3.";
   private static final Set<String> REQUIRED =
       Set.of("region", "access-key-id", "secret-access-key");
   private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,62}");
   private static final Pattern KEY_ID = Pattern.compile("\\p{Graph}+");
+
+  /** The values of the headers by which an upload asks the server to encrypt it. */
+  record Encryption(String algorithm, Optional<String> kmsKeyId) {}
 
   record Keys(String id, String secret) {
     @Override
@@ -71,7 +76,23 @@ record S3Settings(
         flag(section, "conditional-writes", true),
         keys(section),
         Duration.ofSeconds(number(section, "timeout-seconds", 60, 3_600)),
-        number(section, "max-attempts", 5, 20));
+        number(section, "max-attempts", 5, 20),
+        encryption(section));
+  }
+
+  /** A key alone means {@code aws:kms}. */
+  private static Optional<Encryption> encryption(Function<String, Optional<String>> section) {
+    Optional<String> key = section.apply("kms-key-id");
+    Optional<String> algorithm =
+        section.apply("server-side-encryption").or(() -> key.map(any -> "aws:kms"));
+    if (!algorithm.stream().allMatch(Set.of("AES256", "aws:kms", "aws:kms:dsse")::contains)) {
+      throw wrong("server-side-encryption", "AES256, aws:kms or aws:kms:dsse");
+    } else if (key.isPresent() && algorithm.equals(Optional.of("AES256"))) {
+      throw wrong("server-side-encryption", "aws:kms, or remove " + SECTION + "kms-key-id");
+    } else if (!key.stream().allMatch(KEY_ID.asMatchPredicate())) {
+      throw wrong("kms-key-id", "the id, alias or ARN of a key");
+    }
+    return algorithm.map(it -> new Encryption(it, key));
   }
 
   private static URI endpoint(String text) {

@@ -35,6 +35,7 @@ public final class S3Target implements BackupTarget {
   private final S3Client client;
   private final Failures failures;
   private final boolean hasConditionalWrites;
+  private final Optional<S3Settings.Encryption> encryption;
   private final int keysInPage;
   private final int bytesInRange;
 
@@ -43,6 +44,7 @@ public final class S3Target implements BackupTarget {
     this.client = Clients.create(settings);
     this.failures = new Failures(location, settings);
     this.hasConditionalWrites = settings.hasConditionalWrites();
+    this.encryption = settings.encryption();
     this.keysInPage = keysInPage;
     this.bytesInRange = bytesInRange;
   }
@@ -74,6 +76,9 @@ public final class S3Target implements BackupTarget {
               put.bucket(location.bucket())
                   .key(key)
                   .ifNoneMatch(hasConditionalWrites ? "*" : null)
+                  .serverSideEncryption(
+                      encryption.map(S3Settings.Encryption::algorithm).orElse(null))
+                  .ssekmsKeyId(encryption.flatMap(S3Settings.Encryption::kmsKeyId).orElse(null))
                   .contentMD5(Md5Utils.md5AsBase64(content)),
           RequestBody.fromBytes(content));
       return true;
